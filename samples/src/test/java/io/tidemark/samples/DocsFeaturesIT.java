@@ -288,7 +288,7 @@ class DocsFeaturesIT {
     @KafkaCluster(brokers = 3, topics = @Topic(name = "orders"))
     void exactRequest(Cluster cluster) {
         // docs: exact request
-        RequestAnswer answer = cluster.broker(2).send(KafkaRequests.commitOffset("billing", "orders", 0, 5));
+        RequestAnswer answer = cluster.broker(2).send(KafkaRequests.commitOffset("archive", "orders", 0, 5));
         System.out.println(answer.error()); // NOT_COORDINATOR, unless broker 2 coordinates that group
         // docs: end
         assertThat(answer.error()).isIn(ErrorCode.NOT_COORDINATOR, ErrorCode.NONE);

@@ -51,10 +51,7 @@ record Life(int instance, Pipeline pipeline, Gateway gateway, Gateways gateways)
             end("kill", kill, patience);
         }
         onDead.run();
-        gateways.call(() -> {
-            gateway.endSessions();
-            return "";
-        });
+        gateways.call(gateway::endSessions);
         if (!pipeline.isProcess()) {
             end("kill", kill, patience);
         }

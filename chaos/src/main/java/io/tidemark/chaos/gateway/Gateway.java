@@ -31,6 +31,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,13 +118,19 @@ public final class Gateway {
 
     /**
      * Ends the group memberships and open transactions of the killed instance. Otherwise the test would have to wait
-     * until they time out.
+     * until they time out. Calling it again sends nothing.
+     *
+     * @return completes when the coordinators have answered
      */
-    public void endSessions() {
+    public CompletableFuture<Void> endSessions() {
+        if (endings != null) {
+            return endings.answered();
+        }
         SessionCleanup ending = new SessionCleanup(all.loop(), all.network(), all.adminAddresses());
         endings = ending;
         members.forEach((group, ids) -> ids.forEach(id -> ending.leave(group, id)));
         producers.forEach(ending::abort);
+        return ending.answered();
     }
 
     /** Returns true if the instance has fetched records of this run. */

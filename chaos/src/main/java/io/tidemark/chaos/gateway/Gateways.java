@@ -24,15 +24,21 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The gateways of one run, with the event loop and the data about the cluster that they share. Methods are called by
  * the test's thread; non-final fields are used only on the loop.
  */
 public final class Gateways implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Gateways.class);
     private static final int MAX_FRAME_BYTES = 1 << 30;
     private static final int CONNECT_TIMEOUT_MS = 10_000;
     private static final long ANSWER_SECONDS = 10;
+
+    /** The wait for coordinators at the end. One that a test has taken down for good does not answer. */
+    private static final long CLEANUP_SECONDS = 5;
 
     final OwnRecords own;
     /** The answers to ApiVersions by version, for clients that still send requests after their gateway was cut. */
@@ -50,6 +56,7 @@ public final class Gateways implements AutoCloseable {
     private final Cluster cluster;
     private final GatewaySecurity security;
     private final NodeHost host;
+    private final List<Gateway> opened = new ArrayList<>();
     private volatile @Nullable Throwable failure;
     private volatile boolean isUsed;
 
@@ -69,7 +76,11 @@ public final class Gateways implements AutoCloseable {
     /** Opens a new gateway each time that an instance starts. */
     public Gateway open(int instance) {
         List<String> addresses = brokers();
-        return call(() -> new Gateway(this, instance, addresses));
+        return call(() -> {
+            Gateway gateway = new Gateway(this, instance, addresses);
+            opened.add(gateway);
+            return gateway;
+        });
     }
 
     /** Returns the addresses of all brokers, including those that are down. */
@@ -196,8 +207,29 @@ public final class Gateways implements AutoCloseable {
         call(() -> "");
     }
 
+    /**
+     * Closes all ports. The group members and open transactions of killed instances are ended first, because they would
+     * block the next test on the same cluster until they time out.
+     */
     @Override
     public void close() {
-        host.halt();
+        try {
+            if (failure == null) {
+                call(this::endSessionsOfKilled).get(CLEANUP_SECONDS, TimeUnit.SECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException | IllegalStateException e) {
+            LOG.warn(
+                    "Group members or transactions of a killed application may stay until they time out: {}",
+                    e.toString());
+        } finally {
+            host.halt();
+        }
+    }
+
+    private CompletableFuture<Void> endSessionsOfKilled() {
+        return CompletableFuture.allOf(
+                opened.stream().filter(Gateway::isCut).map(Gateway::endSessions).toArray(CompletableFuture[]::new));
     }
 }

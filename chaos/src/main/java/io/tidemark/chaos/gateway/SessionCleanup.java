@@ -21,6 +21,7 @@ import io.tidemark.chaos.gateway.Gateway.ProducerIdentity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,7 @@ final class SessionCleanup {
     private final Loop loop;
     private final Network network;
     private final List<String> brokers;
+    private final List<CompletableFuture<Void>> answers = new ArrayList<>();
 
     SessionCleanup(Loop loop, Network network, List<String> brokers) {
         this.loop = loop;
@@ -76,24 +78,30 @@ final class SessionCleanup {
         }
     }
 
+    /** Returns a future that completes when the coordinators have answered all requests so far. */
+    CompletableFuture<Void> answered() {
+        return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new));
+    }
+
     /** A request that is repeated until it succeeds or fails for good. */
     private final class Ending implements FrameHandler {
         private final ApiKey apiKey;
         private final short version;
         private final ApiMessage request;
         private final List<Link> asked = new ArrayList<>();
-        private boolean isDone;
+        private final CompletableFuture<Void> answer = new CompletableFuture<>();
 
         Ending(ApiKey apiKey, short version, ApiMessage request) {
             this.apiKey = apiKey;
             this.version = version;
             this.request = request;
+            answers.add(answer);
         }
 
         void ask() {
             asked.forEach(Link::close);
             asked.clear();
-            if (isDone) {
+            if (answer.isDone()) {
                 return;
             }
             for (String broker : brokers) {
@@ -112,7 +120,9 @@ final class SessionCleanup {
             MessageReader in = new MessageReader(frame.slice());
             ResponseFrames.readHeader(in, apiKey, version);
             ErrorCode error = errorOf(ResponseFrames.readBody(in, apiKey, version));
-            isDone |= error == null || !NOT_DONE.contains(error);
+            if (error == null || !NOT_DONE.contains(error)) {
+                answer.complete(null);
+            }
             link.close();
         }
 

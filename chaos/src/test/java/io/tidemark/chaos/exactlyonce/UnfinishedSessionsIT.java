@@ -1,6 +1,7 @@
 package io.tidemark.chaos.exactlyonce;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.Conclusion;
@@ -42,6 +43,26 @@ class UnfinishedSessionsIT {
             assertThat(Duration.between(Instant.now(), cluster.clock().now()))
                     .as("time by which the clock was advanced to time a transaction out")
                     .isLessThan(Duration.ofMinutes(1));
+        }
+    }
+
+    @Test
+    void failedScriptLeavesNoMemberForTheNextTest() {
+        try (Cluster cluster = Cluster.builder().topic("orders").topic("bills").start()) {
+            ExactlyOnce test = ExactlyOnce.on(cluster)
+                    .from("orders")
+                    .to("bills")
+                    .group("billing")
+                    .patience(PATIENCE)
+                    .pipeline(1, instance -> new Application(instance, newTransactionalIdInEachLife()))
+                    .during(run -> {
+                        run.send(30).awaitOutputs(1);
+                        throw new IllegalStateException("the script fails");
+                    });
+
+            assertThatThrownBy(test::verdict).hasMessage("the script fails");
+
+            assertThat(cluster.group("billing").snapshot().members()).isEmpty();
         }
     }
 
