@@ -69,8 +69,9 @@
     <nullaway.version>0.12.10</nullaway.version>
     <!-- Checks are off that the code breaks on purpose, or whose advice is a matter of style. -->
     <error.prone>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF -Xep:DoNotCallSuggester:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:EnumOrdinal:OFF -Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:CanonicalDuration:OFF -Xep:IdentityHashMapUsage:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InlineMeSuggester:OFF -Xep:JdkObsolete:OFF -Xep:LongDoubleConversion:OFF -Xep:ModifyCollectionInEnhancedForLoop:OFF -Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:RedundantControlFlow:OFF -Xep:ReferenceEquality:OFF -Xep:StaticAssignmentOfThrowable:OFF -Xep:StringConcatToTextBlock:OFF -Xep:StringSplitter:OFF</error.prone>
-    <!-- Warnings take half of the compilation's time. CI sets this to an empty text once, and fails on each warning. -->
+    <!-- Warnings take half of the compilation's time. The profile lint computes them, and checks the tests too. -->
     <error.prone.warnings>-XepDisableAllWarnings</error.prone.warnings>
+    <error.prone.tests>-proc:none</error.prone.tests>
     <!-- Also orders imports and drops the unused ones. -->
     <palantir.format.version>2.80.0</palantir.format.version>
   </properties>
@@ -395,11 +396,10 @@
                 <execution>
                   <id>default-testCompile</id>
                   <configuration>
-                    <!-- Tests hand in nulls on purpose and have fields that the framework fills. -->
                     <compilerArgs combine.self="override">
                       <arg>-XDcompilePolicy=simple</arg>
                       <arg>--should-stop=ifError=FLOW</arg>
-                      <arg>${error.prone} ${error.prone.warnings} -Xep:NullAway:OFF</arg>
+                      <arg>${error.prone.tests}</arg>
                       <arg>-Xlint:-options</arg>
                     </compilerArgs>
                   </configuration>
@@ -415,6 +415,16 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- mvn -Pchecked,lint test-compile: fails on each warning of Error Prone, in the tests too. CI does this once. -->
+      <id>lint</id>
+      <properties>
+        <error.prone.warnings />
+        <!-- Tests hand in nulls on purpose and have fields that the framework fills. -->
+        <error.prone.tests>${error.prone} -Xep:NullAway:OFF</error.prone.tests>
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+      </properties>
     </profile>
     <profile>
       <!-- mvn -q -Pdemo: builds what the first sample needs, runs it, and prints its story. -->

@@ -97,6 +97,7 @@ class RightPipelinesIT {
     }
 
     @Test
+    @Tag("slow")
     void offsetsThatAreKeptWithTheResults() throws Exception {
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             Sink sink = new Sink();
