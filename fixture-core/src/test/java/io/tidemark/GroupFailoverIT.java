@@ -207,6 +207,65 @@ class GroupFailoverIT {
         assertThat(cluster.group(workers)).eventually().hasStartOffset("jobs", 0, 4);
     }
 
+    @Test
+    void shareGroupSkipsAbortedRecordsAfterItsCoordinatorsDie() throws Exception {
+        Admin admin = cluster.clients().admin();
+        String workers = shareGroupId(admin);
+        admin.incrementalAlterConfigs(Map.of(
+                        new ConfigResource(ConfigResource.Type.GROUP, workers),
+                        List.of(set("share.isolation.level", "read_committed"))))
+                .all()
+                .get();
+        Producer<String, String> producer =
+                cluster.clients().producer(String.class, String.class, Map.of("transactional.id", "shop"));
+        producer.initTransactions();
+        producer.beginTransaction();
+        producer.send(new ProducerRecord<>("jobs", "first"));
+        producer.commitTransaction();
+        producer.beginTransaction();
+        producer.send(new ProducerRecord<>("jobs", "aborted")).get();
+        try (ShareConsumer<String, String> worker = worker(workers)) {
+            worker.acknowledge(poll(worker, 1).get(0));
+            worker.commitSync();
+        }
+
+        cluster.broker(victim).kill();
+        producer.abortTransaction();
+        producer.beginTransaction();
+        producer.send(new ProducerRecord<>("jobs", "second"));
+        producer.commitTransaction();
+
+        assertThat(poll(worker(workers), 1)).extracting(ConsumerRecord::value).containsExactly("second");
+    }
+
+    /** The leader of the partition has the locks (KIP-1222), so they outlive the group's coordinator. */
+    @Test
+    void lockIsRenewedAfterTheCoordinatorDies() throws Exception {
+        victim = victim % 3 + 1;
+        String workers = groupId("workers");
+        cluster.clients()
+                .producer(String.class, String.class)
+                .send(new ProducerRecord<>("jobs", "long job"))
+                .get();
+        ShareConsumer<String, String> worker = worker(workers);
+        ConsumerRecord<String, String> job = poll(worker, 1).get(0);
+
+        cluster.broker(victim).kill();
+        awaitNextCoordinator(List.of(workers));
+        // A lock lasts for 30 seconds. Clients before 4.2, with which this class compiles too, cannot renew it.
+        for (int renewals = 0; renewals < 3; renewals++) {
+            worker.acknowledge(job, AcknowledgeType.valueOf("RENEW"));
+            assertThat(worker.commitSync().values()).containsExactly(Optional.empty());
+            cluster.clock().advance(Duration.ofSeconds(11));
+            job = poll(worker, 1).get(0);
+        }
+        worker.acknowledge(job);
+
+        assertThat(worker.commitSync().values()).containsExactly(Optional.empty());
+        assertThat(job.deliveryCount()).hasValue((short) 1);
+        assertThat(cluster.group(workers)).eventually().hasStartOffset("jobs", 0, 1);
+    }
+
     private static long startOffset(Admin admin, String groupId) throws Exception {
         return admin.listShareGroupOffsets(Map.of(groupId, new ListShareGroupOffsetsSpec()))
                 .partitionsToOffsetInfo(groupId)
