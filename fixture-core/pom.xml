@@ -46,6 +46,13 @@
       <artifactId>kafka-clients</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Only to compile: a user who has an assignor for the broker has this jar too. -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-group-coordinator-api</artifactId>
+      <version>${kafka.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <!-- As a user on a Java before 22 adds it for page cache control. -->
     <dependency>
       <groupId>net.java.dev.jna</groupId>

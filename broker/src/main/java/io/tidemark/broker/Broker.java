@@ -35,6 +35,7 @@ public final class Broker {
 
     private final BrokerConfig config;
     private final BrokerEnvironment environment;
+    private final NodePlugins plugins;
     private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -50,6 +51,7 @@ public final class Broker {
     private Broker(BrokerConfig config, BrokerEnvironment environment) {
         this.config = config;
         this.environment = environment;
+        this.plugins = new NodePlugins(config);
     }
 
     /** Creates a node without starting it. Opens no files and no ports. */
@@ -72,6 +74,7 @@ public final class Broker {
         try {
             tls.putAll(config.tlsContexts(environment.disk(config.nodeId())));
             sockets = SocketSettings.of(config.values()).withTls(tls);
+            plugins.load();
         } catch (InvalidConfigException e) {
             end(e);
             return started;
@@ -84,7 +87,7 @@ public final class Broker {
     }
 
     private void startOnLoop(NodeHost onHost, Map<String, TlsContext> tls) {
-        Node created = new Node(config, environment, onHost, tls);
+        Node created = new Node(config, environment, onHost, tls, plugins);
         node = created;
         created.start(() -> started.complete(null), this::onStartFailure);
     }
@@ -156,6 +159,7 @@ public final class Broker {
     }
 
     private void end(@Nullable Throwable cause) {
+        plugins.close();
         IllegalStateException hasStopped = new IllegalStateException(name() + " has stopped", cause);
         started.completeExceptionally(cause == null ? hasStopped : cause);
         asked.forEach(future -> future.completeExceptionally(hasStopped));

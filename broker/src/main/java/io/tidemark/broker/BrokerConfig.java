@@ -4,6 +4,7 @@ import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.ConfigValues;
 import io.tidemark.broker.config.InvalidConfigException;
 import io.tidemark.broker.config.ListenerSecurity;
+import io.tidemark.broker.config.PluginConfigs;
 import io.tidemark.broker.config.RelatedConfigs;
 import io.tidemark.broker.controller.FeatureLevels;
 import io.tidemark.broker.disk.Disk;
@@ -132,10 +133,12 @@ public record BrokerConfig(
                 values);
     }
 
-    /** Returns the unknown names. Names with the prefix of a listener or a config provider are valid in Kafka. */
+    /** Returns the unknown names. Names with the prefix of a listener, a config provider or a plugin are valid. */
     private static List<String> unknownNames(Map<String, String> properties) {
         List<String> unknown = new ArrayList<>(BrokerConfigs.DEFINITION.unknownNames(properties));
-        unknown.removeIf(name -> name.startsWith("listener.name.") || name.startsWith("config.providers."));
+        unknown.removeIf(name -> name.startsWith("listener.name.")
+                || name.startsWith("config.providers.")
+                || name.startsWith(PluginConfigs.SETTING_PREFIX));
         return unknown;
     }
 

@@ -35,6 +35,7 @@ final class ControllerRole {
                 context.towardsControllers(),
                 context.directories().metadataDirectory(),
                 endpoints,
+                context.plugins().policies(),
                 context.random());
         addHandlers(context);
     }

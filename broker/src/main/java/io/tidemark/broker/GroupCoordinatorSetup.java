@@ -26,7 +26,10 @@ final class GroupCoordinatorSetup {
                 values.longValue(BrokerConfigs.OFFSETS_COMMIT_TIMEOUT_MS),
                 values.intValue(BrokerConfigs.OFFSETS_LOAD_BUFFER_SIZE));
         CoordinatorAccess<GroupCoordinator> groups = setup.create(
-                context, partitions, quorum.metadata(), partition -> new GroupCoordinator(values, context.random()));
+                context,
+                partitions,
+                quorum.metadata(),
+                partition -> new GroupCoordinator(values, context.plugins().assignors(), context.random()));
         RebalanceProtocols protocols = RebalanceProtocols.of(values);
         GroupHandlers.of(groups).forEach(handler -> router.add(protocols.guard(handler)));
         return groups;

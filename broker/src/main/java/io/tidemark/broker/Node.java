@@ -65,6 +65,7 @@ final class Node {
     private final BrokerConfig config;
     private final BrokerEnvironment environment;
     private final NodeHost host;
+    private final NodePlugins plugins;
     private final Clock clock;
     private final RandomGenerator random;
     private final NodePeers peers;
@@ -84,10 +85,16 @@ final class Node {
     private @Nullable BrokerRole broker;
 
     /** @param tls the TLS configuration of each listener that uses it, by its name */
-    Node(BrokerConfig config, BrokerEnvironment environment, NodeHost host, Map<String, TlsContext> tls) {
+    Node(
+            BrokerConfig config,
+            BrokerEnvironment environment,
+            NodeHost host,
+            Map<String, TlsContext> tls,
+            NodePlugins plugins) {
         this.config = config;
         this.environment = environment;
         this.host = host;
+        this.plugins = plugins;
         this.clock = environment.clock();
         // The time is part of the seed because a restarted node needs a new incarnation id. The factor keeps the seeds
         // of nodes that start at slightly different times apart.
@@ -212,7 +219,7 @@ final class Node {
                     NodeDirectories.idOf(opened.metadataDirectory()),
                     config.voters().stream().map(this::quorumVoter).toList(),
                     config.values());
-            NodeContext context = new NodeContext(config, quorum, environment, host, peers, random, opened);
+            NodeContext context = new NodeContext(config, quorum, environment, host, peers, random, opened, plugins);
             if (config.isController()) {
                 controller = new ControllerRole(context, controllerRouter, endpoints(true));
                 controller.quorum().addListener(certificates);

@@ -20,6 +20,7 @@ import java.util.random.RandomGenerator;
  * @param peers opens links to other nodes
  * @param random the node's source of randomness
  * @param directories the node's formatted folders
+ * @param plugins the node's policies and assignors
  */
 record NodeContext(
         BrokerConfig config,
@@ -28,7 +29,8 @@ record NodeContext(
         NodeHost host,
         NodePeers peers,
         RandomGenerator random,
-        NodeDirectories directories) {
+        NodeDirectories directories,
+        NodePlugins plugins) {
     Clock clock() {
         return environment.clock();
     }

@@ -176,8 +176,6 @@ class BrokerConfigTest {
 
     @ParameterizedTest
     @CsvSource({
-        "create.topic.policy.class.name, com.example.Policy, POLICY_VIOLATION",
-        "alter.config.policy.class.name, com.example.Policy, POLICY_VIOLATION",
         "client.quota.callback.class, com.example.Quotas, Admin.alterClientQuotas",
         "remote.log.storage.system.enable, true, set it to false",
         "config.providers, file, write the values themselves",

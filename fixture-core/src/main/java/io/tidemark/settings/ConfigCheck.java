@@ -4,6 +4,7 @@ import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.ConfigDefinition;
 import io.tidemark.broker.config.ConfigKey;
 import io.tidemark.broker.config.InvalidConfigException;
+import io.tidemark.broker.config.PluginConfigs;
 import io.tidemark.broker.config.TopicConfigs;
 import io.tidemark.names.KnownNames;
 import java.util.Map;
@@ -42,6 +43,9 @@ final class ConfigCheck {
             throw new IllegalArgumentException("Config [" + name
                     + "] is set by the fixture; use brokers(), controllers(), combined(), listeners() or"
                     + " directory() instead");
+        }
+        if (name.startsWith(PluginConfigs.SETTING_PREFIX)) {
+            return;
         }
         Matcher ofListener = OF_LISTENER.matcher(name);
         String known = ofListener.matches() ? ofListener.group(1) : name;

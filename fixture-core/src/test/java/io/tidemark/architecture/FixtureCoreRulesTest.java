@@ -33,7 +33,7 @@ class FixtureCoreRulesTest {
 
     private static final ArchRule KAFKA_CLIENTS_IS_OPTIONAL = noClasses()
             .that()
-            .resideOutsideOfPackage("io.tidemark.clients..")
+            .resideOutsideOfPackages("io.tidemark.clients..", "io.tidemark.plugins")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.apache.kafka..")
@@ -49,9 +49,14 @@ class FixtureCoreRulesTest {
                 Map.of(
                         GeneralRules.NO_REFLECTION,
                         Map.of(
-                                "BackendProvider", "finds the backends of modules that users add",
-                                "ClusterClients", "finds out whether kafka-clients is on the class path",
-                                "ShareConsumers", "kafka-clients has them from 4.0 on")));
+                                "BackendProvider",
+                                "finds the backends of modules that users add",
+                                "ClusterClients",
+                                "finds out whether kafka-clients is on the class path",
+                                "KafkaPlugins",
+                                "creates the classes that configs name",
+                                "ShareConsumers",
+                                "kafka-clients has them from 4.0 on")));
     }
 
     @Test

@@ -255,4 +255,23 @@ public sealed interface ConfigRule {
             return null;
         }
     }
+
+    /**
+     * Accepts a list of built-in assignors and of class names. The classes are loaded when the node starts.
+     *
+     * @param isSingle whether the list may have only one item
+     */
+    record Assignors(List<String> builtIn, boolean isSingle) implements ConfigRule {
+        @Override
+        public @Nullable String broken(Object value) {
+            List<?> items = (List<?>) value;
+            for (Object item : items) {
+                String name = PluginConfigs.shortName(item.toString());
+                if (!builtIn.contains(name) && !PluginConfigs.isClassName(name)) {
+                    return "one of " + builtIn + ", or the name of a class with its package";
+                }
+            }
+            return isSingle && items.size() > 1 ? "exactly one assignor" : null;
+        }
+    }
 }

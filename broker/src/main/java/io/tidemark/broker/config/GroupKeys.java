@@ -13,6 +13,8 @@ import static io.tidemark.broker.config.ConfigType.LONG;
 import static io.tidemark.broker.config.ConfigType.SHORT;
 import static io.tidemark.broker.config.ConfigType.STRING;
 
+import java.util.List;
+
 /**
  * Defines the configs for groups and their coordinator, with the names, types, defaults and rules of Apache Kafka 4.4.
  */
@@ -22,7 +24,11 @@ final class GroupKeys {
     static void addTo(ConfigKeys keys) {
         keys.add("group.consumer.assignment.interval.ms", INT, "1000", atLeast(0));
         keys.add("group.consumer.assignor.offload.enable", BOOLEAN, "true").with(MissingFeatures.THREAD_POOLS);
-        keys.add("group.consumer.assignors", LIST, "uniform,range", notEmpty(oneOf("uniform", "range")));
+        keys.add(
+                "group.consumer.assignors",
+                LIST,
+                "uniform,range",
+                notEmpty(new ConfigRule.Assignors(List.of("uniform", "range"), false)));
         keys.add("group.consumer.heartbeat.interval.ms", INT, "5000", atLeast(1));
         keys.add("group.consumer.max.assignment.interval.ms", INT, "15000", atLeast(0));
         keys.add("group.consumer.max.heartbeat.interval.ms", INT, "15000", atLeast(1));

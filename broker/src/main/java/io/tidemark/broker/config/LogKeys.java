@@ -33,7 +33,7 @@ final class LogKeys {
                 oneOf("uncompressed", "zstd", "lz4", "snappy", "gzip", "producer"));
         keys.add("compression.zstd.level", INT, "3", between(-131072, 22));
         keys.add("cordoned.log.dirs", LIST, "").with(MissingFeatures.CORDONED_DIRECTORIES);
-        keys.add("create.topic.policy.class.name", CLASS, null).with(MissingFeatures.CREATE_POLICY);
+        keys.add("create.topic.policy.class.name", CLASS, null);
         keys.add("default.replication.factor", INT, "1");
         keys.add("delete.topic.enable", BOOLEAN, "true");
         keys.add("early.start.listeners", LIST, null)

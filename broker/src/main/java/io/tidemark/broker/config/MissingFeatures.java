@@ -28,15 +28,6 @@ final class MissingFeatures {
     static final Refused PRINCIPAL_BUILDER = new Refused(
             "custom classes are not loaded",
             "remove it, and map the names in certificates with ssl.principal.mapping.rules");
-    static final Refused CREATE_POLICY = new Refused(
-            "custom classes are not loaded",
-            "remove it, and let a request fault answer CREATE_TOPICS with POLICY_VIOLATION to test a refusal");
-    static final Refused ALTER_POLICY = new Refused(
-            "custom classes are not loaded",
-            "remove it, and let a request fault answer INCREMENTAL_ALTER_CONFIGS with POLICY_VIOLATION to test a"
-                    + " refusal");
-    static final Refused SHARE_ASSIGNORS =
-            new Refused("custom classes are not loaded", "remove it; share groups use the assignor simple");
     static final Refused TASK_ASSIGNORS =
             new Refused("custom classes are not loaded", "remove it; streams groups use the assignor sticky");
     static final Refused TOPOLOGY_PLUGIN = new Refused(

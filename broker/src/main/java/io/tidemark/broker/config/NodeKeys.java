@@ -18,7 +18,7 @@ final class NodeKeys {
 
     static void addTo(ConfigKeys keys) {
         keys.add("advertised.listeners", LIST, null, notEmpty());
-        keys.add("alter.config.policy.class.name", CLASS, null).with(MissingFeatures.ALTER_POLICY);
+        keys.add("alter.config.policy.class.name", CLASS, null);
         keys.add("background.threads", INT, "10", atLeast(1)).with(MissingFeatures.THREAD_POOLS);
         keys.add("client.quota.callback.class", CLASS, null).with(MissingFeatures.QUOTA_CALLBACK);
         keys.add("config.providers", LIST, "").with(MissingFeatures.CONFIG_PROVIDERS);

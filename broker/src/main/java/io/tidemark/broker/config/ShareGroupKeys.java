@@ -9,6 +9,8 @@ import static io.tidemark.broker.config.ConfigType.LIST;
 import static io.tidemark.broker.config.ConfigType.SHORT;
 import static io.tidemark.broker.config.ConfigType.STRING;
 
+import java.util.List;
+
 /**
  * Defines the configs for share groups and their coordinator, with the names, types, defaults and rules of Apache
  * Kafka 4.4.
@@ -21,7 +23,7 @@ final class ShareGroupKeys {
         keys.add("errors.deadletterqueue.topic.name.prefix", STRING, "dlq.");
         keys.add("group.share.assignment.interval.ms", INT, "1000", atLeast(0));
         keys.add("group.share.assignor.offload.enable", BOOLEAN, "true").with(MissingFeatures.THREAD_POOLS);
-        keys.add("group.share.assignors", LIST, "simple", notEmpty()).with(MissingFeatures.SHARE_ASSIGNORS);
+        keys.add("group.share.assignors", LIST, "simple", notEmpty(new ConfigRule.Assignors(List.of("simple"), true)));
         keys.add("group.share.delivery.count.limit", INT, "5", between(2, 10));
         keys.add(
                         "group.share.dlq.manager.class.name",

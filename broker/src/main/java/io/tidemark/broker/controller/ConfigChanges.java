@@ -44,9 +44,11 @@ final class ConfigChanges {
     private static final byte SUBTRACT = 3;
 
     private final EffectiveConfigs configs;
+    private final Policies policies;
 
-    ConfigChanges(EffectiveConfigs configs) {
+    ConfigChanges(EffectiveConfigs configs, Policies policies) {
         this.configs = configs;
+        this.policies = policies;
     }
 
     CommandResult<ApiMessage, IncrementalAlterConfigsResponse> alter(
@@ -64,7 +66,7 @@ final class ConfigChanges {
                             .setResourceName(resource.name());
             response.responses().add(result);
             try {
-                requireKnown(resource, image);
+                ConfigResources.requireKnown(resource, image);
                 requireOnce(repeated, resource);
                 Set<String> names = new LinkedHashSet<>();
                 SortedMap<String, String> wanted = new TreeMap<>(image.configsOf(resource));
@@ -72,7 +74,7 @@ final class ConfigChanges {
                     requireFirst(names, config.name(), resource);
                     apply(config, resource, wanted, image);
                 });
-                records.addAll(change(resource, wanted, image));
+                records.addAll(change(resource, wanted, names, image));
                 asked.configs().stream()
                         .filter(config -> isReload(config, resource, image))
                         .forEach(config -> records.add(record(resource, config.name(), config.value())));
@@ -110,7 +112,7 @@ final class ConfigChanges {
                             .setResourceName(resource.name());
             response.responses().add(result);
             try {
-                requireKnown(resource, image);
+                ConfigResources.requireKnown(resource, image);
                 requireOnce(repeated, resource);
                 Set<String> names = new LinkedHashSet<>();
                 SortedMap<String, String> wanted = new TreeMap<>();
@@ -118,7 +120,7 @@ final class ConfigChanges {
                     requireFirst(names, config.name(), resource);
                     wanted.put(config.name(), requireValue(resource, config.name(), config.value()));
                 });
-                records.addAll(change(resource, wanted, image));
+                records.addAll(change(resource, wanted, names, image));
             } catch (Rejection rejection) {
                 result.setErrorCode(rejection.error().code()).setErrorMessage(rejection.reason());
             }
@@ -150,72 +152,6 @@ final class ConfigChanges {
                     ErrorCode.INVALID_REQUEST,
                     "The request names config " + config + " of " + resource + " more than once; name it once");
         }
-    }
-
-    private static void requireKnown(ConfigResource resource, MetadataImage image) {
-        switch (resource.type()) {
-            case ConfigResource.TOPIC -> {
-                if (resource.name().isEmpty()) {
-                    throw new Rejection(
-                            ErrorCode.INVALID_REQUEST,
-                            "The topic has no name; to set defaults for all topics, change the configs of the brokers");
-                }
-                String problem = TopicNames.problem(resource.name());
-                if (problem != null) {
-                    throw new Rejection(ErrorCode.INVALID_TOPIC_EXCEPTION, problem);
-                }
-                if (image.topics().topic(resource.name()) == null) {
-                    throw new Rejection(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "The " + resource + " does not exist");
-                }
-            }
-            case ConfigResource.BROKER -> {
-                if (!resource.name().isEmpty() && !isNumber(resource.name())) {
-                    throw new Rejection(
-                            ErrorCode.INVALID_REQUEST,
-                            "The broker is [" + resource.name() + "]; expected a node id, or no name for all brokers");
-                }
-                if (!resource.name().isEmpty() && !isNode(resource.name(), image)) {
-                    throw new Rejection(
-                            ErrorCode.BROKER_ID_NOT_REGISTERED,
-                            "No " + resource + " is registered; registered are "
-                                    + image.cluster().brokers().keySet());
-                }
-            }
-            case ConfigResource.GROUP -> {
-                // The group does not have to exist yet.
-                if (resource.name().isEmpty()) {
-                    throw new Rejection(
-                            ErrorCode.INVALID_REQUEST, "The group has no name; there are no defaults for all groups");
-                }
-            }
-            case ConfigResource.CLIENT_METRICS -> {
-                if (resource.name().isEmpty()) {
-                    throw new Rejection(
-                            ErrorCode.INVALID_REQUEST,
-                            "The client metrics subscription has no name; there are no defaults for all subscriptions");
-                }
-            }
-            default ->
-                throw new Rejection(
-                        ErrorCode.INVALID_REQUEST,
-                        "Configs of a " + resource + " cannot be changed here; expected a topic (2), a broker (4), a"
-                                + " client metrics subscription (16) or a group (32)");
-        }
-    }
-
-    private static boolean isNumber(String name) {
-        try {
-            Integer.parseInt(name);
-            return true;
-        } catch (NumberFormatException e) {
-            return false;
-        }
-    }
-
-    private static boolean isNode(String name, MetadataImage image) {
-        int id = Integer.parseInt(name);
-        return image.cluster().broker(id) != null
-                || image.cluster().controllers().containsKey(id);
     }
 
     private static String requireValue(ConfigResource resource, String name, @Nullable String value) {
@@ -289,7 +225,9 @@ final class ConfigChanges {
         return items;
     }
 
-    private List<ApiMessage> change(ConfigResource resource, SortedMap<String, String> wanted, MetadataImage image) {
+    /** @param named the configs that the request names */
+    private List<ApiMessage> change(
+            ConfigResource resource, SortedMap<String, String> wanted, Set<String> named, MetadataImage image) {
         requireValid(resource, definition(resource), wanted);
         if (resource.type() == ConfigResource.GROUP) {
             requireWithinLimits(resource, wanted, image);
@@ -318,7 +256,20 @@ final class ConfigChanges {
         if (resource.type() == ConfigResource.BROKER && ControllerFeatures.isElrEnabled(image)) {
             records.forEach(change -> requireOneMinInsyncReplicas(resource, (ConfigRecord) change));
         }
+        policies.requireAllowed(forPolicy(resource, before, wanted, named));
         return records;
+    }
+
+    /** A policy sees the named configs whose values change. Of a broker it sees all named configs, as in Kafka. */
+    private static Policies.ConfigChange forPolicy(
+            ConfigResource resource, Map<String, String> before, Map<String, String> wanted, Set<String> named) {
+        SortedMap<String, @Nullable String> values = new TreeMap<>();
+        for (String name : named) {
+            if (resource.type() == ConfigResource.BROKER || !Objects.equals(before.get(name), wanted.get(name))) {
+                values.put(name, wanted.get(name));
+            }
+        }
+        return new Policies.ConfigChange(resource, values);
     }
 
     private void requireWithinLimits(ConfigResource group, SortedMap<String, String> wanted, MetadataImage image) {
@@ -435,7 +386,7 @@ final class ConfigChanges {
     private static ErrorCode errorOfInvalidValue(ConfigResource resource, String name, String value) {
         boolean isInterval = resource.type() == ConfigResource.CLIENT_METRICS
                 && name.equals(ClientMetricsConfigs.INTERVAL_MS)
-                && isNumber(value);
+                && ConfigResources.isNumber(value);
         return resource.type() == ConfigResource.BROKER || isInterval
                 ? ErrorCode.INVALID_REQUEST
                 : ErrorCode.INVALID_CONFIG;

@@ -107,7 +107,7 @@ public final class Controller {
         this.topicDeletion = new TopicDeletion(settings);
         this.partitionCreation = new PartitionCreation(placer);
         this.isrChanges = new IsrChanges(configs);
-        this.configChanges = new ConfigChanges(configs);
+        this.configChanges = new ConfigChanges(configs, settings.policies());
         this.leaderElections = new LeaderElections(configs);
         this.reassignments = new PartitionReassignments(configs);
         this.balancer = new LeaderBalancer(settings.values(), configs);

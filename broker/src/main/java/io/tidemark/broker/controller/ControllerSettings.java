@@ -9,8 +9,9 @@ import io.tidemark.broker.config.ConfigValues;
  * @param nodeId this controller's node id
  * @param clusterId the cluster's id
  * @param values the node's configs
+ * @param policies the operator's restrictions of topics and configs
  */
-public record ControllerSettings(int nodeId, String clusterId, ConfigValues values) {
+public record ControllerSettings(int nodeId, String clusterId, ConfigValues values, Policies policies) {
     int defaultPartitions() {
         return values.intValue(BrokerConfigs.NUM_PARTITIONS);
     }

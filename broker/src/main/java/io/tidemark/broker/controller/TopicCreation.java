@@ -108,6 +108,9 @@ final class TopicCreation {
         SortedMap<String, String> overrides = overrides(topic);
         List<List<Integer>> assignments =
                 topic.assignments().isEmpty() ? placed(topic, image) : Assignments.explicit(topic, image.cluster());
+        settings.policies()
+                .requireAllowed(new Policies.NewTopic(
+                        topic.name(), assignments, !topic.assignments().isEmpty(), overrides));
         Uuid topicId = Uuid.random(random);
         List<ApiMessage> records = new ArrayList<>();
         records.add(new TopicRecord().setName(topic.name()).setTopicId(topicId));

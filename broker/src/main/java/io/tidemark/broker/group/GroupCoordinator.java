@@ -102,12 +102,13 @@ public final class GroupCoordinator implements CoordinatorShard {
      * @param values the configuration of the node
      * @param random the source for new member ids; seeded by the node
      */
-    public GroupCoordinator(ConfigValues values, RandomGenerator random) {
+    public GroupCoordinator(ConfigValues values, Assignors assignors, RandomGenerator random) {
         this.settings = GroupSettings.of(values);
         this.classicGroups = new ClassicGroups(settings, groups, deadlines, random);
-        this.shareGroups = new ShareGroups(new ShareSettings(values, topics), groups, topics, sessions);
+        this.shareGroups =
+                new ShareGroups(new ShareSettings(values, assignors.share(), topics), groups, topics, sessions);
         this.consumerGroups = new ConsumerGroups(
-                new ConsumerSettings(values, topics),
+                new ConsumerSettings(values, assignors.consumer(), topics),
                 topics,
                 groups,
                 deadlines,
@@ -172,7 +173,14 @@ public final class GroupCoordinator implements CoordinatorShard {
     public CommandResult<CoordinatorRecord, ShareGroupHeartbeatResponse> shareHeartbeat(
             ShareGroupHeartbeatRequest request, Caller caller, long nowMs) {
         ResultBuilder builder = new ResultBuilder(nowMs);
-        return builder.result(shareGroups.heartbeat(request, caller, builder));
+        try {
+            return builder.result(shareGroups.heartbeat(request, caller, builder));
+        } catch (Rejection rejection) {
+            return new ResultBuilder(nowMs)
+                    .result(new ShareGroupHeartbeatResponse()
+                            .setErrorCode(rejection.error().code())
+                            .setErrorMessage(rejection.message()));
+        }
     }
 
     /** Returns the requests for the states of share partitions since the last call, in order. */

@@ -4,6 +4,7 @@ import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.controller.Controller;
 import io.tidemark.broker.controller.ControllerFeatures;
 import io.tidemark.broker.controller.ControllerSettings;
+import io.tidemark.broker.controller.Policies;
 import io.tidemark.broker.coordinator.CommandResult;
 import io.tidemark.broker.doors.NodeDoors;
 import io.tidemark.broker.log.LogDirectory;
@@ -74,6 +75,7 @@ public final class QuorumController implements MetadataSource {
             NodeDoors doors,
             LogDirectory directory,
             List<Endpoint> endpoints,
+            Policies policies,
             RandomGenerator random)
             throws IOException {
         this.settings = settings;
@@ -82,7 +84,7 @@ public final class QuorumController implements MetadataSource {
         this.self = new ControllerRegistration(
                 settings.nodeId(), Uuid.random(random), endpoints, ControllerFeatures.supported(settings.values()));
         ControllerSettings controllerSettings =
-                new ControllerSettings(settings.nodeId(), settings.clusterId(), settings.values());
+                new ControllerSettings(settings.nodeId(), settings.clusterId(), settings.values(), policies);
         this.controller = new Controller(controllerSettings, random);
         this.committed = new CommittedMetadata(settings.nodeId());
         this.addresses = new QuorumAddresses(settings.voters());

@@ -10,7 +10,11 @@ import org.junit.jupiter.api.Test;
 class CodeRulesTest {
     @Test
     void brokerFollowsTheRulesForEveryModule() {
-        GeneralRules.check(ModuleCode.ofThisModule(), Map.of());
+        GeneralRules.check(
+                ModuleCode.ofThisModule(),
+                Map.of(
+                        GeneralRules.NO_REFLECTION,
+                        Map.of("NodePlugins", "finds the module that links to the interfaces of Kafka")));
     }
 
     /** The broker's jar contains the classes of this module and of {@code common}. */

@@ -33,7 +33,10 @@ class AclChangesTest {
 
     private static AclChanges changes(String authorizer) {
         ControllerSettings settings = new ControllerSettings(
-                1, "cluster", BrokerConfigs.DEFINITION.parse(Map.of("authorizer.class.name", authorizer)));
+                1,
+                "cluster",
+                BrokerConfigs.DEFINITION.parse(Map.of("authorizer.class.name", authorizer)),
+                Policies.NONE);
         return new AclChanges(settings, new SplittableRandom(1));
     }
 

@@ -51,7 +51,8 @@ final class ControllerFixture {
 
     ControllerFixture(Map<String, String> configs) {
         Map<String, String> values = new TreeMap<>(configs);
-        ControllerSettings settings = new ControllerSettings(1001, CLUSTER_ID, BrokerConfigs.DEFINITION.parse(values));
+        ControllerSettings settings =
+                new ControllerSettings(1001, CLUSTER_ID, BrokerConfigs.DEFINITION.parse(values), Policies.NONE);
         controller = new Controller(settings, new SplittableRandom(7));
         append(controller.onLeader(new ControllerRegistration(1001, new Uuid(1, 1), List.of()), nowMs));
     }

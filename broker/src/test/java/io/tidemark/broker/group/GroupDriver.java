@@ -84,7 +84,7 @@ public final class GroupDriver {
 
     /** Creates an empty coordinator with the same configuration. */
     public GroupCoordinator newCoordinator() {
-        return new GroupCoordinator(values, random);
+        return new GroupCoordinator(values, Assignors.of(values, Map.of()), random);
     }
 
     /** The answer to a request, which may still be outstanding. */

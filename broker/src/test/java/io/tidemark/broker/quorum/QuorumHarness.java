@@ -8,6 +8,7 @@ import io.tidemark.broker.api.quorum.EnvelopeHandler;
 import io.tidemark.broker.api.quota.MutationControl;
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.ConfigValues;
+import io.tidemark.broker.controller.Policies;
 import io.tidemark.broker.disk.Disk;
 import io.tidemark.broker.disk.FileSystemDisk;
 import io.tidemark.broker.doors.NodeDoors;
@@ -177,6 +178,7 @@ final class QuorumHarness implements AutoCloseable {
                 directory,
                 List.of(new Endpoint(
                         "CONTROLLER", hosts.getOrDefault(id, "controller-" + id), 9093, SecurityProtocol.PLAINTEXT)),
+                Policies.NONE,
                 new SplittableRandom(++lives * 7919L + id));
         RequestRouter router = new RequestRouter(RequestGate.OPEN, loop, time, new RequestMetrics());
         ControllerApis.handlers(

@@ -34,8 +34,9 @@ record ContainerRecipe(String name, ContainerOptions options, NodeSpec spec, Pat
      * @param controlPort the port at which the test controls the program
      */
     GenericContainer<?> container(Path setupFile, int controlPort) {
-        JvmCommand command =
-                JvmCommand.ofNode(name, folder, options.program(), setupFile.toString(), Integer.toString(controlPort));
+        JvmCommand command = JvmCommand.ofNode(
+                        name, folder, options.program(), setupFile.toString(), Integer.toString(controlPort))
+                .withPluginsOf(spec.properties());
         ContainerCommand inContainer = ContainerCommand.of(command);
         List<Mount> mounts = new ArrayList<>(inContainer.mounts());
         mounts.add(ContainerCommand.mount(folder, folder.toString()));

@@ -6,6 +6,7 @@ import io.tidemark.backend.process.JvmCommand;
 import io.tidemark.backend.process.JvmProcess;
 import io.tidemark.backend.proxy.NodeProxy;
 import io.tidemark.broker.BrokerConfig;
+import io.tidemark.broker.config.PluginConfigs;
 import io.tidemark.broker.config.SecurityConfigs;
 import io.tidemark.broker.faults.control.NodeCommand;
 import io.tidemark.broker.faults.control.NodeFaults;
@@ -89,12 +90,13 @@ final class ApacheKafkaNode implements BackendNode {
             proxy.open(ports.byListener());
             started = JvmProcess.start(
                     new JvmCommand(
-                            toString(),
-                            properties.resolveSibling(""),
-                            cluster.kafka().jars(),
-                            options(),
-                            MAIN_CLASS,
-                            List.of(properties.toString())),
+                                    toString(),
+                                    properties.resolveSibling(""),
+                                    cluster.kafka().jars(),
+                                    options(),
+                                    MAIN_CLASS,
+                                    List.of(properties.toString()))
+                            .withClasses(PluginConfigs.classNames(spec.properties())),
                     this::onLine);
         } catch (IOException | UncheckedIOException e) {
             end();

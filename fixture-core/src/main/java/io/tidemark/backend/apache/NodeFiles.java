@@ -3,6 +3,7 @@ package io.tidemark.backend.apache;
 import io.tidemark.backend.NodeSpec;
 import io.tidemark.broker.BrokerConfig;
 import io.tidemark.broker.config.BrokerConfigs;
+import io.tidemark.broker.config.PluginConfigs;
 import io.tidemark.broker.controller.FeatureLevels;
 import io.tidemark.broker.disk.Disk;
 import io.tidemark.broker.disk.FileSystemDisk;
@@ -108,7 +109,7 @@ final class NodeFiles {
         Path folder = config.metadataLogDir().toAbsolutePath();
         Path file = folder.resolveSibling(folder.getFileName() + ".properties");
         Properties all = new Properties();
-        all.putAll(spec.properties());
+        spec.properties().forEach((name, value) -> all.put(PluginConfigs.withoutPrefix(name), value));
         all.keySet().removeAll(FORMATTED);
         Files.createDirectories(folder);
         try (Writer out = Files.newBufferedWriter(file)) {

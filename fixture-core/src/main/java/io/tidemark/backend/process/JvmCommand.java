@@ -1,9 +1,13 @@
 package io.tidemark.backend.process;
 
+import io.tidemark.broker.config.PluginConfigs;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -58,6 +62,19 @@ public record JvmCommand(
     /** Returns the command of a node whose program calls {@link NodeProgram#run}. */
     public static JvmCommand ofNode(String name, Path folder, Class<?> program, String... arguments) {
         return new JvmCommand(name, folder, NodeClassPath.find(), NODE_OPTIONS, program.getName(), List.of(arguments));
+    }
+
+    /** Returns the same command with the plugins that the properties of a node name, and their interfaces. */
+    public JvmCommand withPluginsOf(Map<String, String> properties) {
+        List<String> plugins = PluginConfigs.classNames(properties);
+        return plugins.isEmpty() ? this : withClasses(plugins).withClasses(NodeClassPath.PLUGIN_INTERFACES);
+    }
+
+    /** Returns the same command with the jars or folders of some classes at the end of the class path. */
+    public JvmCommand withClasses(List<String> classNames) {
+        Set<Path> all = new LinkedHashSet<>(classPath);
+        all.addAll(NodeClassPath.locationsOf(classNames));
+        return new JvmCommand(name, folder, List.copyOf(all), options, mainClass, arguments);
     }
 
     /** Returns the same command with more options of the JVM. */

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,10 @@ final class NodeClassPath {
             "net.jpountz.lz4.LZ4Factory",
             "org.xerial.snappy.Snappy");
 
+    /** A class of each jar with Kafka's interfaces for plugins. */
+    static final List<String> PLUGIN_INTERFACES = List.of(
+            "org.apache.kafka.common.Configurable", "org.apache.kafka.coordinator.group.api.assignor.GroupSpec");
+
     private NodeClassPath() {}
 
     /** @throws IllegalStateException if a library of the broker is not in a jar or folder */
@@ -57,13 +62,17 @@ final class NodeClassPath {
             }
             found.add(location);
         }
-        for (String name : OPTIONAL) {
-            Path location = locationOf(name);
-            if (location != null) {
-                found.add(location);
-            }
-        }
+        found.addAll(locationsOf(OPTIONAL));
         return new ArrayList<>(found);
+    }
+
+    /** Returns the jars and folders of those classes that this JVM has. */
+    static List<Path> locationsOf(List<String> classNames) {
+        return classNames.stream()
+                .map(NodeClassPath::locationOf)
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
     }
 
     /** Returns the jar or folder with a class, or null if there is none. */

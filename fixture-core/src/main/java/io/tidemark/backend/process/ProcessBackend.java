@@ -51,7 +51,8 @@ public final class ProcessBackend implements Backend {
         BrokerConfig config = BrokerConfig.of(spec.properties(), BrokerConfig.UnknownNames.REJECT);
         String name = nameOf(config);
         ClassArchive archive = new ClassArchive(
-                Path.of(System.getProperty("java.io.tmpdir")), JvmCommand.ofNode(name, folder(config)));
+                Path.of(System.getProperty("java.io.tmpdir")),
+                JvmCommand.ofNode(name, folder(config)).withPluginsOf(spec.properties()));
         ProcessNode node = new ProcessNode(
                 name, spec, (setup, lineListener) -> launch(archive.prepare(), setup, lineListener), listener);
         node.started().thenRunAsync(archive::onStarted);

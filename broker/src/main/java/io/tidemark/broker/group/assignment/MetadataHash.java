@@ -47,7 +47,7 @@ final class MetadataHash {
     }
 
     /** Returns the sorted racks of the replicas. A rack with several replicas is there several times. */
-    private static List<String> racksOf(PartitionRegistration partition, ClusterImage cluster) {
+    static List<String> racksOf(PartitionRegistration partition, ClusterImage cluster) {
         List<String> racks = new ArrayList<>();
         for (int brokerId : partition.replicas()) {
             BrokerRegistration broker = cluster.broker(brokerId);

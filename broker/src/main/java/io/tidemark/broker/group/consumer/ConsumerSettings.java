@@ -5,27 +5,23 @@ import io.tidemark.broker.config.ConfigValues;
 import io.tidemark.broker.group.assignment.GroupTimeouts;
 import io.tidemark.broker.group.assignment.MemberFence;
 import io.tidemark.broker.group.assignment.PartitionAssignor;
-import io.tidemark.broker.group.assignment.RangeAssignor;
 import io.tidemark.broker.group.assignment.SubscribedTopics;
-import io.tidemark.broker.group.assignment.UniformAssignor;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The configuration of consumer groups. Some configs can be set for a single group. */
 public final class ConsumerSettings {
     private final ConfigValues values;
     private final GroupTimeouts timeouts;
-    private final Map<String, PartitionAssignor> assignors = new LinkedHashMap<>();
+    private final List<PartitionAssignor> assignors;
+    private final List<String> assignorNames;
 
     /** @param topics the metadata with the configs of groups */
-    public ConsumerSettings(ConfigValues values, SubscribedTopics topics) {
+    public ConsumerSettings(ConfigValues values, List<PartitionAssignor> assignors, SubscribedTopics topics) {
         this.values = values;
         this.timeouts = new GroupTimeouts(values, topics);
-        for (PartitionAssignor assignor : List.of(new UniformAssignor(), new RangeAssignor())) {
-            assignors.put(assignor.name(), assignor);
-        }
+        this.assignors = assignors;
+        this.assignorNames = assignors.stream().map(PartitionAssignor::name).toList();
     }
 
     int sessionTimeoutMs(String groupId) {
@@ -83,19 +79,15 @@ public final class ConsumerSettings {
 
     /** Returns the names of the assignors that members may prefer, the default first. */
     List<String> assignorNames() {
-        return values.listValue(BrokerConfigs.GROUP_CONSUMER_ASSIGNORS);
+        return assignorNames;
     }
 
     String defaultAssignor() {
         return assignorNames().get(0);
     }
 
-    /** @throws IllegalArgumentException if this broker has no such assignor */
+    /** Returns the default if this broker has no such assignor. A former coordinator of the group may have had it. */
     PartitionAssignor assignor(String name) {
-        PartitionAssignor assignor = assignors.get(name);
-        if (assignor == null) {
-            throw new IllegalArgumentException("There is no assignor [" + name + "]; expected " + assignors.keySet());
-        }
-        return assignor;
+        return assignors.get(Math.max(0, assignorNames.indexOf(name)));
     }
 }

@@ -70,9 +70,12 @@ record Roster(SortedMap<String, ConsumerMember> members, SortedMap<String, Resol
             inputs.put(
                     id,
                     new AssignorInput.Member(
-                            member.instanceId(), ofMember, current.getOrDefault(id, Assignment.EMPTY)));
+                            member.instanceId(),
+                            member.profile().rackId(),
+                            ofMember,
+                            current.getOrDefault(id, Assignment.EMPTY)));
         });
-        return new AssignorInput(inputs, topics.partitionCounts(topicIds), isUniform());
+        return new AssignorInput(inputs, topics.partitionCounts(topicIds), isUniform(), topics.image());
     }
 
     private boolean isUniform() {

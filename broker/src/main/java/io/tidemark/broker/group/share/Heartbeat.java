@@ -18,8 +18,6 @@ import java.util.TreeMap;
  * and passes on the values that the records will set.
  */
 final class Heartbeat {
-    private static final TargetUpdate TARGET_UPDATE =
-            new TargetUpdate(new SimpleAssignor(), ShareGroupRecords.INSTANCE);
 
     private final ShareGroup group;
     private final ShareSettings settings;
@@ -116,7 +114,7 @@ final class Heartbeat {
         Assignment target = group.target().of(member.id());
         if (groupEpoch > targetEpoch
                 && group.target().mayBeReplaced(settings.assignmentIntervalMs(group.id()), builder.nowMs())) {
-            target = TARGET_UPDATE
+            target = new TargetUpdate(settings.assignor(), ShareGroupRecords.INSTANCE)
                     .write(group.id(), groupEpoch, input(), group.target(), builder)
                     .getOrDefault(member.id(), Assignment.EMPTY);
             targetEpoch = groupEpoch;
@@ -136,13 +134,16 @@ final class Heartbeat {
         members.forEach((memberId, member) -> inputs.put(
                 memberId,
                 new AssignorInput.Member(
-                        null, topics.idsOf(member.topics()), group.target().of(memberId))));
+                        null,
+                        member.rackId(),
+                        topics.idsOf(member.topics()),
+                        group.target().of(memberId))));
         boolean isUniform = inputs.values().stream()
                         .map(AssignorInput.Member::topicIds)
                         .distinct()
                         .count()
                 == 1;
-        return new AssignorInput(inputs, assignable(), isUniform);
+        return new AssignorInput(inputs, assignable(), isUniform, topics.image());
     }
 
     /** A member never receives a partition of a topic to which it no longer subscribes. */

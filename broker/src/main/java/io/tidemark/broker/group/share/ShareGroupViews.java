@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class ShareGroupViews {
     private ShareGroupViews() {}
 
-    static DescribedGroup describe(String groupId, @Nullable ShareGroup group, MetadataImage image) {
+    static DescribedGroup describe(String groupId, @Nullable ShareGroup group, String assignor, MetadataImage image) {
         DescribedGroup described = new DescribedGroup().setGroupId(groupId);
         if (group == null) {
             return described
@@ -23,7 +23,7 @@ final class ShareGroupViews {
                 .setGroupState(group.stateText())
                 .setGroupEpoch(group.epoch())
                 .setAssignmentEpoch(group.target().epoch())
-                .setAssignorName("simple");
+                .setAssignorName(assignor);
         group.members().values().forEach(member -> described.members().add(describe(member, image)));
         return described;
     }

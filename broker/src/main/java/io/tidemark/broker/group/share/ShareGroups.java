@@ -113,7 +113,11 @@ public final class ShareGroups {
     }
 
     public DescribedGroup describe(String groupId) {
-        return ShareGroupViews.describe(groupId, groups.find(groupId, ShareGroup.class), topics.image());
+        return ShareGroupViews.describe(
+                groupId,
+                groups.find(groupId, ShareGroup.class),
+                settings.assignor().name(),
+                topics.image());
     }
 
     // ---- the states of deliveries

@@ -2,18 +2,25 @@ package io.tidemark.broker.group.share;
 
 import io.tidemark.broker.config.ConfigValues;
 import io.tidemark.broker.group.assignment.GroupTimeouts;
+import io.tidemark.broker.group.assignment.PartitionAssignor;
 import io.tidemark.broker.group.assignment.SubscribedTopics;
 import io.tidemark.broker.group.shared.Sessions;
 
 /** The configuration of share groups. Some configs can be set for a single group. */
 public final class ShareSettings {
     private final ConfigValues values;
+    private final PartitionAssignor assignor;
     private final GroupTimeouts timeouts;
 
     /** @param topics the metadata with the configs of groups */
-    public ShareSettings(ConfigValues values, SubscribedTopics topics) {
+    public ShareSettings(ConfigValues values, PartitionAssignor assignor, SubscribedTopics topics) {
         this.values = values;
+        this.assignor = assignor;
         this.timeouts = new GroupTimeouts(values, topics);
+    }
+
+    PartitionAssignor assignor() {
+        return assignor;
     }
 
     int sessionTimeoutMs(String groupId) {

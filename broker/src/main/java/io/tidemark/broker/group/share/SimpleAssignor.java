@@ -16,7 +16,7 @@ import java.util.TreeSet;
  * Assigns each partition to at least one member and each member at least one partition, if it subscribes to any. Members
  * read the same number of partitions, as far as their subscriptions allow it, and keep most of those that they had.
  */
-final class SimpleAssignor implements PartitionAssignor {
+public final class SimpleAssignor implements PartitionAssignor {
     /** The partitions of a member, while they are assigned. */
     private static final class Draft {
         private final String memberId;

@@ -8,10 +8,12 @@ import io.tidemark.broker.api.coordinator.CoordinatorKind;
 import io.tidemark.broker.api.coordinator.FindCoordinatorHandler;
 import io.tidemark.broker.api.metadata.TopicAutoCreation;
 import io.tidemark.broker.config.BrokerConfigs;
+import io.tidemark.broker.config.ConfigValues;
 import io.tidemark.broker.coordinator.CoordinatorPartition;
 import io.tidemark.broker.coordinator.runtime.CoordinatorRuntime;
 import io.tidemark.broker.coordinator.runtime.FakeCoordinatorLog;
 import io.tidemark.broker.faults.time.VirtualTime;
+import io.tidemark.broker.group.Assignors;
 import io.tidemark.broker.group.GroupCoordinator;
 import io.tidemark.broker.metadata.MetadataDelta;
 import io.tidemark.broker.metadata.MetadataImage;
@@ -78,13 +80,14 @@ class GroupHandlersTest {
 
     private static final Uuid OFFSETS_ID = new Uuid(9, 9);
     private static final Uuid ORDERS_ID = new Uuid(1, 1);
+    private static final ConfigValues VALUES =
+            BrokerConfigs.DEFINITION.parse(Map.of("group.initial.rebalance.delay.ms", "0"));
 
     private final VirtualTime time = new VirtualTime();
     private final FakeCoordinatorLog log = new FakeCoordinatorLog();
     private final CoordinatorRuntime<GroupCoordinator> runtime = new CoordinatorRuntime<>(
             new CoordinatorRuntime.Topic(InternalTopics.CONSUMER_OFFSETS, GroupRecordTypes.INSTANCE, 5_000, 1024),
-            partition -> new GroupCoordinator(
-                    BrokerConfigs.DEFINITION.parse(Map.of("group.initial.rebalance.delay.ms", "0")), new Random(3)),
+            partition -> new GroupCoordinator(VALUES, Assignors.of(VALUES, Map.of()), new Random(3)),
             log,
             time.newLoop(),
             time,

@@ -2,6 +2,7 @@ package io.tidemark.broker.group.assignment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.metadata.MetadataImage;
 import io.tidemark.broker.types.Uuid;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -112,22 +113,22 @@ class AssignorsBesideKafkaTest {
             for (int i = 0; i < joining; i++) {
                 String instanceId = random.nextInt(4) == 0 ? "instance-" + random.nextInt(1000) + "-" + joined : null;
                 String memberId = "member-" + random.nextInt(1000) + "-" + joined++;
-                members.put(memberId, new AssignorInput.Member(instanceId, subscription(), Assignment.EMPTY));
+                members.put(memberId, new AssignorInput.Member(instanceId, null, subscription(), Assignment.EMPTY));
             }
             if (!isUniform && random.nextInt(3) == 0) {
                 members.computeIfPresent(
                         pick(new ArrayList<>(members.keySet())),
-                        (id, was) -> new AssignorInput.Member(was.instanceId(), subscription(), was.current()));
+                        (id, was) -> new AssignorInput.Member(was.instanceId(), null, subscription(), was.current()));
             }
             SortedMap<Uuid, Integer> subscribed = new TreeMap<>(topics);
             subscribed.keySet().removeIf(topic -> members.values().stream()
                     .noneMatch(member -> member.topicIds().contains(topic)));
-            return new AssignorInput(members, subscribed, isUniform);
+            return new AssignorInput(members, subscribed, isUniform, MetadataImage.EMPTY);
         }
 
         void apply(SortedMap<String, Assignment> assignments) {
             members.replaceAll((id, was) -> new AssignorInput.Member(
-                    was.instanceId(), was.topicIds(), assignments.getOrDefault(id, Assignment.EMPTY)));
+                    was.instanceId(), null, was.topicIds(), assignments.getOrDefault(id, Assignment.EMPTY)));
         }
 
         private SortedSet<Uuid> subscription() {

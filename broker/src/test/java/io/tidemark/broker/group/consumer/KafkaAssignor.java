@@ -4,6 +4,7 @@ import io.tidemark.broker.group.assignment.Assignment;
 import io.tidemark.broker.group.assignment.AssignorInput;
 import io.tidemark.broker.group.assignment.KafkaIds;
 import io.tidemark.broker.group.assignment.PartitionAssignor;
+import io.tidemark.broker.metadata.MetadataImage;
 import io.tidemark.broker.types.Uuid;
 import java.util.Collection;
 import java.util.HashMap;
@@ -58,19 +59,21 @@ record KafkaAssignor(PartitionAssignor assignor, boolean isOfShareGroups)
                     memberId,
                     new AssignorInput.Member(
                             spec.memberSubscription(memberId).instanceId().orElse(null),
+                            null,
                             topicIds,
                             Assignment.of(current)));
         }
         counts.values().removeIf(count -> count == 0 && isOfShareGroups);
         boolean isUniform = spec.subscriptionType() == SubscriptionType.HOMOGENEOUS;
         Map<String, MemberAssignment> result = new HashMap<>();
-        assignor.assign(new AssignorInput(members, counts, isUniform)).forEach((memberId, assignment) -> {
-            Map<org.apache.kafka.common.Uuid, Set<Integer>> partitions = new HashMap<>();
-            assignment
-                    .partitions()
-                    .forEach((id, ofTopic) -> partitions.put(KafkaIds.toKafka(id), new HashSet<>(ofTopic)));
-            result.put(memberId, () -> partitions);
-        });
+        assignor.assign(new AssignorInput(members, counts, isUniform, MetadataImage.EMPTY))
+                .forEach((memberId, assignment) -> {
+                    Map<org.apache.kafka.common.Uuid, Set<Integer>> partitions = new HashMap<>();
+                    assignment
+                            .partitions()
+                            .forEach((id, ofTopic) -> partitions.put(KafkaIds.toKafka(id), new HashSet<>(ofTopic)));
+                    result.put(memberId, () -> partitions);
+                });
         return new GroupAssignment(result);
     }
 }

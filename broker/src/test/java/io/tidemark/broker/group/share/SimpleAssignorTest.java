@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.group.assignment.Assignment;
 import io.tidemark.broker.group.assignment.AssignorInput;
+import io.tidemark.broker.metadata.MetadataImage;
 import io.tidemark.broker.types.Uuid;
 import java.util.Collections;
 import java.util.List;
@@ -62,10 +63,13 @@ class SimpleAssignorTest {
             inputs.put(
                     memberId,
                     new AssignorInput.Member(
-                            null, new TreeSet<>(List.of(TOPIC_ID)), current.getOrDefault(memberId, Assignment.EMPTY)));
+                            null,
+                            null,
+                            new TreeSet<>(List.of(TOPIC_ID)),
+                            current.getOrDefault(memberId, Assignment.EMPTY)));
         }
         SortedMap<Uuid, Integer> counts =
                 partitions == 0 ? Collections.emptySortedMap() : new TreeMap<>(Map.of(TOPIC_ID, partitions));
-        return assignor.assign(new AssignorInput(inputs, counts, true));
+        return assignor.assign(new AssignorInput(inputs, counts, true, MetadataImage.EMPTY));
     }
 }

@@ -1,0 +1,86 @@
+package io.tidemark.broker;
+
+import io.tidemark.broker.config.InvalidConfigException;
+import io.tidemark.broker.config.PluginConfigs;
+import io.tidemark.broker.controller.Policies;
+import io.tidemark.broker.group.Assignors;
+import io.tidemark.broker.group.assignment.PartitionAssignor;
+import java.util.Map;
+import java.util.ServiceLoader;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The policies and assignors of one start of a node. A node whose configs name no class loads nothing. */
+final class NodePlugins {
+    private final BrokerConfig config;
+    private final Map<String, PartitionAssignor> customAssignors = new TreeMap<>();
+    private Policies policies = Policies.NONE;
+    private volatile @Nullable PluginLoader loader;
+
+    NodePlugins(BrokerConfig config) {
+        this.config = config;
+    }
+
+    /**
+     * Loads the classes that the roles of the node need, with the context class loader. Called before the loop starts.
+     *
+     * @throws InvalidConfigException if one cannot be loaded
+     */
+    void load() {
+        if (config.isController()) {
+            String ofTopics = given(PluginConfigs.CREATE_TOPIC_POLICY);
+            String ofConfigs = given(PluginConfigs.ALTER_CONFIG_POLICY);
+            policies = new Policies(
+                    ofTopics.isEmpty() ? policies.topics() : loader(ofTopics).topicPolicy(ofTopics, properties()),
+                    ofConfigs.isEmpty() ? policies.configs() : loader(ofConfigs).configPolicy(ofConfigs, properties()));
+        }
+        if (config.isBroker()) {
+            loadAssignors(PluginConfigs.CONSUMER_ASSIGNORS);
+            loadAssignors(PluginConfigs.SHARE_ASSIGNORS);
+        }
+    }
+
+    private void loadAssignors(String name) {
+        for (String className : PluginConfigs.classNames(Map.of(name, given(name)))) {
+            customAssignors.put(className, loader(className).assignor(name, className, properties()));
+        }
+    }
+
+    private String given(String name) {
+        return config.values().given().getOrDefault(name, "").strip();
+    }
+
+    private Map<String, String> properties() {
+        Map<String, String> properties = new TreeMap<>(config.values().given());
+        config.values().unknown().forEach((name, value) -> properties.put(PluginConfigs.withoutPrefix(name), value));
+        return properties;
+    }
+
+    private PluginLoader loader(String className) {
+        PluginLoader found = loader;
+        if (found == null) {
+            found = ServiceLoader.load(PluginLoader.class)
+                    .findFirst()
+                    .orElseThrow(() -> new InvalidConfigException("Node " + config.nodeId() + " cannot load the class ["
+                            + className + "]; add tidemark-fixture-core to its class path, or use tidemark.jar"));
+            loader = found;
+        }
+        return found;
+    }
+
+    Policies policies() {
+        return policies;
+    }
+
+    Assignors assignors() {
+        return Assignors.of(config.values(), customAssignors);
+    }
+
+    /** Closes the plugins, also after a kill: their threads would outlive the node in this JVM. Thread-safe. */
+    void close() {
+        PluginLoader used = loader;
+        if (used != null) {
+            used.close();
+        }
+    }
+}

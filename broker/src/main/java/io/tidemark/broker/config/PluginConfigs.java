@@ -1,0 +1,52 @@
+package io.tidemark.broker.config;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The configs that name classes of the user, which a node loads: policies and assignors. */
+public final class PluginConfigs {
+    public static final String CREATE_TOPIC_POLICY = "create.topic.policy.class.name";
+    public static final String ALTER_CONFIG_POLICY = "alter.config.policy.class.name";
+    public static final String CONSUMER_ASSIGNORS = "group.consumer.assignors";
+    public static final String SHARE_ASSIGNORS = "group.share.assignors";
+
+    /** Marks a setting of a plugin, so that it is not taken for a mistyped config. Plugins get the name without it. */
+    public static final String SETTING_PREFIX = "tidemark.plugin.";
+
+    private static final String KAFKA_ASSIGNORS = "org.apache.kafka.coordinator.group.assignor.";
+
+    private PluginConfigs() {}
+
+    /** Returns the names of all classes of the user in the properties of a node. */
+    public static List<String> classNames(Map<String, String> properties) {
+        List<String> names = new ArrayList<>();
+        for (String config : List.of(CREATE_TOPIC_POLICY, ALTER_CONFIG_POLICY, CONSUMER_ASSIGNORS, SHARE_ASSIGNORS)) {
+            for (String item : properties.getOrDefault(config, "").split(",", -1)) {
+                if (isClassName(shortName(item.strip()))) {
+                    names.add(item.strip());
+                }
+            }
+        }
+        return names;
+    }
+
+    /** Returns the name of a built-in assignor for the name of its class in Kafka, and every other name unchanged. */
+    public static String shortName(String assignor) {
+        return switch (assignor) {
+            case KAFKA_ASSIGNORS + "UniformAssignor" -> "uniform";
+            case KAFKA_ASSIGNORS + "RangeAssignor" -> "range";
+            case KAFKA_ASSIGNORS + "SimpleAssignor" -> "simple";
+            default -> assignor;
+        };
+    }
+
+    /** Returns the name under which plugins get a property of their node. */
+    public static String withoutPrefix(String name) {
+        return name.startsWith(SETTING_PREFIX) ? name.substring(SETTING_PREFIX.length()) : name;
+    }
+
+    static boolean isClassName(String name) {
+        return name.indexOf('.') > 0;
+    }
+}
