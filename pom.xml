@@ -48,6 +48,7 @@
     <netty.version>4.1.137.Final</netty.version>
     <slf4j.version>2.0.20</slf4j.version>
     <junit.version>5.14.4</junit.version>
+    <asm.version>9.9.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <hash4j.version>0.22.0</hash4j.version>
@@ -719,6 +720,21 @@
             </plugin>
           </plugins>
         </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!-- mvn -q -Preal-time -pl fixture-junit5 -am: really waits for the timeouts of clients on Apache Kafka. -->
+      <id>real-time</id>
+      <properties>
+        <it.test>ClientTimeoutsOnApacheKafka</it.test>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+        <test>none</test>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <!-- All tests wait at the same time. -->
+        <argLine>-Djunit.jupiter.execution.parallel.config.dynamic.factor=10 -Dtidemark.kafka.jars=../fixture-core/target/kafka</argLine>
+      </properties>
+      <build>
+        <defaultGoal>verify</defaultGoal>
       </build>
     </profile>
     <profile>

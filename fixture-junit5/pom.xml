@@ -39,6 +39,12 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
+    <!-- Lets Kafka's clients read another clock, in tests with @ClientClock. -->
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+      <version>${asm.version}</version>
+    </dependency>
     <!-- One that offers parameters, as a test of its own would have it. -->
     <dependency>
       <groupId>io.tidemark</groupId>

@@ -224,7 +224,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
 
     /** Returns the clock of the nodes. A test can advance it if the backend supports that. */
     public ClusterClock clock() {
-        return new ClusterClock(this, running.control());
+        return new ClusterClock(this, running.control(), false);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.tidemark;
 
+import io.tidemark.clients.time.ClientTime;
 import io.tidemark.control.ClusterControl;
 import io.tidemark.control.ClusterTime;
 import io.tidemark.inspection.UnfinishedWork;
@@ -12,8 +13,8 @@ import java.time.Instant;
  * the new time happens at once: retention, transaction timeouts, the expiration of committed offsets, producer ids and
  * transactional ids. Thread-safe.
  *
- * <p>Clients keep the system's time. To give records the cluster's time, set their timestamps explicitly or use
- * {@code message.timestamp.type=LogAppendTime}.
+ * <p>Clients keep the system's time, except with {@link #withClients()}. To give records the cluster's time, set their
+ * timestamps explicitly or use {@code message.timestamp.type=LogAppendTime}.
  *
  * <pre>{@code
  * cluster.clock().advance(Duration.ofDays(8));
@@ -26,10 +27,32 @@ public final class ClusterClock {
 
     private final Cluster cluster;
     private final ClusterControl control;
+    private final boolean movesClients;
 
-    ClusterClock(Cluster cluster, ClusterControl control) {
+    ClusterClock(Cluster cluster, ClusterControl control, boolean movesClients) {
         this.cluster = cluster;
         this.control = control;
+        this.movesClients = movesClients;
+    }
+
+    /**
+     * Returns a clock whose {@link #advance} also advances the time of all Kafka clients of the test, after that of the
+     * nodes. Their timeouts, back-offs, automatic commits and timestamps follow it until the test ends. The clients' time
+     * passes in up to 100 steps of at least 5 seconds, so that they can poll and send heartbeats in between.
+     *
+     * <pre>{@code
+     * cluster.clock().withClients().advance(Duration.ofMinutes(2)); // the default of delivery.timeout.ms
+     * }</pre>
+     *
+     * @throws IllegalStateException if the test does not have the annotation {@code @ClientClock}
+     */
+    public ClusterClock withClients() {
+        if (!ClientTime.isReadByClients()) {
+            throw new IllegalStateException(
+                    "Cannot advance the clock of clients, because they read the system's time in"
+                            + " this test. Annotate the test with @io.tidemark.junit5.ClientClock");
+        }
+        return new ClusterClock(cluster, control, true);
     }
 
     /** Returns the current time of the nodes. A {@linkplain #skew skewed} node differs from it. */
@@ -73,6 +96,10 @@ public final class ClusterClock {
         if (by.compareTo(first) > 0) {
             clock.advance(by.minus(first).toMillis());
             work.awaitDone();
+        }
+        if (movesClients) {
+            cluster.faultLog().add("clock of clients", "advanced by " + by);
+            ClientTime.advance(by.toMillis(), cluster::view);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.junit5.nested.ClientVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -3,6 +3,8 @@ package io.tidemark.junit5;
 import io.tidemark.Cluster;
 import io.tidemark.errors.Closing;
 import io.tidemark.errors.UnsupportedByBackendException;
+import io.tidemark.junit5.nested.ClientVersion;
+import io.tidemark.junit5.nested.ClientsLoader;
 import io.tidemark.settings.BackendType;
 import java.io.UncheckedIOException;
 import java.net.MalformedURLException;

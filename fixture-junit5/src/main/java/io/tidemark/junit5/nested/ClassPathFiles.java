@@ -1,4 +1,4 @@
-package io.tidemark.junit5;
+package io.tidemark.junit5.nested;
 
 import java.io.IOException;
 import java.io.InputStream;

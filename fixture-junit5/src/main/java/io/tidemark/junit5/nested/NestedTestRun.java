@@ -1,4 +1,4 @@
-package io.tidemark.junit5;
+package io.tidemark.junit5.nested;
 
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -24,7 +24,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
  * Runs one test in a nested JUnit run, with the classes of another class loader. The nested run uses the same thread
  * and the same configuration parameters as the outer run.
  */
-final class NestedTestRun implements TestExecutionListener {
+public final class NestedTestRun implements TestExecutionListener {
     private static final String JUPITER = "junit-jupiter";
     private static final String ENGINE = "engine";
 
@@ -34,14 +34,14 @@ final class NestedTestRun implements TestExecutionListener {
     private @Nullable Throwable failure;
     private @Nullable String skipped;
 
-    NestedTestRun(ExtensionContext outer, ClassLoader classes) {
+    public NestedTestRun(ExtensionContext outer, ClassLoader classes) {
         this.outer = outer;
         this.classes = classes;
     }
 
     /** Runs the test. Returns the exception with which it failed or was aborted, or null if it passed. */
     @Nullable
-    Throwable failure() {
+    public Throwable failure() {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         // JUnit and kafka-clients both load classes by name from the context class loader.
@@ -53,7 +53,7 @@ final class NestedTestRun implements TestExecutionListener {
         }
         if (failure == null && skipped != null) {
             String reason = skipped;
-            Assumptions.abort("Skipped in the run with the other kafka-clients: " + reason);
+            Assumptions.abort("Skipped in the nested run: " + reason);
         }
         if (failure == null && tests != 1) {
             throw new ExtensionConfigurationException("Expected 1 test with the id [" + outer.getUniqueId() + "] in "

@@ -1,4 +1,4 @@
-package io.tidemark.junit5;
+package io.tidemark.junit5.nested;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param text the version as in the name of the jar, for example {@code 3.9.2}
  */
-record ClientVersion(String text) {
+public record ClientVersion(String text) {
     /** The file in every kafka-clients jar that contains its version. */
-    static final String RESOURCE = "kafka/kafka-version.properties";
+    public static final String RESOURCE = "kafka/kafka-version.properties";
 
     private static final String UNKNOWN = "unknown";
     private static final String ITS_OWN = "org/apache/kafka/common/TopicPartition.class";
@@ -28,12 +28,12 @@ record ClientVersion(String text) {
     private static final int GROUP_PROTOCOL_SINCE_MAJOR = 3;
     private static final int GROUP_PROTOCOL_SINCE_MINOR = 7;
 
-    static boolean isOne(String text) {
+    public static boolean isOne(String text) {
         return SHAPE.matcher(text).matches();
     }
 
     /** Returns the version of kafka-clients that a class loader finds; empty if it finds none. */
-    static Optional<ClientVersion> in(ClassLoader classes) {
+    public static Optional<ClientVersion> in(ClassLoader classes) {
         String location = locationIn(classes);
         if (location == null) {
             return Optional.empty();
@@ -56,7 +56,7 @@ record ClientVersion(String text) {
     }
 
     /** Returns the URL of the jar or folder from which a class loader loads kafka-clients; null if there is none. */
-    static @Nullable String locationIn(ClassLoader classes) {
+    public static @Nullable String locationIn(ClassLoader classes) {
         URL known = classes.getResource(ITS_OWN);
         if (known == null) {
             return null;
@@ -65,18 +65,18 @@ record ClientVersion(String text) {
         return text.substring(0, text.length() - ITS_OWN.length());
     }
 
-    static ClientVersion read(InputStream in) throws IOException {
+    public static ClientVersion read(InputStream in) throws IOException {
         Properties properties = new Properties();
         properties.load(in);
         return new ClientVersion(properties.getProperty("version", UNKNOWN));
     }
 
-    String jarName() {
+    public String jarName() {
         return "kafka-clients-" + text + ".jar";
     }
 
     /** Returns whether consumers of this version have the setting {@code group.protocol}. */
-    boolean knowsGroupProtocol() {
+    public boolean knowsGroupProtocol() {
         Matcher matcher = SHAPE.matcher(text);
         if (!matcher.matches()) {
             return true;

@@ -1,5 +1,6 @@
-package io.tidemark.junit5;
+package io.tidemark.junit5.nested;
 
+import io.tidemark.clients.time.ClientTime;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -16,17 +17,19 @@ import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A class loader that replaces the version of kafka-clients on the class path. It loads classes of kafka-clients only
  * from the jar of the other version. Classes that may link to kafka-clients, which are all except {@link #SHARED}, are
  * defined again by this loader from the class files on the class path.
+ * {@link #withClock} returns a loader that keeps the version.
  *
  * <p>Closing the loader closes its jars. Its classes are never unloaded, because JUnit caches every annotation type
  * that it has seen. So there should be only one loader per version. Thread-safe.
  */
-final class ClientsLoader extends URLClassLoader {
+public final class ClientsLoader extends URLClassLoader {
     /**
      * The packages that are not defined again, for one of these reasons: both class loaders exchange objects of their
      * types (JUnit, logging, mocks, Kotlin), their native library can be loaded only once (codecs), or they do not use
@@ -66,16 +69,29 @@ final class ClientsLoader extends URLClassLoader {
     }
 
     private final ClassLoader classPath;
-    private final ClientVersion version;
+    private final UnaryOperator<byte[]> ofKafka;
     private final @Nullable String replaced;
     private final ClassPathFiles files = new ClassPathFiles();
     private final Map<String, ProtectionDomain> domains = new ConcurrentHashMap<>();
 
-    ClientsLoader(ClientVersion version, Path jar, ClassLoader classPath) throws MalformedURLException {
-        super(NAME + version, new URL[] {jar.toUri().toURL()}, classPath);
+    public ClientsLoader(ClientVersion version, Path jar, ClassLoader classPath) throws MalformedURLException {
+        this(NAME + version, classPath, UnaryOperator.identity(), jar.toUri().toURL());
+    }
+
+    /**
+     * @param ofKafka changes the class files of Kafka's libraries on the class path
+     * @param jars the other kafka-clients, or nothing
+     */
+    private ClientsLoader(String name, ClassLoader classPath, UnaryOperator<byte[]> ofKafka, URL... jars) {
+        super(name, jars, classPath);
         this.classPath = classPath;
-        this.version = version;
-        this.replaced = ClientVersion.locationIn(classPath);
+        this.ofKafka = ofKafka;
+        this.replaced = jars.length == 0 ? null : ClientVersion.locationIn(classPath);
+    }
+
+    /** Returns a loader whose Kafka clients read the time from its own {@link ClientTime}. */
+    public static ClientsLoader withClock(ClassLoader classPath) {
+        return new ClientsLoader(ClientTime.CLASS_LOADER, classPath, ClockRewriter::rewrite);
     }
 
     @Override
@@ -109,11 +125,13 @@ final class ClientsLoader extends URLClassLoader {
             return classPath.loadClass(name);
         }
         if (isReplaced(source, path)) {
-            throw new ClassNotFoundException(name + " is not in kafka-clients " + version
-                    + ", with which this test runs; the class path has it from another version");
+            throw new ClassNotFoundException(
+                    name + " is not in kafka-clients " + getName().substring(NAME.length())
+                            + ", with which this test runs; the class path has it from another version");
         }
         try {
-            byte[] bytes = files.read(source);
+            byte[] bytes =
+                    name.startsWith("org.apache.kafka.") ? ofKafka.apply(files.read(source)) : files.read(source);
             ProtectionDomain domain = domains.computeIfAbsent(locationOf(source, path), this::domainOf);
             return defineClass(name, bytes, 0, bytes.length, domain);
         } catch (IOException e) {

@@ -1,0 +1,79 @@
+package io.tidemark.junit5;
+
+import io.tidemark.backend.Capability;
+import io.tidemark.clients.time.ClientTime;
+import io.tidemark.errors.UnsupportedByBackendException;
+import io.tidemark.junit5.nested.ClientsLoader;
+import io.tidemark.junit5.nested.NestedInvocation;
+import io.tidemark.junit5.nested.NestedTestRun;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.platform.commons.support.AnnotationSupport;
+
+/** Runs a test with {@link ClientClock} in the class loader whose clients read {@link ClientTime}. Stateless. */
+final class ClientClockExtension implements NestedInvocation {
+    private static final Namespace NAMESPACE = Namespace.create(ClientClockExtension.class);
+
+    /** A test with another version of kafka-clients gets that version first, and the clock in a further nested run. */
+    @Override
+    public boolean needsNestedRun(ExtensionContext context) {
+        Combination combination =
+                MatrixInvocations.combinationOf(context.getUniqueId(), context.getRequiredTestMethod());
+        ClassLoader classPath = context.getRequiredTestClass().getClassLoader();
+        return !ClientTime.isReadByClients()
+                && (combination == null || !combination.client().isAnotherThanIn(classPath));
+    }
+
+    @Override
+    public void beforeTestExecution(ExtensionContext context) throws Exception {
+        if (ClientTime.isReadByClients()) {
+            // The root is that of the nested run, and is closed after the clients of the test.
+            context.getRoot().getStore(NAMESPACE).put(ClientTime.class, (StoredResource) ClientTime::reset);
+        }
+        NestedInvocation.super.beforeTestExecution(context);
+    }
+
+    @Override
+    public @Nullable Throwable runNested(ExtensionContext context) {
+        if (AnnotationSupport.isAnnotated(context.getRequiredTestMethod(), KillEverywhere.class)) {
+            return new ExtensionConfigurationException(KillInvocations.place(context.getRequiredTestMethod())
+                    + ": it cannot be combined with @ClientClock; use KillTest in a plain test instead");
+        }
+        TestRunState run = KafkaClusterExtension.runOf(context);
+        try {
+            KafkaClusterExtension.plainScopeOf(context)
+                    .allInReach()
+                    .forEach(cluster -> cluster.require(Capability.ADVANCE_CLOCK));
+        } catch (UnsupportedByBackendException e) {
+            return run.reported(e);
+        }
+        NestedInvocation.requireLauncher("@ClientClock");
+        ClockedClasses classes = context.getRoot()
+                .getStore(NAMESPACE)
+                .getOrComputeIfAbsent(
+                        context.getRequiredTestClass().getClassLoader(),
+                        classPath -> new ClockedClasses(ClientsLoader.withClock(classPath)),
+                        ClockedClasses.class);
+        return classes.run(context);
+    }
+
+    /** The loader for all tests of a run. It has one clock. */
+    private record ClockedClasses(ClientsLoader loader) implements StoredResource {
+        synchronized @Nullable Throwable run(ExtensionContext context) {
+            return new NestedTestRun(context, loader).failure();
+        }
+
+        @Override
+        public void close() {
+            try {
+                loader.close();
+            } catch (IOException e) {
+                throw new UncheckedIOException("Cannot close the jars of the tests with @ClientClock", e);
+            }
+        }
+    }
+}
