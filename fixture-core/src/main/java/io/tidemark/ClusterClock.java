@@ -36,8 +36,8 @@ public final class ClusterClock {
     }
 
     /**
-     * Returns a clock whose {@link #advance} also advances the time of all Kafka clients of the test, after that of the
-     * nodes. Their timeouts, back-offs, automatic commits and timestamps follow it until the test ends. The clients' time
+     * Returns a clock whose {@link #advance} also advances the time of all Kafka clients of the test.
+     * Their timeouts, back-offs, automatic commits and timestamps follow it until the test ends. The time
      * passes in up to 100 steps of at least 5 seconds, so that they can poll and send heartbeats in between.
      *
      * <pre>{@code
@@ -89,6 +89,15 @@ public final class ClusterClock {
         }
         UnfinishedWork work = new UnfinishedWork(cluster.members(), control);
         work.awaitDone();
+        if (movesClients) {
+            ClientTime.advance(by.toMillis(), stepMs -> {
+                clock.advance(stepMs);
+                cluster.view();
+            });
+            cluster.faultLog().add("clock", "advanced by " + by + ", with that of clients");
+            work.awaitDone();
+            return;
+        }
         Duration first = by.compareTo(FIRST_STEP) > 0 ? FIRST_STEP : by;
         clock.advance(first.toMillis());
         cluster.faultLog().add("clock", "advanced by " + by);
@@ -96,10 +105,6 @@ public final class ClusterClock {
         if (by.compareTo(first) > 0) {
             clock.advance(by.minus(first).toMillis());
             work.awaitDone();
-        }
-        if (movesClients) {
-            cluster.faultLog().add("clock of clients", "advanced by " + by);
-            ClientTime.advance(by.toMillis(), cluster::view);
         }
     }
 

@@ -11,4 +11,12 @@ public interface DelayedOperation {
      * @param isExpired true if the operation timed out before it was ready
      */
     void onComplete(boolean isExpired);
+
+    /**
+     * Returns true if time by which a test advances the clock counts towards the timeout. That is only right for an
+     * operation whose timeout is no failure.
+     */
+    default boolean followsAdvancedClock() {
+        return false;
+    }
 }

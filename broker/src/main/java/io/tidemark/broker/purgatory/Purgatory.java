@@ -44,7 +44,10 @@ public final class Purgatory<K> {
             watchers.computeIfAbsent(key, k -> new LinkedHashSet<>()).add(entry);
         }
         size++;
-        entry.timer = loop.scheduleTimeout(timeoutMs, () -> complete(entry, true));
+        Runnable expiry = () -> complete(entry, true);
+        entry.timer = operation.followsAdvancedClock()
+                ? loop.schedule(timeoutMs, expiry)
+                : loop.scheduleTimeout(timeoutMs, expiry);
     }
 
     /**

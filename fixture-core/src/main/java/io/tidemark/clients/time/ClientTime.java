@@ -9,6 +9,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
+import java.util.function.LongConsumer;
 
 /**
  * Replaces the JDK's methods for time and for waits with a timeout in Kafka's classes. Each method has the name and the
@@ -42,15 +43,15 @@ public final class ClientTime {
     /**
      * Advances the clock in steps. After each one, the clients do what has become due.
      *
-     * @param awaitBrokers returns when the brokers have had a turn to answer
+     * @param advanceBrokers advances the clock of the brokers by a step, and returns when they have had a turn to answer
      */
-    public static void advance(long ms, Runnable awaitBrokers) {
+    public static void advance(long ms, LongConsumer advanceBrokers) {
         long stepMs = Math.max(STEP_MS, ms / MOST_STEPS);
         THREADS.awaitTurn();
         for (long leftMs = ms; leftMs > 0; leftMs -= stepMs) {
+            advanceBrokers.accept(Math.min(stepMs, leftMs));
             CLOCK.advance(Math.min(stepMs, leftMs));
             THREADS.awaitTurn();
-            awaitBrokers.run();
         }
     }
 

@@ -273,4 +273,10 @@ final class FetchOperation implements DelayedOperation {
     }
 
     private record Found(@Nullable HostedPartition partition, ErrorCode error) {}
+
+    /** A client whose clock advances too would otherwise take the waiting fetch for lost. */
+    @Override
+    public boolean followsAdvancedClock() {
+        return true;
+    }
 }

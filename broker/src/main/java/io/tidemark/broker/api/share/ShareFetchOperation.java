@@ -201,4 +201,10 @@ final class ShareFetchOperation implements DelayedOperation {
             context.respond(message.setAcquisitionLockTimeoutMs(lockMs));
         }
     }
+
+    /** A client whose clock advances too would otherwise take the waiting fetch for lost. */
+    @Override
+    public boolean followsAdvancedClock() {
+        return true;
+    }
 }
