@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterNode;
+import io.tidemark.ClusterRecording;
 import io.tidemark.LinkFault;
 import io.tidemark.OpenTransaction;
 import io.tidemark.backend.Capability;
@@ -646,6 +647,19 @@ abstract class AnyBackend extends ThreeBrokers {
                 .from(folder.resolve("saved"))
                 .start()) {
             assertThat(another.partition(topic, 0)).eventually().hasHighWatermark(1);
+        }
+    }
+
+    @Test
+    @Needs(Capability.RECORD)
+    void aRecordingStartsAnotherCluster(@TempDir Path folder) throws Exception {
+        String topic = ledBy(2);
+        assertServes(topic, 1);
+
+        ClusterRecording recording = ClusterRecording.save(cluster, folder.resolve("cluster.zip"));
+
+        try (Cluster opened = recording.open(recording.length())) {
+            assertThat(opened.partition(topic, 0)).hasLeader(2).hasHighWatermark(1);
         }
     }
 }

@@ -47,5 +47,7 @@ public enum Capability {
      * Remove the last of the controllers with which the cluster has started. Brokers of Apache Kafka only look for
      * controllers at the addresses in their configuration, so they would not find the others.
      */
-    REPLACE_CONTROLLERS
+    REPLACE_CONTROLLERS,
+    /** Save the history of the cluster, to open any instant of it later. */
+    RECORD
 }

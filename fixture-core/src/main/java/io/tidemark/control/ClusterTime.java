@@ -36,6 +36,12 @@ public final class ClusterTime {
         tellNodes();
     }
 
+    /** Sets the wall time, in milliseconds since 1970. Running timers do not change. */
+    public synchronized void set(long wallTimeMs) {
+        clock.follow(wallTimeMs - System.currentTimeMillis(), clock.pushedMs());
+        tellNodes();
+    }
+
     /** Resets the wall time to the system's. Running timers do not change. */
     public synchronized void reset() {
         clock.reset();

@@ -11,12 +11,19 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Collection;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.stream.Stream;
 
 /** A folder that contains the data folders of all nodes of a cluster, and from which a cluster can start. */
 public record ClusterFolder(Path root) {
-    private static final String META = "meta.properties";
+    /** The names of the nodes' folders, without the ids. */
+    public static final String BROKER = "broker-";
+
+    public static final String CONTROLLER = "controller-";
+    public static final String META = "meta.properties";
+
+    private static final String TIME = "time.ms";
 
     /**
      * Copies the data folders of nodes into this folder. The nodes must not run meanwhile. Files that vanish during the
@@ -61,6 +68,21 @@ public record ClusterFolder(Path root) {
         } catch (IOException e) {
             throw new ClusterException(
                     "Could not copy the cluster out of [" + root + "]: " + e + "; is there space for it?", e);
+        }
+    }
+
+    /** Sets the time that the clock of a cluster shows when it starts with this data, in milliseconds since 1970. */
+    public void setTimeMs(long timeMs) throws IOException {
+        Files.writeString(root.resolve(TIME), Long.toString(timeMs));
+    }
+
+    /** Returns the time of {@link #setTimeMs}; empty if a cluster starts at the system's time. */
+    public OptionalLong timeMs() {
+        Path file = root.resolve(TIME);
+        try {
+            return Files.exists(file) ? OptionalLong.of(Long.parseLong(Files.readString(file))) : OptionalLong.empty();
+        } catch (IOException | NumberFormatException e) {
+            throw new ClusterException("Could not read the time in [" + file + "]: " + e, e);
         }
     }
 

@@ -97,8 +97,20 @@ public final class ReplicaFiles {
     /** Returns the records of one segment, without transaction markers. */
     public static List<ReplicaRecord> recordsOfSegment(Path folder, long baseOffset) {
         List<ReplicaRecord> records = new ArrayList<>();
-        forEachBatchOf(folder.resolve(nameOf(baseOffset) + SEGMENT_SUFFIX), batch -> addRecords(batch, records));
+        forEachBatchOf(segment(folder, baseOffset), batch -> addRecords(batch, records));
         return records;
+    }
+
+    /** Returns the size of all segments, without their indexes. */
+    public static long sizeInBytes(Path folder) {
+        return segments(folder).stream()
+                .mapToLong(segment -> segment.toFile().length())
+                .sum();
+    }
+
+    /** Returns the segment file whose first record has this offset. It need not exist. */
+    public static Path segment(Path folder, long baseOffset) {
+        return folder.resolve(nameOf(baseOffset) + SEGMENT_SUFFIX);
     }
 
     /** Returns the size of each file by name, grouped by the base offset of its segment. */

@@ -19,6 +19,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,7 @@ public final class ClusterJournal {
 
     private final LongSupplier clockMs;
     private final Map<Replica, ReplicaTrack> tracks = new TreeMap<>();
+    private final Map<TopicPartition, HighWatermarks> highWatermarks = new ConcurrentHashMap<>();
     private final Deque<JournalEntry> connections = new ArrayDeque<>();
     private final Deque<JournalEntry> lines = new ArrayDeque<>();
     private final Deque<JournalEntry> refusals = new ArrayDeque<>();
@@ -60,7 +62,7 @@ public final class ClusterJournal {
         this.clockMs = clockMs;
     }
 
-    /** Records what a node reports. Internal topics are ignored, and further replicas once 300 are recorded. */
+    /** Records what a node reports. Replicas of internal topics have no history, nor do those after the first 300. */
     public void add(int nodeId, Journaled event) {
         if (event instanceof ReplicaChanged change) {
             addReplica(nodeId, change);
@@ -112,6 +114,9 @@ public final class ClusterJournal {
 
     private void addReplica(int brokerId, ReplicaChanged change) {
         TopicPartition partition = change.partition();
+        if (change.leads()) {
+            highWatermarks(partition).add(clockMs.getAsLong(), change.highWatermark());
+        }
         if (!partition.topic().startsWith("__")) {
             ReplicaTrack track = track(new Replica(partition.topic(), partition.partition(), brokerId));
             if (track != null) {
@@ -179,7 +184,13 @@ public final class ClusterJournal {
     /** Removes the histories of all replicas and the metrics of clients, for example after a reset. */
     public synchronized void forgetHistories() {
         tracks.clear();
+        highWatermarks.clear();
         metrics.clear();
+    }
+
+    /** Returns the high watermarks that a partition has had, also one of an internal topic. */
+    public HighWatermarks highWatermarks(TopicPartition partition) {
+        return highWatermarks.computeIfAbsent(partition, key -> new HighWatermarks());
     }
 
     /** Returns the histories of all replicas, sorted by topic, partition and broker. */

@@ -33,8 +33,6 @@ import java.util.stream.IntStream;
  */
 final class ClusterLayout implements AutoCloseable {
     private static final String HOST = ClusterListeners.HOST;
-    private static final String BROKER_FOLDER = "broker-";
-    private static final String CONTROLLER_FOLDER = "controller-";
 
     private final ClusterSpec spec;
     private final String clusterId;
@@ -53,10 +51,11 @@ final class ClusterLayout implements AutoCloseable {
         this.files = files;
         this.security = security;
         this.firstBrokerIds = idsOf(
-                BROKER_FOLDER, IntStream.rangeClosed(1, spec.brokers()).boxed().toList());
+                ClusterFolder.BROKER,
+                IntStream.rangeClosed(1, spec.brokers()).boxed().toList());
         this.firstVoterIds = spec.combined()
                 ? firstBrokerIds.stream().limit(spec.controllers()).collect(Collectors.toCollection(TreeSet::new))
-                : idsOf(CONTROLLER_FOLDER, spec.controllerIds());
+                : idsOf(ClusterFolder.CONTROLLER, spec.controllerIds());
     }
 
     /**
@@ -83,9 +82,9 @@ final class ClusterLayout implements AutoCloseable {
     /** Returns the names of the data folders of the first nodes. */
     List<String> folders() {
         List<String> folders = new ArrayList<>();
-        firstBrokerIds.forEach(id -> folders.add(BROKER_FOLDER + id));
+        firstBrokerIds.forEach(id -> folders.add(ClusterFolder.BROKER + id));
         if (!spec.combined()) {
-            firstVoterIds.forEach(id -> folders.add(CONTROLLER_FOLDER + id));
+            firstVoterIds.forEach(id -> folders.add(ClusterFolder.CONTROLLER + id));
         }
         return folders;
     }
@@ -112,7 +111,7 @@ final class ClusterLayout implements AutoCloseable {
                 () -> specOf(id),
                 true,
                 reserveBroker(id),
-                files.ofNode(BROKER_FOLDER + id),
+                files.ofNode(ClusterFolder.BROKER + id),
                 spec.startTimeout());
     }
 
@@ -122,7 +121,7 @@ final class ClusterLayout implements AutoCloseable {
                 () -> specOf(id),
                 false,
                 ClusterListeners.ofController(controllerPort(id)),
-                files.ofNode(CONTROLLER_FOLDER + id),
+                files.ofNode(ClusterFolder.CONTROLLER + id),
                 spec.startTimeout());
     }
 
@@ -209,7 +208,7 @@ final class ClusterLayout implements AutoCloseable {
         properties.put(BrokerConfigs.CLUSTER_ID, clusterId);
         properties.put(
                 BrokerConfigs.LOG_DIRS,
-                files.ofNode((listeners != null ? BROKER_FOLDER : CONTROLLER_FOLDER) + id)
+                files.ofNode((listeners != null ? ClusterFolder.BROKER : ClusterFolder.CONTROLLER) + id)
                         .toString());
         properties.put(BrokerConfigs.CONTROLLER_LISTENER_NAMES, ListenerNames.CONTROLLER);
         // Without a login, nodes would have no other rights on controllers than anonymous clients.

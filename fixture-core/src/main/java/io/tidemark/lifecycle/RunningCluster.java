@@ -112,7 +112,9 @@ public final class RunningCluster {
     private void bringUp() {
         long deadline = System.nanoTime() + spec.startTimeout().toNanos();
         if (spec.source() != null) {
-            new ClusterFolder(spec.source()).copyTo(layout.folders(), files);
+            ClusterFolder source = new ClusterFolder(spec.source());
+            source.copyTo(layout.folders(), files);
+            source.timeMs().ifPresent(timeMs -> control.clock().set(timeMs));
         }
         nodes.add(
                 existing == null

@@ -57,6 +57,8 @@ public final class FixtureDefaults {
         values.put("controller.quorum.fetch.timeout.ms", "1000");
         // A follower soon retries when the new leader is not ready yet.
         values.put("replica.fetch.backoff.ms", "20");
+        // The evidence and recordings read the metadata log from its start, also after a test has let weeks pass.
+        values.put("metadata.max.retention.ms", "-1");
         // Index files are preallocated: small ones save disk space.
         values.put("log.index.size.max.bytes", "1048576");
         // If more clients than this connect at once, the system drops some connections, and their clients only retry a

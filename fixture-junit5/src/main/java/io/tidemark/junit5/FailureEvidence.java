@@ -1,8 +1,13 @@
 package io.tidemark.junit5;
 
 import io.tidemark.Cluster;
+import io.tidemark.ClusterRecording;
+import io.tidemark.errors.ClusterException;
+import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.evidence.Evidence;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -13,6 +18,8 @@ import org.slf4j.LoggerFactory;
 final class FailureEvidence {
     private static final Logger LOG = LoggerFactory.getLogger(FailureEvidence.class);
     private static final String DIRECTORY = "tidemark.evidence.directory";
+    private static final String RECORDING_BYTES = "tidemark.evidence.recording.bytes";
+    private static final long DEFAULT_RECORDING_BYTES = 16 * 1024 * 1024;
     private static final String OFF = "off";
 
     private FailureEvidence() {}
@@ -41,13 +48,35 @@ final class FailureEvidence {
             return told;
         }
         try {
-            Path page = evidence.writeTo(
-                    Path.of(directory, name.folder()), number == 0 ? "cluster" : "cluster-" + (number + 1));
+            String fileName = number == 0 ? "cluster" : "cluster-" + (number + 1);
+            Path page = evidence.writeTo(Path.of(directory, name.folder()), fileName);
             LOG.info("{} failed; the state of its cluster is in {}", title, page.toUri());
-            return told + "More in " + page.toUri();
+            return told + "More in " + page.toUri() + record(context, cluster, page.resolveSibling(fileName + ".zip"));
         } catch (UncheckedIOException e) {
             LOG.warn("Cannot write the evidence of the failed test {}", title, e);
             return told;
+        }
+    }
+
+    /** Saves the history of the cluster, and returns a line that says how to open it, or why there is none. */
+    private static String record(ExtensionContext context, Cluster cluster, Path file) {
+        try {
+            Files.deleteIfExists(file);
+            long mostBytes = context.getConfigurationParameter(RECORDING_BYTES)
+                    .map(Long::parseLong)
+                    .orElse(DEFAULT_RECORDING_BYTES);
+            return mostBytes == 0
+                    ? ""
+                    : ClusterRecording.saveUpTo(mostBytes, cluster, file)
+                            .map(saved -> "\nOpen the cluster at any instant: java -jar tidemark.jar --open " + file
+                                    + " --at +" + saved.length().toMillis() + "ms")
+                            .orElse("\nNo recording was saved: the logs exceed " + RECORDING_BYTES + "=" + mostBytes);
+        } catch (UnsupportedByBackendException e) {
+            return "";
+        } catch (NumberFormatException e) {
+            return "\nNo recording was saved: " + RECORDING_BYTES + " must be a number of bytes. " + e.getMessage();
+        } catch (IOException | ClusterException e) {
+            return "\nNo recording was saved: " + e.getMessage();
         }
     }
 

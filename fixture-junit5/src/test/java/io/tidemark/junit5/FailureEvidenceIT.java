@@ -4,6 +4,7 @@ import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
+import io.tidemark.ClusterRecording;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +45,10 @@ class FailureEvidenceIT {
                 .doesNotContain("http-equiv", "<script", "src=");
         assertThat(Files.readString(page.resolveSibling("cluster.txt")))
                 .contains("TOPIC orders: created", "0 (epoch 0) order-3=<30> & more", "BROKER broker 1: fenced");
+        ClusterRecording recording = ClusterRecording.read(page.resolveSibling("cluster.zip"));
+        try (Cluster opened = recording.open(recording.length())) {
+            assertThat(opened.partition("orders", 0)).hasLeader(2).hasHighWatermark(1);
+        }
     }
 
     @KafkaCluster(seed = 77, brokers = 2, topics = @Topic(name = "orders"))

@@ -82,6 +82,7 @@ class CapabilityTableTest {
             case REQUEST_FAULTS -> "cause faults on requests and responses";
             case ADVANCE_CLOCK -> "advance the clock";
             case SKEW_CLOCK -> "make the clock of one node wrong";
+            case RECORD -> "save a recording of the cluster";
             case REPLACE_CONTROLLERS -> "remove the last of the first controllers";
         };
     }

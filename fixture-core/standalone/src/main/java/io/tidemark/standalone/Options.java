@@ -2,10 +2,13 @@ package io.tidemark.standalone;
 
 import io.tidemark.Cluster;
 import io.tidemark.security.Security;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The command line of the program.
@@ -15,13 +18,15 @@ import java.util.List;
  * @param httpHost the host name or address at which the program receives HTTP requests
  * @param httpPort the port for them; 0 for any free port
  * @param stopsWithInput true if the program stops when its standard input ends
+ * @param recording the recording to open, or null
  */
 record Options(
         Cluster.Builder cluster,
         List<PublishedAddress> published,
         String httpHost,
         int httpPort,
-        boolean stopsWithInput) {
+        boolean stopsWithInput,
+        @Nullable OpenedRecording recording) {
     static final String USAGE = """
             Usage: java -jar tidemark.jar [OPTION]...
               --brokers N              the number of brokers; default 1
@@ -32,6 +37,8 @@ record Options(
                                        and the others at the ports after it; can be repeated with other ports
               --security NAME          makes clients log in, for example PLAIN or SCRAM_SHA_512_TLS; default NONE
               --user NAME[:PASSWORD]   a user, by default with the password NAME-secret; can be repeated
+              --open FILE              starts with the state in a recording, which a failed test leaves as cluster.zip
+              --at +TIMEms             the instant of the recording, as its evidence shows it; default: its end
               --http-port PORT         the port of the HTTP control interface; default: any free port
               --http-host HOST         the address of the HTTP control interface; default 127.0.0.1
               --stop-with-input        stops when the standard input ends, for example because its parent was killed
@@ -42,7 +49,13 @@ record Options(
 
     /** @throws IllegalArgumentException if an option is unknown, incomplete or has an invalid value */
     static Options parse(List<String> arguments) {
-        Cluster.Builder cluster = Cluster.builder();
+        return parse(arguments, Cluster.builder());
+    }
+
+    /** @param cluster gets the settings of the cluster */
+    static Options parse(List<String> arguments, Cluster.Builder cluster) {
+        Path file = null;
+        Duration at = null;
         List<PublishedAddress> published = new ArrayList<>();
         String httpHost = LOOPBACK;
         int httpPort = 0;
@@ -58,17 +71,27 @@ record Options(
                 case "--publish" -> publish(cluster, published, value(option, rest));
                 case "--security" -> cluster.security(security(value(option, rest)));
                 case "--user" -> addUser(cluster, value(option, rest));
+                case "--open" -> file = Path.of(value(option, rest));
+                case "--at" -> at = OpenedRecording.time(value(option, rest));
                 case "--http-port" -> httpPort = port(option, value(option, rest));
                 case "--http-host" -> httpHost = value(option, rest);
                 case "--stop-with-input" -> stopsWithInput = true;
                 default -> throw new IllegalArgumentException("Unknown option [" + option + "]");
             }
         }
-        return new Options(cluster, List.copyOf(published), httpHost, httpPort, stopsWithInput);
+        if (file == null && at != null) {
+            throw new IllegalArgumentException("Option --at needs a recording: add --open FILE");
+        }
+        OpenedRecording recording = file == null ? null : new OpenedRecording(file, at, arguments);
+        return new Options(cluster, List.copyOf(published), httpHost, httpPort, stopsWithInput, recording);
     }
 
     /** Starts the cluster. */
     Cluster start() {
+        return recording == null ? startNodes() : recording.start();
+    }
+
+    Cluster startNodes() {
         return published.isEmpty() ? cluster.start() : cluster.start(PublishedAddress.backend(published));
     }
 

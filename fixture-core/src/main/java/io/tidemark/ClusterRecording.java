@@ -1,0 +1,187 @@
+package io.tidemark;
+
+import io.tidemark.backend.Capability;
+import io.tidemark.broker.disk.TemporaryFolder;
+import io.tidemark.errors.ClusterException;
+import io.tidemark.files.ClusterFolder;
+import io.tidemark.node.Readiness;
+import io.tidemark.recording.RecordedInstant;
+import io.tidemark.recording.RecordingFile;
+import io.tidemark.recording.RecordingFile.Header;
+import io.tidemark.recording.RecordingWriter;
+import io.tidemark.state.TimelineEvent;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A file with the history of a cluster. A new cluster can start from any instant of it, with the committed records, the
+ * groups, the transactions and the leaders of that instant. A failed test leaves one in its evidence. Immutable.
+ *
+ * <pre>{@code
+ * try (Cluster opened = ClusterRecording.read(Path.of("cluster.zip")).open(Duration.ofMillis(1240))) {
+ *     new Billing(opened.bootstrapServers()).run();
+ * }
+ * }</pre>
+ */
+public final class ClusterRecording {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterRecording.class);
+
+    /** The configs that an opened cluster does not get: security and plugins need more than the file has. */
+    private static final Pattern NOT_OPENED =
+            Pattern.compile("(listener|ssl|sasl|delegation|tidemark\\.plugin)\\..*|.*\\.(class\\.name|assignors)");
+
+    private final Path file;
+    private final Header header;
+
+    private ClusterRecording(Path file, Header header) {
+        this.file = file;
+        this.header = header;
+    }
+
+    /**
+     * Saves the history of a cluster until now. The cluster continues to run, and an existing file is replaced.
+     *
+     * @throws ClusterException if the file cannot be written
+     * @throws UnsupportedOperationException if the nodes are not Tidemark's own
+     */
+    public static ClusterRecording save(Cluster cluster, Path file) {
+        return saveUpTo(Long.MAX_VALUE, cluster, file).orElseThrow();
+    }
+
+    /**
+     * Saves the history like {@link #save}, unless it is too large.
+     *
+     * @param mostBytes the limit for the logs of all partitions, without their copies
+     */
+    public static Optional<ClusterRecording> saveUpTo(long mostBytes, Cluster cluster, Path file) {
+        cluster.require(Capability.RECORD);
+        RecordingWriter writer = new RecordingWriter(cluster.members(), cluster.journal());
+        long endMs = cluster.wallTimeMs();
+        long startMs = cluster.timeline().stream()
+                .mapToLong(TimelineEvent::timestampMs)
+                .findFirst()
+                .orElse(endMs);
+        Header header = new Header(
+                cluster.clusterId(),
+                startMs,
+                endMs,
+                opened(cluster.running().spec().config()));
+        try {
+            return writer.write(header, file, mostBytes)
+                    ? Optional.of(new ClusterRecording(file, header))
+                    : Optional.empty();
+        } catch (IOException | UncheckedIOException e) {
+            throw new ClusterException("Cannot save the recording [" + file + "]: " + e, e);
+        }
+    }
+
+    /**
+     * Returns the recording in a file.
+     *
+     * @throws ClusterException if the file cannot be read or is no recording
+     */
+    public static ClusterRecording read(Path file) {
+        try (RecordingFile recording = new RecordingFile(file)) {
+            return new ClusterRecording(file, recording.header());
+        } catch (IOException | IllegalArgumentException e) {
+            throw new ClusterException(
+                    "Cannot read the recording [" + file + "]: " + e
+                            + ". Name the cluster.zip in the evidence of a failed test",
+                    e);
+        }
+    }
+
+    /** Returns the time of the first event by the cluster's clock. The evidence counts its times from it. */
+    public Instant start() {
+        return Instant.ofEpochMilli(header.startMs());
+    }
+
+    /** Returns the time from {@link #start} until the recording was saved. */
+    public Duration length() {
+        return Duration.ofMillis(header.endMs() - header.startMs());
+    }
+
+    /**
+     * Starts a cluster with the state of an instant, whose clock continues from there. All its brokers run, it has one
+     * controller and no security, and its leader epochs are higher. Records that were gone when the recording was saved
+     * are missing: the log and {@link Cluster#timeline()} have a warning for each such partition.
+     *
+     * @param at the time since {@link #start}, up to {@link #length}
+     * @throws IllegalArgumentException if the recording does not have this instant
+     * @throws ClusterException if the file is damaged, or the cluster does not start
+     */
+    public Cluster open(Duration at) {
+        return open(at, Cluster.Builder::start);
+    }
+
+    /**
+     * Starts a cluster like {@link #open(Duration)}, with more settings.
+     *
+     * @param start gets the builder with the recorded settings, adds its own, and starts the cluster
+     */
+    public Cluster open(Duration at, Function<Cluster.Builder, Cluster> start) {
+        if (at.isNegative() || at.compareTo(length()) > 0) {
+            throw new IllegalArgumentException("The recording [" + file + "] has no instant at [" + at.toMillis()
+                    + " ms]; expected 0 to " + length().toMillis() + " ms");
+        }
+        try (RecordingFile recording = new RecordingFile(file);
+                TemporaryFolder data = TemporaryFolder.create(Path.of(System.getProperty("java.io.tmpdir")))) {
+            RecordedInstant instant = written(recording, at, data.path());
+            Cluster.Builder builder =
+                    Cluster.builder().brokers(instant.brokerCount()).from(data.path());
+            opened(header.config()).forEach(builder::config);
+            // Clients have the system's time, which may be days later.
+            builder.config("log.message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE));
+            return ready(start.apply(builder), instant);
+        } catch (IOException e) {
+            throw new ClusterException("Cannot open the recording [" + file + "]: " + e.getMessage(), e);
+        }
+    }
+
+    private RecordedInstant written(RecordingFile recording, Duration at, Path folder) throws IOException {
+        try {
+            RecordedInstant instant =
+                    new RecordedInstant(recording, header.startMs() + at.toMillis(), new ClusterFolder(folder));
+            instant.write(header.clusterId());
+            return instant;
+        } catch (RuntimeException e) {
+            throw new IOException("it is damaged: " + e, e);
+        }
+    }
+
+    private static Map<String, String> opened(Map<String, String> config) {
+        Map<String, String> kept = new TreeMap<>(config);
+        kept.keySet().removeIf(NOT_OPENED.asMatchPredicate());
+        return kept;
+    }
+
+    private static Cluster ready(Cluster cluster, RecordedInstant instant) {
+        try {
+            Readiness.awaitNothing(
+                    () -> cluster.partitions().stream()
+                            .filter(partition -> partition.highWatermark().orElse(-1)
+                                    < instant.endOffsets().getOrDefault(partition.name(), 0L))
+                            .toList(),
+                    "Not all records of the recording can be read",
+                    cluster.members().timeoutMs());
+        } catch (RuntimeException e) {
+            cluster.close();
+            throw e;
+        }
+        instant.missing().forEach((partition, reason) -> {
+            LOG.warn("Partition {} may lack records of the opened instant: {}", partition, reason);
+            cluster.warn(partition, "may lack records of the opened instant: " + reason);
+        });
+        return cluster;
+    }
+}

@@ -1,0 +1,125 @@
+package io.tidemark.recording;
+
+import io.netty.buffer.ByteBufUtil;
+import io.tidemark.broker.metadata.PartitionRegistration;
+import io.tidemark.broker.metadata.TopicImage;
+import io.tidemark.broker.record.RecordBatch;
+import io.tidemark.broker.types.InternalTopics;
+import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.files.ReplicaFiles;
+import io.tidemark.journal.ClusterJournal;
+import io.tidemark.node.ClusterNodes;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/** Writes a {@link RecordingFile} of a cluster, which continues to run. Nodes may be down. */
+public final class RecordingWriter {
+    private final ClusterNodes nodes;
+    private final ClusterJournal journal;
+
+    /** The end of one copy of a log. The copy with the highest epoch, and then offset, has all committed records. */
+    private record LogEnd(Path folder, int leaderEpoch, long offset) {
+        static LogEnd of(Path folder) {
+            AtomicReference<LogEnd> end = new AtomicReference<>(new LogEnd(folder, -1, 0));
+            ReplicaFiles.forEachBatch(
+                    folder, batch -> end.set(new LogEnd(folder, batch.partitionLeaderEpoch(), batch.nextOffset())));
+            return Objects.requireNonNull(end.get());
+        }
+    }
+
+    public RecordingWriter(ClusterNodes nodes, ClusterJournal journal) {
+        this.nodes = nodes;
+        this.journal = journal;
+    }
+
+    /**
+     * Writes the file, unless the logs are too large.
+     *
+     * @param mostBytes the limit for one copy of each partition's log
+     * @return false if nothing was written
+     */
+    public boolean write(RecordingFile.Header header, Path file, long mostBytes) throws IOException {
+        Path metadata = newest(InternalTopics.CLUSTER_METADATA + "-0");
+        List<RecordBatch> batches = new ArrayList<>();
+        ReplicaFiles.forEachBatch(metadata, batches::add);
+        Collection<TopicImage> topics = RecordedMetadata.at(Long.MAX_VALUE, batches)
+                .image()
+                .topics()
+                .byName()
+                .values();
+        if (topics.stream().mapToLong(this::bytesOf).sum() > mostBytes) {
+            return false;
+        }
+        Files.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+        try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
+            zip.putNextEntry(new ZipEntry(RecordingFile.PROPERTIES));
+            header.writeTo(zip);
+            zip.putNextEntry(new ZipEntry(RecordingFile.METADATA));
+            batches.forEach(batch -> write(batch, zip));
+            for (TopicImage topic : topics) {
+                writeTopic(topic, zip);
+            }
+        }
+        return true;
+    }
+
+    private void writeTopic(TopicImage topic, ZipOutputStream zip) throws IOException {
+        for (Map.Entry<Integer, PartitionRegistration> entry :
+                topic.partitions().entrySet()) {
+            TopicPartition partition = new TopicPartition(topic.name(), entry.getKey());
+            String name = RecordingFile.nameOf(topic.id(), partition.partition());
+            // First, so that the log has all records below them.
+            zip.putNextEntry(new ZipEntry(name + RecordingFile.WATERMARKS));
+            zip.write(journal.highWatermarks(partition).toBytes());
+            zip.putNextEntry(new ZipEntry(name + RecordingFile.LOG));
+            int leader = entry.getValue().leader();
+            Path folder = nodes.brokerIds().contains(leader)
+                    ? nodes.broker(leader).directory().resolve(partition.toString())
+                    : newest(partition.toString());
+            ReplicaFiles.forEachBatch(folder, batch -> write(batch, zip));
+        }
+    }
+
+    static void write(RecordBatch batch, OutputStream out) {
+        try {
+            out.write(ByteBufUtil.getBytes(batch.bytes()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private long bytesOf(TopicImage topic) {
+        return topic.partitions().keySet().stream()
+                .mapToLong(number -> copies(topic.name() + "-" + number)
+                        .mapToLong(ReplicaFiles::sizeInBytes)
+                        .max()
+                        .orElse(0))
+                .sum();
+    }
+
+    private Path newest(String partition) {
+        return copies(partition)
+                .map(LogEnd::of)
+                .max(Comparator.comparingInt(LogEnd::leaderEpoch).thenComparingLong(LogEnd::offset))
+                .orElseThrow()
+                .folder();
+    }
+
+    private Stream<Path> copies(String partition) {
+        return nodes.all().stream().map(node -> node.directory().resolve(partition));
+    }
+}
