@@ -234,7 +234,7 @@ public final class ExactlyOnceRun implements AutoCloseable {
         int each = Math.max(LEAST_FOR_A_KILL, (settings.records - input.sent()) / (settings.kills + 1));
         for (int tries = 0; instances.killsAtWork() < wanted && tries < mostTries(); tries++) {
             awaitIdle(tries == 0 ? settings.patience : SETTLING);
-            WriteMoment moment = instances.moment(null);
+            WriteMoment moment = instances.nextMoment();
             gateways.arm(moment);
             input.sendCommitted(each);
             awaitMoment(moment);

@@ -26,6 +26,7 @@ final class Instances implements AutoCloseable {
     private final Predicate<Gateway> isAtWork;
     private final Consumer<String> note;
     private final Map<Integer, Life> running = new TreeMap<>();
+    private final WritePoints points = new WritePoints();
     private int kills;
     private int killsAtWork;
     private int moments;
@@ -46,6 +47,7 @@ final class Instances implements AutoCloseable {
         this.isAtWork = isAtWork;
         this.note = note;
         this.random = new SplittableRandom(settings.seed);
+        gateways.listen(points::onRequest);
     }
 
     /** Returns the number of kills. */
@@ -112,8 +114,13 @@ final class Instances implements AutoCloseable {
         finishKill(instance, moment.at());
     }
 
-    /** Returns the moment of the next kill, chosen by the seed. */
-    WriteMoment moment(@Nullable Gateway only) {
+    /** Returns the moment of the next kill of any instance: the kind of write at which it was killed least often. */
+    WriteMoment nextMoment() {
+        return points.next(settings.sink != null).map(WriteMoment::new).orElseGet(() -> moment(null));
+    }
+
+    /** Returns a moment that the seed chooses. */
+    private WriteMoment moment(@Nullable Gateway only) {
         moments++;
         if (settings.sink != null) {
             // With a sink, the only write to Kafka is the offset commit. Applications commit before or after their

@@ -27,7 +27,8 @@ public record SentRequest(ApiKey apiKey, String clientId) {
             ApiKey.DELETE_RECORDS,
             ApiKey.SHARE_ACKNOWLEDGE);
 
-    boolean isWrite() {
+    /** Returns true if the request writes output or commits offsets. */
+    public boolean isWrite() {
         return WRITES.contains(apiKey);
     }
 

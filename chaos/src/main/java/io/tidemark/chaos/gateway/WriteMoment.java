@@ -1,10 +1,12 @@
 package io.tidemark.chaos.gateway;
 
+import io.tidemark.broker.protocol.ApiKey;
 import org.jspecify.annotations.Nullable;
 
 /** A kill at a request with which an instance writes or commits, after it has fetched records of the run. */
 public final class WriteMoment extends KillMoment {
     private final @Nullable Gateway only;
+    private @Nullable ApiKey apiKey;
     private int writesToPass;
 
     /**
@@ -17,13 +19,24 @@ public final class WriteMoment extends KillMoment {
         this.writesToPass = writesToPass;
     }
 
+    /** Kills the first instance that writes at a point. Its number counts the requests from now on. */
+    public WriteMoment(KillPoint point) {
+        this(null, point.number() - 1, point.isAfterwards());
+        this.apiKey = point.apiKey();
+    }
+
     @Override
     boolean matches(Gateway gateway, SentRequest request) {
-        return (only == null || only == gateway) && request.isWrite() && gateway.hasFetchedOwn() && writesToPass-- <= 0;
+        return (only == null || only == gateway)
+                && request.isWrite()
+                && (apiKey == null || apiKey == request.apiKey())
+                && gateway.hasFetchedOwn()
+                && writesToPass-- <= 0;
     }
 
     /** Kills at the next write, without letting more of them through. */
     void killAtNextWrite() {
+        apiKey = null;
         writesToPass = 0;
     }
 }
