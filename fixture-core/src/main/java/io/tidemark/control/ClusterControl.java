@@ -10,6 +10,7 @@ import io.tidemark.broker.faults.event.NodeEvent;
 import io.tidemark.broker.faults.event.NodeEvent.DiskFaultTriggered;
 import io.tidemark.broker.faults.event.NodeEvent.Journaled;
 import io.tidemark.broker.faults.event.NodeEvent.LinkFaultTriggered;
+import io.tidemark.broker.faults.event.NodeEvent.MessageObserved;
 import io.tidemark.broker.faults.event.NodeEvent.NodeFailed;
 import io.tidemark.broker.faults.event.NodeEvent.RequestFaultTriggered;
 import io.tidemark.broker.faults.event.NodeListener;
@@ -175,6 +176,8 @@ public final class ClusterControl {
                 journal.add(nodeId, journaled);
             } else if (event instanceof RequestFaultTriggered triggered) {
                 requestFaults.onTriggered(nodeId, triggered);
+            } else if (event instanceof MessageObserved observed) {
+                requestFaults.onObserved(nodeId, observed);
             } else if (event instanceof LinkFaultTriggered triggered) {
                 links.onTriggered(triggered);
             } else if (event instanceof DiskFaultTriggered triggered) {

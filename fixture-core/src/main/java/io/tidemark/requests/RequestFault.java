@@ -154,7 +154,7 @@ public final class RequestFault implements AutoCloseable {
     }
 
     private void release(HeldRequest request) {
-        registry.release(request.nodeId(), this, request.id());
+        registry.release(request.nodeId(), spec.id(), request.id());
     }
 
     /** Releases the request or answer that has been held for the longest time. Returns false if none is being held. */

@@ -5,7 +5,9 @@ import io.tidemark.broker.faults.control.FaultCommand.DeclareRequestFault;
 import io.tidemark.broker.faults.control.FaultCommand.HealRequestFault;
 import io.tidemark.broker.faults.control.FaultCommand.RefuseConnections;
 import io.tidemark.broker.faults.control.FaultCommand.ReleaseRequest;
+import io.tidemark.broker.faults.event.NodeEvent.MessageObserved;
 import io.tidemark.broker.faults.event.NodeEvent.RequestFaultTriggered;
+import io.tidemark.broker.faults.request.RequestFaultSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,6 +34,7 @@ public final class RequestFaultRegistry {
     /** The faults that are not healed, by id, in the order in which they were declared. */
     private final Map<Long, RequestFault> faults = new ConcurrentSkipListMap<>();
 
+    private final Map<Long, RequestObserver> observers = new ConcurrentHashMap<>();
     private final Set<Integer> refusing = ConcurrentHashMap.newKeySet();
     private final AtomicLong lastId = new AtomicLong();
 
@@ -87,8 +90,28 @@ public final class RequestFaultRegistry {
         faults.remove(fault.spec().id());
     }
 
-    void release(int nodeId, RequestFault fault, long heldRequestId) {
-        commands.send(nodeId, new ReleaseRequest(fault.spec().id(), heldRequestId));
+    void release(int nodeId, long faultId, long heldRequestId) {
+        commands.send(nodeId, new ReleaseRequest(faultId, heldRequestId));
+    }
+
+    /** An observer is no fault: it stays when all faults are healed. */
+    void add(RequestObserver observer, RequestFaultSpec spec) {
+        observers.put(spec.id(), observer);
+        commands.begin(observer, new DeclareRequestFault(spec));
+    }
+
+    void remove(RequestObserver observer, long id) {
+        commands.end(observer, new HealRequestFault(id));
+        awaitEvents();
+        observers.remove(id);
+    }
+
+    /** Called when a node has sent a copy of a request or of an answer. */
+    public void onObserved(int nodeId, MessageObserved event) {
+        RequestObserver observer = observers.get(event.faultId());
+        if (observer != null) {
+            observer.onObserved(nodeId, event);
+        }
     }
 
     /** Called when a node has applied a fault to a request. */

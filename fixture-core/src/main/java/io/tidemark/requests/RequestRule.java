@@ -2,7 +2,9 @@ package io.tidemark.requests;
 
 import io.tidemark.broker.faults.request.AnswerAction;
 import io.tidemark.broker.faults.request.ConnectionAction;
+import io.tidemark.broker.faults.request.DeliveryAction;
 import io.tidemark.broker.faults.request.FetchAction;
+import io.tidemark.broker.faults.request.ObserveAction;
 import io.tidemark.broker.faults.request.RequestAction;
 import io.tidemark.broker.faults.request.RequestFaultSpec;
 import io.tidemark.broker.faults.request.RequestScope;
@@ -193,6 +195,11 @@ public final class RequestRule {
         return with(trigger.most(positive(most, "times")));
     }
 
+    /** Applies the fault only to the first {@code most} matching requests of each client id, for each API and node. */
+    public RequestRule timesForEachClient(int most) {
+        return with(trigger.mostOfEachClient(positive(most, "times")));
+    }
+
     /** Applies the fault only to the n-th matching request, counted from 1. */
     public RequestRule onNumber(int n) {
         return with(trigger.skip(positive(n, "number") - 1L).most(1));
@@ -359,6 +366,48 @@ public final class RequestRule {
      */
     public RequestFault answerOutOfOrder() {
         return on(ApiKey.FETCH).declare("answer out of order", new FetchAction.ReverseBatches());
+    }
+
+    /** Answers each fetch with only the next record of one partition. A compressed batch stays whole. */
+    public RequestFault answerOneRecord() {
+        return on(ApiKey.FETCH).declare("answer one record", new DeliveryAction.OneRecord());
+    }
+
+    /** Answers each fetch with one batch for each record. A compressed batch stays whole. */
+    public RequestFault splitBatches() {
+        return on(ApiKey.FETCH).declare("split batches", new DeliveryAction.SmallBatches());
+    }
+
+    /** Delays those answers to fetches that have records. */
+    public RequestFault delayRecords(Duration by) {
+        return on(ApiKey.FETCH).declare("delay records by " + by, new DeliveryAction.Late(by.toMillis()));
+    }
+
+    /** Answers fetches without the records of the rule's topic or partition. Other partitions are not affected. */
+    public RequestFault withholdRecords() {
+        return on(ApiKey.FETCH).declare("withhold records", new FetchAction.WithholdRecords(0));
+    }
+
+    /** Passes a copy of each request and of its answer to a listener. The rule must have no trigger such as {@link #once}. */
+    public RequestObserver observe(Consumer<ObservedMessage> listener) {
+        return observe(listener, false);
+    }
+
+    private RequestObserver observe(Consumer<ObservedMessage> listener, boolean holds) {
+        if (!trigger.equals(Trigger.always(trigger.seed()))) {
+            throw new IllegalStateException("Cannot observe [" + this
+                    + "]: an observer gets all matching requests; count them in its listener");
+        }
+        RequestFaultRegistry registry = context.registry();
+        long id = registry.nextId();
+        RequestObserver observer = new RequestObserver(registry, id, listener);
+        registry.add(observer, new RequestFaultSpec(id, scope, trigger, new ObserveAction(holds)));
+        return observer;
+    }
+
+    /** Like {@link #observe(Consumer)}, but each request and each answer waits until the listener has returned. */
+    public RequestObserver intercept(Consumer<ObservedMessage> listener) {
+        return observe(listener, true);
     }
 
     RequestFault declare(String what, RequestAction action) {

@@ -3,11 +3,8 @@ package io.tidemark.junit5;
 import io.tidemark.backend.Capability;
 import io.tidemark.clients.time.ClientTime;
 import io.tidemark.errors.UnsupportedByBackendException;
-import io.tidemark.junit5.nested.ClientsLoader;
 import io.tidemark.junit5.nested.NestedInvocation;
 import io.tidemark.junit5.nested.NestedTestRun;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -52,28 +49,11 @@ final class ClientClockExtension implements NestedInvocation {
             return run.reported(e);
         }
         NestedInvocation.requireLauncher("@ClientClock");
-        ClockedClasses classes = context.getRoot()
-                .getStore(NAMESPACE)
-                .getOrComputeIfAbsent(
-                        context.getRequiredTestClass().getClassLoader(),
-                        classPath -> new ClockedClasses(ClientsLoader.withClock(classPath)),
-                        ClockedClasses.class);
-        return classes.run(context);
-    }
-
-    /** The loader for all tests of a run. It has one clock. */
-    private record ClockedClasses(ClientsLoader loader) implements StoredResource {
-        synchronized @Nullable Throwable run(ExtensionContext context) {
-            return new NestedTestRun(context, loader).failure();
-        }
-
-        @Override
-        public void close() {
-            try {
-                loader.close();
-            } catch (IOException e) {
-                throw new UncheckedIOException("Cannot close the jars of the tests with @ClientClock", e);
-            }
+        ClassLoader classes =
+                run.classPathWithClock(context.getRequiredTestClass().getClassLoader());
+        // The loader has one clock.
+        synchronized (classes) {
+            return new NestedTestRun(context, classes).failure();
         }
     }
 }

@@ -3,6 +3,7 @@ package io.tidemark.junit5;
 import io.tidemark.Cluster;
 import io.tidemark.broker.acl.ResourceType;
 import io.tidemark.settings.BackendType;
+import io.tidemark.settings.NearMisses;
 import io.tidemark.settings.TopicSpec;
 import java.time.Duration;
 import java.util.Arrays;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
  *     other
  * @param settings configures the cluster
  * @param extension the {@link ClusterExtension} that declares it, or null; it is notified when the cluster starts
+ * @param nearMisses what to do if a test on it has passed only by luck
  */
 record ClusterDeclaration(
         String name,
@@ -33,7 +35,8 @@ record ClusterDeclaration(
         boolean shared,
         boolean onParameter,
         Consumer<Cluster.Builder> settings,
-        @Nullable ExtensionCluster extension) {
+        @Nullable ExtensionCluster extension,
+        NearMisses nearMisses) {
 
     static ClusterDeclaration of(KafkaCluster annotation, String place, String fallbackName, boolean aside) {
         return new ClusterDeclaration(
@@ -43,7 +46,8 @@ record ClusterDeclaration(
                 annotation.shared(),
                 aside,
                 builder -> apply(annotation, builder),
-                null);
+                null,
+                annotation.nearMisses());
     }
 
     /** Returns place and name for error messages. */
@@ -52,19 +56,20 @@ record ClusterDeclaration(
     }
 
     ClusterDeclaration at(String otherPlace) {
-        return new ClusterDeclaration(name, otherPlace, systemProperty, shared, onParameter, settings, extension);
+        return new ClusterDeclaration(
+                name, otherPlace, systemProperty, shared, onParameter, settings, extension, nearMisses);
     }
 
     ClusterDeclaration with(Consumer<Cluster.Builder> more) {
         return new ClusterDeclaration(
-                name, place, systemProperty, shared, onParameter, settings.andThen(more), extension);
+                name, place, systemProperty, shared, onParameter, settings.andThen(more), extension, nearMisses);
     }
 
     /** Returns the same declaration with another default backend. */
     ClusterDeclaration on(BackendType defaultBackend) {
         Consumer<Cluster.Builder> first = builder -> builder.backend(defaultBackend);
         return new ClusterDeclaration(
-                name, place, systemProperty, shared, onParameter, first.andThen(settings), extension);
+                name, place, systemProperty, shared, onParameter, first.andThen(settings), extension, nearMisses);
     }
 
     /** Starts the cluster, or takes a shared one. Closing the lease closes the cluster or gives it back. */

@@ -1,9 +1,11 @@
 package io.tidemark.junit5;
 
 import io.tidemark.Cluster;
+import io.tidemark.settings.NearMisses;
 import java.lang.reflect.Method;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -35,6 +37,7 @@ public final class ClusterExtension extends UnsupportedTestExtension
         implements BeforeAllCallback,
                 TestInstancePostProcessor,
                 BeforeEachCallback,
+                AfterEachCallback,
                 ParameterResolver,
                 InvocationInterceptor {
     private final KafkaClusterExtension work = new KafkaClusterExtension();
@@ -86,7 +89,8 @@ public final class ClusterExtension extends UnsupportedTestExtension
                 shared,
                 false,
                 settings,
-                running);
+                running,
+                NearMisses.DEFAULT);
     }
 
     /**
@@ -149,6 +153,25 @@ public final class ClusterExtension extends UnsupportedTestExtension
     @Override
     public void beforeEach(ExtensionContext context) {
         work.beforeEach(context);
+    }
+
+    @Override
+    public void interceptTestMethod(
+            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        work.interceptTestMethod(invocation, method, context);
+    }
+
+    @Override
+    public void interceptTestTemplateMethod(
+            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        work.interceptTestTemplateMethod(invocation, method, context);
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) {
+        work.afterEach(context);
     }
 
     @Override

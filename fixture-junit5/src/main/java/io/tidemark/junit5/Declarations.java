@@ -1,6 +1,7 @@
 package io.tidemark.junit5;
 
 import io.tidemark.Cluster;
+import io.tidemark.settings.NearMisses;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
@@ -78,7 +79,8 @@ final class Declarations {
             List<ClusterDeclaration> ofClass = ofClass(testClass);
             own.addAll(
                     ofClass.isEmpty()
-                            ? List.of(new ClusterDeclaration("", place, "", false, false, builder -> {}, null))
+                            ? List.of(new ClusterDeclaration(
+                                    "", place, "", false, false, builder -> {}, null, NearMisses.DEFAULT))
                             : ofClass.stream()
                                     .map(declaration -> declaration.at(place))
                                     .toList());

@@ -4,6 +4,7 @@ import io.tidemark.Cluster;
 import io.tidemark.security.Security;
 import io.tidemark.settings.BackendType;
 import io.tidemark.settings.FixtureDefaults;
+import io.tidemark.settings.NearMisses;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Inherited;
@@ -137,4 +138,10 @@ public @interface KafkaCluster {
 
     /** The start timeout in seconds. */
     int startTimeoutSeconds() default 30;
+
+    /**
+     * Says what to do if a test has passed only by luck. Each near miss is confirmed in a second run of the test, which
+     * causes the loss.
+     */
+    NearMisses nearMisses() default NearMisses.DEFAULT;
 }

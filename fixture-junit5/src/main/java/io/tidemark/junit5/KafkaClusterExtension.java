@@ -6,6 +6,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -28,6 +29,7 @@ final class KafkaClusterExtension extends UnsupportedTestExtension
         implements BeforeAllCallback,
                 TestInstancePostProcessor,
                 BeforeEachCallback,
+                AfterEachCallback,
                 ParameterResolver,
                 InvocationInterceptor {
     private static final Namespace NAMESPACE = Namespace.create(KafkaClusterExtension.class);
@@ -157,6 +159,29 @@ final class KafkaClusterExtension extends UnsupportedTestExtension
         } catch (IllegalArgumentException | IllegalStateException e) {
             throw new ParameterResolutionException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    @Override
+    public void interceptTestMethod(
+            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        if (isInCharge(context)) {
+            TestChecks.around(context, plainScopeOf(context), runOf(context), invocation::proceed);
+        } else {
+            invocation.proceed();
+        }
+    }
+
+    @Override
+    public void interceptTestTemplateMethod(
+            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        interceptTestMethod(invocation, method, context);
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) {
+        TestChecks.afterTest(context);
     }
 
     @Override

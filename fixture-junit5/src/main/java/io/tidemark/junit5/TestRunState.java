@@ -27,7 +27,8 @@ final class TestRunState implements StoredResource {
     private final Map<String, Deque<Holder>> holders = new HashMap<>();
     private final Map<LoaderKey, ClientsLoader> clients = new HashMap<>();
 
-    private record LoaderKey(Path jar, ClassLoader classPath) {}
+    /** @param purpose the path of another kafka-clients, or a name */
+    private record LoaderKey(Object purpose, ClassLoader classPath) {}
 
     /** A cluster whose address is in a system property, with the property's previous value. */
     private record Holder(
@@ -70,11 +71,21 @@ final class TestRunState implements StoredResource {
     synchronized ClassLoader classPathWith(ClientVersion version, Path jar, ClassLoader classPath) {
         return clients.computeIfAbsent(new LoaderKey(jar.toAbsolutePath(), classPath), key -> {
             try {
-                return new ClientsLoader(version, key.jar(), key.classPath());
+                return new ClientsLoader(version, jar, key.classPath());
             } catch (MalformedURLException e) {
-                throw new UncheckedIOException("Not a valid file URL: " + key.jar(), e);
+                throw new UncheckedIOException("Not a valid file URL: " + jar, e);
             }
         });
+    }
+
+    /** Returns the class loader in which Kafka's clients have a clock that tests advance. */
+    synchronized ClassLoader classPathWithClock(ClassLoader classPath) {
+        return clients.computeIfAbsent(new LoaderKey("clock", classPath), key -> ClientsLoader.withClock(classPath));
+    }
+
+    /** Returns the class loader in which tests are repeated, so that they do not change the static fields of this run. */
+    synchronized ClassLoader copyOf(ClassLoader classPath) {
+        return clients.computeIfAbsent(new LoaderKey("copy", classPath), key -> ClientsLoader.copyOf(classPath));
     }
 
     @Override

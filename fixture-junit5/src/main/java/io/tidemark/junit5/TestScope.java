@@ -6,6 +6,7 @@ import io.tidemark.errors.Closing;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.junit5.ClusterDeclaration.Lease;
 import io.tidemark.settings.BackendType;
+import io.tidemark.settings.NearMisses;
 import io.tidemark.spi.InjectionScope;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -172,6 +173,10 @@ final class TestScope implements InjectionScope, StoredResource {
             running = new Running(declaration, lease.cluster(), () -> {});
             clusters.put(key, running);
             run.publish(declaration, lease.cluster());
+        } else {
+            // The owner has the declaration of the class that started the application. This class may have other
+            // checks.
+            clusters.put(key, new Running(declaration, running.cluster(), running.end()));
         }
         declaration.announce(running.cluster());
         return running.cluster();
@@ -258,13 +263,16 @@ final class TestScope implements InjectionScope, StoredResource {
 
     /** Returns all clusters of this scope and the scopes around it, the outermost first. */
     List<Cluster> allInReach() {
-        List<Cluster> all = parent == null ? new ArrayList<>() : parent.allInReach();
-        for (Running running : running()) {
-            // A nested class and its outer class may use the same owned cluster.
-            if (!all.contains(running.cluster())) {
-                all.add(running.cluster());
-            }
-        }
+        return List.copyOf(nearMissesInReach().keySet());
+    }
+
+    /** Returns the same clusters as {@link #allInReach}, each with what its declaration says of near misses. */
+    Map<Cluster, NearMisses> nearMissesInReach() {
+        Map<Cluster, NearMisses> all = parent == null ? new LinkedHashMap<>() : parent.nearMissesInReach();
+        // A nested class and its outer class may use the same owned cluster.
+        running()
+                .forEach(running ->
+                        all.put(running.cluster(), running.declaration().nearMisses()));
         return all;
     }
 

@@ -1,13 +1,16 @@
 package io.tidemark.standalone;
 
 import io.tidemark.Cluster;
+import io.tidemark.ClusterHabits;
 import io.tidemark.security.Security;
+import io.tidemark.settings.Habit;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param httpPort the port for them; 0 for any free port
  * @param stopsWithInput true if the program stops when its standard input ends
  * @param recording the recording to open, or null
+ * @param habits the habits of the cluster
  */
 record Options(
         Cluster.Builder cluster,
@@ -26,7 +30,8 @@ record Options(
         String httpHost,
         int httpPort,
         boolean stopsWithInput,
-        @Nullable OpenedRecording recording) {
+        @Nullable OpenedRecording recording,
+        Set<Habit> habits) {
     static final String USAGE = """
             Usage: java -jar tidemark.jar [OPTION]...
               --brokers N              the number of brokers; default 1
@@ -37,6 +42,7 @@ record Options(
                                        and the others at the ports after it; can be repeated with other ports
               --security NAME          makes clients log in, for example PLAIN or SCRAM_SHA_512_TLS; default NONE
               --user NAME[:PASSWORD]   a user, by default with the password NAME-secret; can be repeated
+              --manners LIST           shows rare but legal behaviour: worst, or habits such as empty-polls,redelivery
               --open FILE              starts with the state in a recording, which a failed test leaves as cluster.zip
               --at +TIMEms             the instant of the recording, as its evidence shows it; default: its end
               --http-port PORT         the port of the HTTP control interface; default: any free port
@@ -56,6 +62,7 @@ record Options(
     static Options parse(List<String> arguments, Cluster.Builder cluster) {
         Path file = null;
         Duration at = null;
+        Set<Habit> habits = Set.of();
         List<PublishedAddress> published = new ArrayList<>();
         String httpHost = LOOPBACK;
         int httpPort = 0;
@@ -71,6 +78,7 @@ record Options(
                 case "--publish" -> publish(cluster, published, value(option, rest));
                 case "--security" -> cluster.security(security(value(option, rest)));
                 case "--user" -> addUser(cluster, value(option, rest));
+                case "--manners" -> habits = Habit.parse(value(option, rest));
                 case "--open" -> file = Path.of(value(option, rest));
                 case "--at" -> at = OpenedRecording.time(value(option, rest));
                 case "--http-port" -> httpPort = port(option, value(option, rest));
@@ -83,12 +91,15 @@ record Options(
             throw new IllegalArgumentException("Option --at needs a recording: add --open FILE");
         }
         OpenedRecording recording = file == null ? null : new OpenedRecording(file, at, arguments);
-        return new Options(cluster, List.copyOf(published), httpHost, httpPort, stopsWithInput, recording);
+        return new Options(cluster, List.copyOf(published), httpHost, httpPort, stopsWithInput, recording, habits);
     }
 
     /** Starts the cluster. */
     Cluster start() {
-        return recording == null ? startNodes() : recording.start();
+        Cluster started = recording == null ? startNodes() : recording.start();
+        // The habits end with the cluster.
+        ClusterHabits.on(started, habits);
+        return started;
     }
 
     Cluster startNodes() {

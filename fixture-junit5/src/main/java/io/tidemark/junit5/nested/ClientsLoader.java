@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * A class loader that replaces the version of kafka-clients on the class path. It loads classes of kafka-clients only
  * from the jar of the other version. Classes that may link to kafka-clients, which are all except {@link #SHARED}, are
  * defined again by this loader from the class files on the class path.
- * {@link #withClock} returns a loader that keeps the version.
+ * {@link #withClock} and {@link #copyOf} return loaders that keep the version.
  *
  * <p>Closing the loader closes its jars. Its classes are never unloaded, because JUnit caches every annotation type
  * that it has seen. So there should be only one loader per version. Thread-safe.
@@ -87,6 +87,11 @@ public final class ClientsLoader extends URLClassLoader {
         this.classPath = classPath;
         this.ofKafka = ofKafka;
         this.replaced = jars.length == 0 ? null : ClientVersion.locationIn(classPath);
+    }
+
+    /** Returns a loader that defines the same classes again, so that they have static fields of their own. */
+    public static ClientsLoader copyOf(ClassLoader classPath) {
+        return new ClientsLoader("repeated-test", classPath, UnaryOperator.identity());
     }
 
     /** Returns a loader whose Kafka clients read the time from its own {@link ClientTime}. */

@@ -1,8 +1,10 @@
 package io.tidemark.junit5.nested;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
@@ -30,11 +32,24 @@ public final class NestedTestRun implements TestExecutionListener {
 
     private final ExtensionContext outer;
     private final ClassLoader classes;
+    private final Map<String, String> parameters;
+    private final Consumer<Map<String, String>> onReportEntry;
     private int tests;
     private @Nullable Throwable failure;
     private @Nullable String skipped;
 
     public NestedTestRun(ExtensionContext outer, ClassLoader classes) {
+        this(outer, classes, Map.of(), outer::publishReportEntry);
+    }
+
+    /** @param parameters override configuration parameters of the outer run */
+    public NestedTestRun(
+            ExtensionContext outer,
+            ClassLoader classes,
+            Map<String, String> parameters,
+            Consumer<Map<String, String>> onReportEntry) {
+        this.parameters = parameters;
+        this.onReportEntry = onReportEntry;
         this.outer = outer;
         this.classes = classes;
     }
@@ -88,6 +103,7 @@ public final class NestedTestRun implements TestExecutionListener {
                 .selectors(DiscoverySelectors.selectUniqueId(idWithinJupiter()))
                 .enableImplicitConfigurationParameters(false)
                 .parentConfigurationParameters(new ParametersOf(outer))
+                .configurationParameters(parameters)
                 .configurationParameter("junit.jupiter.execution.parallel.enabled", "false")
                 .configurationParameter("junit.platform.output.capture.stdout", "false")
                 .configurationParameter("junit.platform.output.capture.stderr", "false")
@@ -126,7 +142,7 @@ public final class NestedTestRun implements TestExecutionListener {
 
     @Override
     public void reportingEntryPublished(TestIdentifier test, ReportEntry entry) {
-        outer.publishReportEntry(entry.getKeyValuePairs());
+        onReportEntry.accept(entry.getKeyValuePairs());
     }
 
     /**

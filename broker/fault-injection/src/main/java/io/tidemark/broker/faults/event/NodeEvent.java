@@ -1,5 +1,6 @@
 package io.tidemark.broker.faults.event;
 
+import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.types.TopicPartition;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -93,4 +94,20 @@ public sealed interface NodeEvent {
 
     /** The node was stopped by an error, as a process that crashes. */
     record NodeFailed() implements NodeEvent {}
+
+    /**
+     * The node has received a request that the fixture observes, or is about to answer it.
+     *
+     * @param heldRequestId as in {@link RequestFaultTriggered}
+     * @param body the request or the answer without its header
+     */
+    record MessageObserved(
+            long faultId,
+            long heldRequestId,
+            String clientId,
+            ApiKey api,
+            short version,
+            boolean isRequest,
+            ByteBuffer body)
+            implements NodeEvent {}
 }

@@ -220,6 +220,12 @@ public final class InterceptedRequest {
         }
     }
 
+    /** Changes the response that {@link #send} will send. */
+    public void changeAnswer(ApiMessage response) {
+        dropAnswer();
+        answer = encoded(response);
+    }
+
     /** Sends another response instead of the node's. */
     public void replace(ApiMessage response) {
         dropAnswer();

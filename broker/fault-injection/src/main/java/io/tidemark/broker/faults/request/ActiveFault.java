@@ -1,16 +1,19 @@
 package io.tidemark.broker.faults.request;
 
+import io.tidemark.broker.faults.event.NodeEvent;
 import io.tidemark.broker.faults.event.NodeEvent.RequestFaultTriggered;
 import io.tidemark.broker.faults.event.NodeListener;
 import io.tidemark.broker.faults.event.TriggerQuestion;
 import io.tidemark.broker.faults.network.InterceptedRequest;
 import io.tidemark.broker.time.Loop;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 
 /** A fault that is in effect on one node, with the requests that it holds. Thread-safe. */
 final class ActiveFault {
@@ -21,6 +24,7 @@ final class ActiveFault {
     private final Map<Long, Parked> held = new LinkedHashMap<>();
 
     private final List<Parked> onHeal = new ArrayList<>();
+    private final Map<String, Long> countsOfClients = new HashMap<>();
     private long lastHeldId = RequestFaultTriggered.NOT_HELD;
     private boolean isHealed;
 
@@ -60,13 +64,22 @@ final class ActiveFault {
     }
 
     /** Decides whether the fault is applied to a request that it covers. */
-    CompletableFuture<Boolean> decide() {
-        if (isHealed()) {
+    CompletableFuture<Boolean> decide(InterceptedRequest request) {
+        if (isHealed() || isClientDone(request)) {
             return CompletableFuture.completedFuture(false);
         }
         return spec.trigger().isUnlimited()
                 ? CompletableFuture.completedFuture(true)
                 : listener.onQuestion(new TriggerQuestion(id()));
+    }
+
+    private synchronized boolean isClientDone(InterceptedRequest request) {
+        int most = spec.trigger().mostOfEachClient();
+        return most > 0 && countsOfClients.merge(request.apiKey() + " " + request.clientId(), 1L, Long::sum) > most;
+    }
+
+    void report(NodeEvent event) {
+        listener.onEvent(event);
     }
 
     /** Returns a random number from 0 to {@code most}, both inclusive. */
@@ -90,6 +103,11 @@ final class ActiveFault {
      * wait.
      */
     boolean hold(FaultPipeline pipeline, Runnable then) {
+        return hold(pipeline, then, heldId -> tell(pipeline, heldId));
+    }
+
+    /** @param report gets the id with which the request can be released */
+    boolean hold(FaultPipeline pipeline, Runnable then, LongConsumer report) {
         long heldId;
         synchronized (this) {
             if (isHealed) {
@@ -98,7 +116,7 @@ final class ActiveFault {
             heldId = ++lastHeldId;
             held.put(heldId, new Parked(pipeline.request().loop(), then));
         }
-        tell(pipeline, heldId);
+        report.accept(heldId);
         return true;
     }
 

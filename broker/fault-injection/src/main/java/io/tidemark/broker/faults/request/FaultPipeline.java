@@ -59,8 +59,9 @@ final class FaultPipeline {
 
     void start() {
         boolean isLookedInto = faults.stream()
-                .anyMatch(
-                        fault -> fault.scope().asksForContent() && fault.scope().coversEnvelope(request));
+                .anyMatch(fault ->
+                        (fault.scope().asksForContent() || fault.action().needsFetchOffsets())
+                                && fault.scope().coversEnvelope(request));
         ApiMessage body = isLookedInto ? request.body() : null;
         if (body == null) {
             next();
@@ -121,7 +122,7 @@ final class FaultPipeline {
      * @return true if the fault has taken over the request, or if the request waits for the decision
      */
     boolean applyIfTriggered(ActiveFault fault, BooleanSupplier apply, Runnable next) {
-        CompletableFuture<Boolean> decision = fault.decide();
+        CompletableFuture<Boolean> decision = fault.decide(request);
         if (decision.isDone()) {
             return isYes(decision) && apply.getAsBoolean();
         }

@@ -1,15 +1,9 @@
 package io.tidemark.broker.faults.request;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.tidemark.broker.protocol.ApiKey;
-import io.tidemark.broker.protocol.BufferRecords;
-import io.tidemark.broker.protocol.Records;
 import io.tidemark.broker.protocol.message.FetchResponse;
 import io.tidemark.broker.protocol.message.FetchResponse.FetchableTopicResponse;
 import io.tidemark.broker.protocol.message.FetchResponse.PartitionData;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -82,22 +76,13 @@ public sealed interface FetchAction extends RequestAction {
     }
 
     private boolean isChanged(PartitionData partition) {
-        Records records = partition.records();
-        if (records == null || records.sizeInBytes() == 0) {
+        List<FetchedBatch> batches = FetchedBatch.in(partition);
+        List<FetchedBatch> changed = change(batches);
+        if (changed.equals(batches)) {
             return false;
         }
-        try {
-            List<FetchedBatch> batches = FetchedBatch.in(records.toByteBuf());
-            List<FetchedBatch> changed = change(batches);
-            if (changed.equals(batches)) {
-                return false;
-            }
-            partition.setRecords(new BufferRecords(Unpooled.copiedBuffer(
-                    changed.stream().map(FetchedBatch::bytes).toArray(ByteBuf[]::new))));
-            return true;
-        } catch (IOException e) {
-            throw new UncheckedIOException("Fetched records are gone", e);
-        }
+        FetchedBatch.replace(partition, changed);
+        return true;
     }
 
     @Override

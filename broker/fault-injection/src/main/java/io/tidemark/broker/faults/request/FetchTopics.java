@@ -7,7 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the partitions in the fetch session (KIP-227) of one connection, because its requests only contain changes. If
@@ -18,8 +19,9 @@ final class FetchTopics {
     private static final int NEW_SESSION = 0;
     private static final int NO_SESSION = -1;
 
-    private final Map<Topic, Set<Integer>> partitions = new HashMap<>();
+    private final Map<Topic, Map<Integer, Long>> partitions = new HashMap<>();
     private boolean isKnown;
+    private int sessionEpoch;
 
     private record Topic(String name, Uuid topicId) {}
 
@@ -31,18 +33,22 @@ final class FetchTopics {
         if (request.sessionEpoch() == NEW_SESSION || request.sessionEpoch() == NO_SESSION) {
             partitions.clear();
             isKnown = true;
+        } else if (request.sessionEpoch() != sessionEpoch + 1) {
+            // Requests in between were not read, because no fault needed them.
+            isKnown = false;
         }
+        sessionEpoch = request.sessionEpoch();
         if (!isKnown) {
             return false;
         }
         for (FetchRequest.FetchTopic topic : request.topics()) {
-            Set<Integer> fetched =
-                    partitions.computeIfAbsent(new Topic(topic.topic(), topic.topicId()), any -> new TreeSet<>());
-            topic.partitions().forEach(partition -> fetched.add(partition.partition()));
+            Map<Integer, Long> fetched =
+                    partitions.computeIfAbsent(new Topic(topic.topic(), topic.topicId()), any -> new TreeMap<>());
+            topic.partitions().forEach(partition -> fetched.put(partition.partition(), partition.fetchOffset()));
         }
         for (FetchRequest.ForgottenTopic topic : request.forgottenTopicsData()) {
             Topic key = new Topic(topic.topic(), topic.topicId());
-            Set<Integer> fetched = partitions.getOrDefault(key, new TreeSet<>());
+            Map<Integer, Long> fetched = partitions.getOrDefault(key, new TreeMap<>());
             topic.partitions().forEach(fetched::remove);
             if (fetched.isEmpty()) {
                 partitions.remove(key);
@@ -54,8 +60,16 @@ final class FetchTopics {
     /** Returns all partitions in the session. */
     List<TopicPart> parts() {
         return partitions.entrySet().stream()
-                .map(entry ->
-                        new TopicPart(entry.getKey().name(), entry.getKey().topicId(), Set.copyOf(entry.getValue())))
+                .map(entry -> new TopicPart(
+                        entry.getKey().name(),
+                        entry.getKey().topicId(),
+                        Set.copyOf(entry.getValue().keySet())))
                 .toList();
+    }
+
+    /** Returns the offset from which a partition is fetched, or null if the session does not have it. */
+    @Nullable
+    Long fetchOffset(String topic, Uuid topicId, int partition) {
+        return partitions.getOrDefault(new Topic(topic, topicId), Map.of()).get(partition);
     }
 }

@@ -1,6 +1,12 @@
 package io.tidemark.broker.faults.request;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.tidemark.broker.protocol.BufferRecords;
+import io.tidemark.broker.protocol.Records;
+import io.tidemark.broker.protocol.message.FetchResponse.PartitionData;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,9 +23,9 @@ import java.util.List;
  * @param bytes the whole batch
  */
 record FetchedBatch(long lastOffset, ByteBuf bytes) {
-    private static final int LENGTH_AT = 8;
-    private static final int LAST_OFFSET_DELTA_AT = 23;
-    private static final int HEADER_BYTES = 61;
+    static final int LENGTH_AT = 8;
+    static final int LAST_OFFSET_DELTA_AT = 23;
+    static final int HEADER_BYTES = 61;
 
     /** Returns the complete batches in a buffer. The last batch in the answer to a fetch may be incomplete. */
     static List<FetchedBatch> in(ByteBuf records) {
@@ -35,5 +41,21 @@ record FetchedBatch(long lastOffset, ByteBuf bytes) {
             at += sizeInBytes;
         }
         return batches;
+    }
+
+    /** Returns the complete batches that a fetch returns for a partition. */
+    static List<FetchedBatch> in(PartitionData partition) {
+        Records records = partition.records();
+        try {
+            return records == null ? List.of() : in(records.toByteBuf());
+        } catch (IOException e) {
+            throw new UncheckedIOException("Fetched records are gone", e);
+        }
+    }
+
+    /** Makes a fetch return these batches for a partition. */
+    static void replace(PartitionData partition, List<FetchedBatch> batches) {
+        partition.setRecords(new BufferRecords(
+                Unpooled.copiedBuffer(batches.stream().map(FetchedBatch::bytes).toArray(ByteBuf[]::new))));
     }
 }

@@ -7,7 +7,8 @@ package io.tidemark.broker.faults.request;
  * <p>For a new kind of fault, add a record to one of the permitted interfaces, and a method to the fixture's
  * {@code RequestRule}.
  */
-public sealed interface RequestAction permits AnswerAction, ConnectionAction, FetchAction, TimingAction {
+public sealed interface RequestAction
+        permits AnswerAction, ConnectionAction, DeliveryAction, FetchAction, ObserveAction, TimingAction {
     /** Returns true if the action is possible for this request. Otherwise the fault is not triggered. */
     default boolean canApply(FaultPipeline pipeline) {
         return true;
@@ -52,6 +53,11 @@ public sealed interface RequestAction permits AnswerAction, ConnectionAction, Fe
      * Returns true if the action also applies to the answers of requests that arrived before the fault was declared.
      */
     default boolean isOfLink() {
+        return false;
+    }
+
+    /** Returns true if the action needs the offsets of a fetch, also those that only its session has. */
+    default boolean needsFetchOffsets() {
         return false;
     }
 }

@@ -12,27 +12,33 @@ import java.util.function.BooleanSupplier;
  * @param probability the probability for each request, above 0 up to 1
  * @param seed the seed for random choices
  * @param isConditional true if the test decides for each request whether the fault may be applied
+ * @param mostOfEachClient the maximum for each client id and API, which each node counts itself; 0 for none
  */
-public record Trigger(long skip, long most, double probability, long seed, boolean isConditional) {
+public record Trigger(
+        long skip, long most, double probability, long seed, boolean isConditional, int mostOfEachClient) {
     /** Returns the trigger of a fault that is applied to every matching request. */
     public static Trigger always(long seed) {
-        return new Trigger(0, Long.MAX_VALUE, 1, seed, false);
+        return new Trigger(0, Long.MAX_VALUE, 1, seed, false, 0);
     }
 
     public Trigger skip(long newSkip) {
-        return new Trigger(newSkip, most, probability, seed, isConditional);
+        return new Trigger(newSkip, most, probability, seed, isConditional, mostOfEachClient);
     }
 
     public Trigger most(long newMost) {
-        return new Trigger(skip, newMost, probability, seed, isConditional);
+        return new Trigger(skip, newMost, probability, seed, isConditional, mostOfEachClient);
     }
 
     public Trigger probability(double newProbability, long newSeed) {
-        return new Trigger(skip, most, newProbability, newSeed, isConditional);
+        return new Trigger(skip, most, newProbability, newSeed, isConditional, mostOfEachClient);
     }
 
     public Trigger conditional() {
-        return new Trigger(skip, most, probability, seed, true);
+        return new Trigger(skip, most, probability, seed, true, mostOfEachClient);
+    }
+
+    public Trigger mostOfEachClient(int newMost) {
+        return new Trigger(skip, most, probability, seed, isConditional, newMost);
     }
 
     /** Returns true if the fault is applied to every matching request, so that a node need not ask. */
@@ -83,6 +89,7 @@ public record Trigger(long skip, long most, double probability, long seed, boole
             text += skip > 0 ? " after " + skip : "";
             text += most == 1 ? " once" : most < Long.MAX_VALUE ? " " + most + " times" : "";
         }
+        text += mostOfEachClient > 0 ? " for the first " + mostOfEachClient + " of each client" : "";
         text += probability < 1 ? " with probability " + probability + " by seed " + seed : "";
         return text + (isConditional ? " while a condition holds" : "");
     }

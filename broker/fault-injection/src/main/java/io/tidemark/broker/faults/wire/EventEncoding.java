@@ -15,14 +15,18 @@ import io.tidemark.broker.faults.event.NodeEvent.ClientRefused;
 import io.tidemark.broker.faults.event.NodeEvent.DiskFaultTriggered;
 import io.tidemark.broker.faults.event.NodeEvent.LineLogged;
 import io.tidemark.broker.faults.event.NodeEvent.LinkFaultTriggered;
+import io.tidemark.broker.faults.event.NodeEvent.MessageObserved;
 import io.tidemark.broker.faults.event.NodeEvent.MetricsPushed;
 import io.tidemark.broker.faults.event.NodeEvent.NodeFailed;
 import io.tidemark.broker.faults.event.NodeEvent.ReplicaChanged;
 import io.tidemark.broker.faults.event.NodeEvent.RequestFaultTriggered;
+import io.tidemark.broker.protocol.ApiKey;
 import java.util.List;
 
 /** The encoding of the events that a node reports. */
 public final class EventEncoding {
+    private static final Encoding<ApiKey> API = Encodings.enumOf(ApiKey.class);
+
     public static final Encoding<NodeEvent> EVENT = new Variants<>(
             "event",
             List.of(
@@ -107,6 +111,25 @@ public final class EventEncoding {
                                 TEXT.write(out, triggered.operation());
                             },
                             in -> new DiskFaultTriggered(TEXT.read(in), TEXT.read(in))),
+                    variant(
+                            MessageObserved.class,
+                            (out, observed) -> {
+                                out.writeLong(observed.faultId());
+                                out.writeLong(observed.heldRequestId());
+                                TEXT.write(out, observed.clientId());
+                                API.write(out, observed.api());
+                                out.writeShort(observed.version());
+                                out.writeBoolean(observed.isRequest());
+                                BYTES.write(out, observed.body());
+                            },
+                            in -> new MessageObserved(
+                                    LONG.read(in),
+                                    LONG.read(in),
+                                    TEXT.read(in),
+                                    API.read(in),
+                                    in.readShort("version"),
+                                    BOOLEAN.read(in),
+                                    BYTES.read(in))),
                     variant(new NodeFailed(), NodeFailed.class)));
 
     private EventEncoding() {}

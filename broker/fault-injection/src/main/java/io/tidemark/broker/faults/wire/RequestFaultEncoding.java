@@ -15,8 +15,10 @@ import io.tidemark.broker.faults.request.ConnectionAction.Close;
 import io.tidemark.broker.faults.request.ConnectionAction.Drop;
 import io.tidemark.broker.faults.request.ConnectionAction.LoseAnswer;
 import io.tidemark.broker.faults.request.ConnectionAction.Mute;
+import io.tidemark.broker.faults.request.DeliveryAction;
 import io.tidemark.broker.faults.request.FetchAction.ReverseBatches;
 import io.tidemark.broker.faults.request.FetchAction.WithholdRecords;
+import io.tidemark.broker.faults.request.ObserveAction;
 import io.tidemark.broker.faults.request.RequestAction;
 import io.tidemark.broker.faults.request.RequestFaultSpec;
 import io.tidemark.broker.faults.request.RequestScope;
@@ -66,9 +68,15 @@ final class RequestFaultEncoding {
                 out.writeDouble(trigger.probability());
                 out.writeLong(trigger.seed());
                 out.writeBoolean(trigger.isConditional());
+                out.writeInt(trigger.mostOfEachClient());
             },
             in -> new Trigger(
-                    LONG.read(in), LONG.read(in), in.readDouble("probability"), LONG.read(in), BOOLEAN.read(in)));
+                    LONG.read(in),
+                    LONG.read(in),
+                    in.readDouble("probability"),
+                    LONG.read(in),
+                    BOOLEAN.read(in),
+                    INT.read(in)));
 
     static final Variants<RequestAction> ACTION = new Variants<>(
             "request action",
@@ -96,6 +104,16 @@ final class RequestFaultEncoding {
                             (out, withhold) -> out.writeLong(withhold.fromOffset()),
                             in -> new WithholdRecords(LONG.read(in))),
                     variant(new ReverseBatches(), ReverseBatches.class),
+                    variant(new DeliveryAction.OneRecord(), DeliveryAction.OneRecord.class),
+                    variant(new DeliveryAction.SmallBatches(), DeliveryAction.SmallBatches.class),
+                    variant(
+                            DeliveryAction.Late.class,
+                            (out, late) -> out.writeLong(late.byMs()),
+                            in -> new DeliveryAction.Late(LONG.read(in))),
+                    variant(
+                            ObserveAction.class,
+                            (out, observe) -> out.writeBoolean(observe.holds()),
+                            in -> new ObserveAction(BOOLEAN.read(in))),
                     variant(
                             Delay.class,
                             (out, delay) -> {

@@ -26,7 +26,9 @@ import io.tidemark.broker.faults.network.ClientActivity.Fetched;
 import io.tidemark.broker.faults.network.LinkScope;
 import io.tidemark.broker.faults.request.AnswerAction;
 import io.tidemark.broker.faults.request.ConnectionAction;
+import io.tidemark.broker.faults.request.DeliveryAction;
 import io.tidemark.broker.faults.request.FetchAction;
+import io.tidemark.broker.faults.request.ObserveAction;
 import io.tidemark.broker.faults.request.RequestAction;
 import io.tidemark.broker.faults.request.RequestFaultSpec;
 import io.tidemark.broker.faults.request.RequestScope;
@@ -70,7 +72,7 @@ class WireEncodingTest {
             5,
             "billing",
             "payments-1");
-    private static final Trigger TRIGGER = new Trigger(3, 4, 0.25, -7, true);
+    private static final Trigger TRIGGER = new Trigger(3, 4, 0.25, -7, true, 2);
 
     static List<RequestAction> actions() {
         return List.of(
@@ -82,6 +84,10 @@ class WireEncodingTest {
                 new ConnectionAction.Close(true),
                 new FetchAction.WithholdRecords(77),
                 new FetchAction.ReverseBatches(),
+                new DeliveryAction.OneRecord(),
+                new DeliveryAction.SmallBatches(),
+                new DeliveryAction.Late(500),
+                new ObserveAction(true),
                 new TimingAction.Delay(10, 5, true),
                 new TimingAction.Bandwidth(1_000_000),
                 new TimingAction.Hold(false, true));
@@ -134,6 +140,8 @@ class WireEncodingTest {
                 new NodeEvent.ClientConnected("shop"),
                 new NodeEvent.ClientDisconnected("shop", null),
                 new NodeEvent.ClientDisconnected("shop", "reset"),
+                new NodeEvent.MessageObserved(
+                        1, 2, "shop", ApiKey.FETCH, (short) 12, true, ByteBuffer.wrap(new byte[] {4, 5})),
                 new NodeEvent.MetricsPushed("shop", ByteBuffer.wrap(new byte[] {1, 2, 3})),
                 new NodeEvent.RequestFaultTriggered(6, 1, "PRODUCE", (short) 13, "shop", "topic orders"),
                 new NodeEvent.LinkFaultTriggered(4, 1, -1, "fetch"),

@@ -1,0 +1,163 @@
+package io.tidemark;
+
+import io.tidemark.broker.faults.control.BrokerCommand.CallApi;
+import io.tidemark.broker.protocol.ApiKey;
+import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.broker.protocol.message.OffsetCommitRequest;
+import io.tidemark.broker.protocol.message.ProduceResponse;
+import io.tidemark.broker.protocol.message.TxnOffsetCommitRequest;
+import io.tidemark.broker.protocol.message.WriteTxnMarkersRequest;
+import io.tidemark.broker.protocol.message.WriteTxnMarkersRequest.WritableTxnMarker;
+import io.tidemark.broker.protocol.message.WriteTxnMarkersRequest.WritableTxnMarkerTopic;
+import io.tidemark.errors.Closing;
+import io.tidemark.node.Readiness;
+import io.tidemark.requests.AcknowledgedWrite;
+import io.tidemark.requests.ObservedMessage;
+import io.tidemark.requests.RequestObserver;
+import io.tidemark.requests.RequestRule;
+import io.tidemark.settings.Habit;
+import io.tidemark.state.NodeState;
+import io.tidemark.state.PartitionState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
+import java.util.function.ObjIntConsumer;
+
+/**
+ * Makes a cluster show {@linkplain Habit habits} until this object is closed. With JUnit,
+ * {@code -Dtidemark.manners=worst} does that during each test method. Thread-safe.
+ *
+ * <pre>{@code
+ * try (ClusterHabits habits = ClusterHabits.on(cluster, Habit.parse("worst"))) {
+ *     new Billing(cluster.bootstrapServers()).run();
+ * }
+ * }</pre>
+ */
+public final class ClusterHabits implements AutoCloseable {
+    /** The default of {@code fetch.max.wait.ms}. A broker may take longer, but tests would then exceed their own limits. */
+    private static final Duration LATE = Duration.ofMillis(500);
+
+    private static final int LATE_FETCHES = 3;
+
+    /** The producer of the markers that cause gaps. No controller hands this id out. */
+    private static final long OTHER_PRODUCER_ID = Long.MAX_VALUE - 1;
+
+    private static final long MARKER_TIMEOUT_MS = 5_000;
+
+    private final Cluster cluster;
+    private final Queue<AutoCloseable> rules = new ConcurrentLinkedQueue<>();
+    private final Set<String> movedPartitions = ConcurrentHashMap.newKeySet();
+    private final Set<String> rebalancedGroups = ConcurrentHashMap.newKeySet();
+
+    private ClusterHabits(Cluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /**
+     * Gives a cluster some habits. Those that change requests or answers also end when the cluster is healed or reset.
+     *
+     * @throws UnsupportedOperationException if the backend cannot cause faults on requests
+     */
+    public static ClusterHabits on(Cluster cluster, Set<Habit> habits) {
+        ClusterHabits begun = new ClusterHabits(cluster);
+        new TreeSet<>(habits).forEach(habit -> begun.rules.addAll(begun.rulesOf(habit, cluster.requests())));
+        return begun;
+    }
+
+    private List<AutoCloseable> rulesOf(Habit habit, RequestRule all) {
+        RequestRule first = all.timesForEachClient(1);
+        RequestRule firstCommit = first.on(ApiKey.OFFSET_COMMIT, ApiKey.TXN_OFFSET_COMMIT, ApiKey.END_TXN);
+        return switch (habit) {
+            case ONE_RECORD_PER_POLL -> List.of(all.answerOneRecord());
+            case EMPTY_POLLS -> List.of(all.timesForEachClient(LATE_FETCHES).delayRecords(LATE));
+            case SMALL_BATCHES -> List.of(all.splitBatches());
+            case OFFSET_GAPS -> List.of(afterEachWrite(all, this::appendMarker));
+            case REBALANCES -> List.of(first.on(ApiKey.HEARTBEAT).answer(ErrorCode.REBALANCE_IN_PROGRESS));
+            case REDELIVERY ->
+                List.of(all.on(ApiKey.OFFSET_COMMIT, ApiKey.TXN_OFFSET_COMMIT).intercept(this::onCommit));
+            case RETRIABLE_ERRORS ->
+                List.of(
+                        first.on(ApiKey.PRODUCE, ApiKey.LIST_OFFSETS).answer(ErrorCode.NOT_LEADER_OR_FOLLOWER),
+                        firstCommit
+                                .on(ApiKey.OFFSET_FETCH, ApiKey.INIT_PRODUCER_ID)
+                                .answer(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS));
+            case LATE_ANSWERS ->
+                List.of(firstCommit.on(ApiKey.PRODUCE, ApiKey.SYNC_GROUP).delay(LATE));
+            case MOVING_LEADERS -> List.of(afterEachWrite(all, this::moveLeaderOnce));
+        };
+    }
+
+    /** The producer gets its answer after the action, so its next write comes after it too. */
+    private RequestObserver afterEachWrite(RequestRule all, ObjIntConsumer<PartitionState> onLeader) {
+        return all.on(ApiKey.PRODUCE).intercept(message -> {
+            if (message.body() instanceof ProduceResponse response) {
+                AcknowledgedWrite.in(response, cluster.partitions())
+                        .forEach(write -> onLeader.accept(write.partition(), message.nodeId()));
+            }
+        });
+    }
+
+    /** Waits until the leader has the marker, and not until it is replicated, which a fault of the test may prevent. */
+    private void appendMarker(PartitionState partition, int leader) {
+        WritableTxnMarker abort = new WritableTxnMarker()
+                .setProducerId(OTHER_PRODUCER_ID)
+                .setTopics(List.of(new WritableTxnMarkerTopic()
+                        .setName(partition.topic())
+                        .setPartitionIndexes(List.of(partition.partition()))));
+        Future<?> replicated = cluster.members()
+                .broker(leader)
+                .current()
+                .send(new CallApi(new WriteTxnMarkersRequest().setMarkers(List.of(abort))));
+        PartitionHandle now = cluster.partition(partition.topic(), partition.partition());
+        Readiness.awaitNothing(
+                () -> replicated.isDone()
+                                || !now.snapshot().logEndOffset(leader).equals(partition.logEndOffset(leader))
+                        ? List.of()
+                        : List.of(now),
+                "The leader has not appended a marker",
+                MARKER_TIMEOUT_MS);
+    }
+
+    /** An election could wait for a broker that the test has taken down, so leaders move only while all nodes run. */
+    private void moveLeaderOnce(PartitionState partition, int leader) {
+        boolean isHealthy = cluster.nodes().stream().allMatch(node -> node.state() == NodeState.RUNNING)
+                && cluster.running().control().links().holds().isEmpty();
+        if (isHealthy && partition.isr().size() > 1 && movedPartitions.add(partition.name())) {
+            cluster.leadership().move(partition.topic(), partition.partition());
+        }
+    }
+
+    private void onCommit(ObservedMessage message) {
+        if (message.body() instanceof OffsetCommitRequest commit
+                && !commit.memberId().isEmpty()) {
+            expireOnce(commit.groupId(), commit.memberId());
+        } else if (message.body() instanceof TxnOffsetCommitRequest commit
+                && !commit.memberId().isEmpty()) {
+            expireOnce(commit.groupId(), commit.memberId());
+        }
+    }
+
+    private void expireOnce(String groupId, String memberId) {
+        if (rebalancedGroups.add(groupId)) {
+            cluster.group(groupId).snapshotIfPresent().stream()
+                    .flatMap(group -> group.members().stream())
+                    .filter(member -> member.memberId().equals(memberId))
+                    .forEach(member -> cluster.groups().expireMember(groupId, member.clientId()));
+        }
+    }
+
+    /** Ends the habits. Markers and leaders stay where they are. Calling it again has no effect. */
+    @Override
+    public void close() {
+        Closing closing = new Closing();
+        for (AutoCloseable rule = rules.poll(); rule != null; rule = rules.poll()) {
+            closing.run(rule);
+        }
+        closing.rethrow("end the habits of " + cluster);
+    }
+}

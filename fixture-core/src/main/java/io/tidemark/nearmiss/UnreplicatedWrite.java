@@ -1,0 +1,131 @@
+package io.tidemark.nearmiss;
+
+import io.tidemark.Cluster;
+import io.tidemark.ClusterNode;
+import io.tidemark.PartitionHandle;
+import io.tidemark.broker.protocol.ApiKey;
+import io.tidemark.broker.protocol.message.ProduceRequest;
+import io.tidemark.broker.protocol.message.ProduceResponse;
+import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.node.Readiness;
+import io.tidemark.requests.AcknowledgedWrite;
+import io.tidemark.requests.ObservedMessage;
+import io.tidemark.state.PartitionState;
+import io.tidemark.state.ReplicaHistory;
+import io.tidemark.state.ReplicaHistory.Moment;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** A producer with {@code acks=1}: its records are acknowledged while only the leader has them. */
+final class UnreplicatedWrite extends RiskWatch {
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private @Nullable PartitionState partition;
+    private String clientId = "";
+    private long pendingCount;
+    private long acknowledgedCount;
+
+    UnreplicatedWrite(Cluster cluster) {
+        super(cluster, ApiKey.PRODUCE);
+    }
+
+    @Override
+    void onMessage(ObservedMessage message) {
+        if (message.body() instanceof ProduceRequest request && request.acks() == 1) {
+            Map<TopicPartition, Long> counts = new TreeMap<>();
+            forEachWritten(request, (written, record) -> counts.merge(written, 1L, Long::sum));
+            counts.forEach((written, count) -> onRequest(message, written, count));
+        } else if (message.body() instanceof ProduceResponse response
+                && partition != null
+                && clientId.equals(message.clientId())) {
+            AcknowledgedWrite.in(response, List.of(partition)).forEach(write -> onAcknowledged(message, write));
+        }
+    }
+
+    private void onRequest(ObservedMessage message, TopicPartition written, long count) {
+        if (partition == null) {
+            // Without a follower, no setting of the producer would help.
+            partition = cluster.partition(written.topic(), written.partition())
+                    .snapshotIfPresent()
+                    .filter(state -> state.isr().size() > 1)
+                    .orElse(null);
+            clientId = message.clientId();
+            if (partition != null && trial != null) {
+                healLater(cluster.requests()
+                        .fromNodes()
+                        .toBroker(message.nodeId())
+                        .partition(written.topic(), written.partition())
+                        .withholdRecords());
+            }
+        }
+        if (partition != null && partition.name().equals(written.toString()) && clientId.equals(message.clientId())) {
+            pendingCount = count;
+        }
+    }
+
+    private void onAcknowledged(ObservedMessage message, AcknowledgedWrite write) {
+        boolean isFirst = acknowledgedCount == 0;
+        acknowledgedCount += pendingCount;
+        if (trial == null || !isFirst) {
+            return;
+        }
+        PartitionHandle handle =
+                cluster.partition(write.partition().topic(), write.partition().partition());
+        ClusterNode leader = cluster.broker(message.nodeId());
+        message.release().run();
+        // The leader sends the answer before it takes this snapshot.
+        int leaderEpoch = handle.leaderEpoch();
+        leader.kill();
+        try {
+            Readiness.awaitNothing(
+                    () -> handle.snapshot().highWatermark().isPresent() ? List.of() : List.of(handle),
+                    "No other broker leads",
+                    PATIENCE.toMillis());
+        } finally {
+            leader.restart();
+        }
+        if (handle.recordsOn(handle.leader()).stream()
+                .noneMatch(record -> record.offset() == write.baseOffset() && record.leaderEpoch() <= leaderEpoch)) {
+            trial.onLoss()
+                    .accept("the leader crashed after its first answer, and the acknowledged record at offset "
+                            + write.baseOffset() + " was lost");
+        }
+    }
+
+    @Override
+    public Optional<NearMiss> nearMiss() {
+        if (partition == null || acknowledgedCount == 0) {
+            return Optional.empty();
+        }
+        return Optional.of(new NearMiss(
+                Risk.UNREPLICATED_WRITE,
+                0,
+                "[" + clientId + "] writes with acks=1: " + acknowledgedCount + " of its acknowledged records in "
+                        + partition.name() + " were on the leader alone, for up to " + longestAloneMs(partition.name())
+                        + " ms. Set acks=all"));
+    }
+
+    /** Returns the longest time from an append of a leader until its high watermark has passed it, rounded up. */
+    private long longestAloneMs(String name) {
+        long longestMs = 0;
+        for (ReplicaHistory history : cluster.replicaHistories()) {
+            Deque<Moment> appends = new ArrayDeque<>();
+            for (Moment now : history.name().equals(name) ? history.moments() : List.<Moment>of()) {
+                if (now.leads()) {
+                    appends.add(now);
+                }
+                while (!appends.isEmpty() && appends.getFirst().logEndOffset() <= now.highWatermark()) {
+                    longestMs = Math.max(
+                            longestMs, now.timestampMs() - appends.removeFirst().timestampMs());
+                }
+            }
+        }
+        return longestMs + 1;
+    }
+}
