@@ -8,6 +8,8 @@ import io.tidemark.PartitionHandle;
 import io.tidemark.chaos.Chaos;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
+import io.tidemark.junit5.WithoutHabits;
+import io.tidemark.settings.Habit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Test;
  * record is committed, and visible to consumers, only when a follower is back in the ISR.
  */
 @KafkaCluster(brokers = 2, topics = @Topic(name = "payments", replicationFactor = 2, config = "min.insync.replicas=2"))
+@WithoutHabits(Habit.OFFSET_GAPS)
 class AcksOneWaitsForTheFollowerIT {
     @Test
     void nobodyReadsTheRecordBelowMinInsyncReplicas(Cluster cluster, Chaos chaos, Consumer<String, String> consumer)

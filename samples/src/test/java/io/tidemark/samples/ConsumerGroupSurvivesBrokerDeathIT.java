@@ -6,6 +6,8 @@ import io.tidemark.Cluster;
 import io.tidemark.chaos.Chaos;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
+import io.tidemark.junit5.WithoutHabits;
+import io.tidemark.settings.Habit;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -15,13 +17,14 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -29,6 +32,7 @@ import org.junit.jupiter.api.Test;
  * record.
  */
 @KafkaCluster(brokers = 3, topics = @Topic(name = "shipments", partitions = 3, config = "min.insync.replicas=2"))
+@WithoutHabits(Habit.OFFSET_GAPS)
 class ConsumerGroupSurvivesBrokerDeathIT {
     private static final String GROUP = "warehouse";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -84,13 +88,20 @@ class ConsumerGroupSurvivesBrokerDeathIT {
         while (!(handled.containsAll(expected) && isShared(members)) && System.nanoTime() < deadline) {
             for (Consumer<String, String> member : members) {
                 ConsumerRecords<String, String> records = member.poll(Duration.ofMillis(50));
-                for (ConsumerRecord<String, String> shipment : records) {
-                    handled.add(shipment.key());
-                }
-                if (!records.isEmpty()) {
-                    member.commitSync();
+                if (!records.isEmpty() && isCommitted(member)) {
+                    records.forEach(shipment -> handled.add(shipment.key()));
                 }
             }
+        }
+    }
+
+    /** Returns false if the group has rebalanced. It then delivers the shipments again, and they count then. */
+    private static boolean isCommitted(Consumer<String, String> member) {
+        try {
+            member.commitSync();
+            return true;
+        } catch (CommitFailedException | RebalanceInProgressException e) {
+            return false;
         }
     }
 

@@ -28,10 +28,12 @@ import io.tidemark.junit5.FromCluster;
 import io.tidemark.junit5.GroupProtocol;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
+import io.tidemark.junit5.WithoutHabits;
 import io.tidemark.requests.KafkaRequests;
 import io.tidemark.requests.RequestAnswer;
 import io.tidemark.requests.RequestFault;
 import io.tidemark.settings.BackendType;
+import io.tidemark.settings.Habit;
 import io.tidemark.settings.HeldReplicas;
 import io.tidemark.state.TransactionSnapshot;
 import java.nio.file.Path;
@@ -62,6 +64,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * compares them with the pages.
  */
 @Execution(ExecutionMode.SAME_THREAD) // the tests use a system property and a shared cluster
+@WithoutHabits(Habit.OFFSET_GAPS)
 class DocsFeaturesIT {
     @Nested
     // docs: fields
@@ -286,6 +289,7 @@ class DocsFeaturesIT {
 
     @Test
     @KafkaCluster(brokers = 3, topics = @Topic(name = "orders"))
+    @WithoutHabits(Habit.RETRIABLE_ERRORS)
     void exactRequest(Cluster cluster) {
         // docs: exact request
         RequestAnswer answer = cluster.broker(2).send(KafkaRequests.commitOffset("archive", "orders", 0, 5));

@@ -8,6 +8,8 @@ import io.tidemark.chaos.Chaos;
 import io.tidemark.clients.ClientConfig;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
+import io.tidemark.junit5.WithoutHabits;
+import io.tidemark.settings.Habit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 
 /** The snippets that do not compile with kafka-clients before 3.7, which {@code .ci/compat} uses too. */
+@WithoutHabits(Habit.OFFSET_GAPS)
 class DocsNewClientsIT {
     @Test
     @KafkaCluster(topics = @Topic(name = "jobs"))

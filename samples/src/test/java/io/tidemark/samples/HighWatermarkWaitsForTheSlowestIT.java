@@ -9,6 +9,8 @@ import io.tidemark.PartitionHandle;
 import io.tidemark.chaos.Chaos;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
+import io.tidemark.junit5.WithoutHabits;
+import io.tidemark.settings.Habit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.Test;
         brokers = 3,
         config = "replica.lag.time.max.ms=15000",
         topics = @Topic(name = "orders", replicationFactor = 3))
+@WithoutHabits({Habit.OFFSET_GAPS, Habit.MOVING_LEADERS, Habit.RETRIABLE_ERRORS})
 class HighWatermarkWaitsForTheSlowestIT {
     @Test
     void theFiveRecordsAreCommittedWhenTheLaggardIsOut(Cluster cluster, Chaos chaos, Admin admin) throws Exception {

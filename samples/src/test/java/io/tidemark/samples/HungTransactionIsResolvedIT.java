@@ -10,6 +10,8 @@ import io.tidemark.chaos.Chaos;
 import io.tidemark.clients.ClientConfig;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
+import io.tidemark.junit5.WithoutHabits;
+import io.tidemark.settings.Habit;
 import io.tidemark.state.OrphanTransaction;
 import java.time.Duration;
 import java.util.List;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.Test;
  * it, as an operator does with {@code kafka-transactions}.
  */
 @KafkaCluster(brokers = 3, topics = @Topic(name = "payments"))
+@WithoutHabits(Habit.OFFSET_GAPS)
 class HungTransactionIsResolvedIT {
     private static final TopicPartition PAYMENTS = new TopicPartition("payments", 0);
 

@@ -9,6 +9,8 @@ import io.tidemark.PartitionHandle;
 import io.tidemark.chaos.Chaos;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
+import io.tidemark.junit5.WithoutHabits;
+import io.tidemark.settings.Habit;
 import io.tidemark.state.ReplicaRecord;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.Test;
  * all acknowledged records survive. With {@code min.insync.replicas=1} and unclean leader election, the records that
  * only the old leader had are lost. Jepsen described this case in 2013.
  */
+@WithoutHabits({Habit.OFFSET_GAPS, Habit.MOVING_LEADERS, Habit.RETRIABLE_ERRORS})
 class IsolatedLeaderIT {
     private static final int LEADER = 1;
     /** Longer than the followers may lag. They leave the ISR when the clock is advanced by it. */

@@ -3,12 +3,14 @@ package io.tidemark.samples;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -42,7 +44,11 @@ final class OrderBilling implements AutoCloseable {
                         new StringDeserializer())) {
             orders.subscribe(List.of("orders"));
             while (!isClosed) {
-                bill(orders, bills);
+                try {
+                    bill(orders, bills);
+                } catch (CommitFailedException | RebalanceInProgressException e) {
+                    // The group has rebalanced, and delivers the orders again.
+                }
             }
         } catch (KafkaException e) {
             // The process ends, and is started again.

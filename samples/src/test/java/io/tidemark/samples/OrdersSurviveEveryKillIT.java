@@ -10,6 +10,7 @@ import io.tidemark.chaos.exactlyonce.TestedApplication;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.KillEverywhere;
 import io.tidemark.junit5.Topic;
+import io.tidemark.junit5.WithoutHabits;
 import java.time.Duration;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -43,6 +44,7 @@ class OrdersSurviveEveryKillIT {
 
     @Test
     @KafkaCluster(topics = {@Topic(name = "orders"), @Topic(name = "bills")})
+    @WithoutHabits // the runs must send the same requests
     void killsFindTheBug(Cluster cluster) throws Exception {
         // docs: kill test
         KillVerdict verdict = KillTest.on(cluster)

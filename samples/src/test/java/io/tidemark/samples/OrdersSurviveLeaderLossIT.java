@@ -8,6 +8,8 @@ import io.tidemark.PartitionHandle;
 import io.tidemark.chaos.Chaos;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
+import io.tidemark.junit5.WithoutHabits;
+import io.tidemark.settings.Habit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.Test;
 @KafkaCluster(
         brokers = 3,
         topics = @Topic(name = "orders", partitions = 3, replicationFactor = 3, config = "min.insync.replicas=2"))
+@WithoutHabits({Habit.OFFSET_GAPS, Habit.MOVING_LEADERS})
 class OrdersSurviveLeaderLossIT {
     private static final int ORDERS_BEFORE = 10;
     private static final int ORDERS_AFTER = 5;

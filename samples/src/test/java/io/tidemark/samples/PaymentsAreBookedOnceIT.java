@@ -37,6 +37,7 @@ class PaymentsAreBookedOnceIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final TopicPartition SOURCE = new TopicPartition("payments", 0);
 
+    private final List<Long> offsetsOfPayments = new ArrayList<>();
     private int transactions;
 
     @Test
@@ -44,8 +45,9 @@ class PaymentsAreBookedOnceIT {
         Story story = new Story("Payments are booked once");
         List<String> expected = new ArrayList<>();
         for (int i = 0; i < PAYMENTS; i++) {
-            producer.send(new ProducerRecord<>("payments", 0, "account-" + i % 7, "payment-" + i))
-                    .get();
+            offsetsOfPayments.add(producer.send(new ProducerRecord<>("payments", 0, "account-" + i % 7, "payment-" + i))
+                    .get()
+                    .offset());
             expected.add("payment-" + i);
         }
 
@@ -88,7 +90,8 @@ class PaymentsAreBookedOnceIT {
         Runnable fault = inTheMiddle;
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         try {
-            while (System.nanoTime() < deadline && (payments.assignment().isEmpty() || position(payments) < upTo)) {
+            while (System.nanoTime() < deadline
+                    && (payments.assignment().isEmpty() || position(payments) <= offsetsOfPayments.get(upTo - 1))) {
                 ConsumerRecords<String, String> records = payments.poll(Duration.ofMillis(100));
                 if (!records.isEmpty()) {
                     bookTogether(records, bookings, payments, fault);

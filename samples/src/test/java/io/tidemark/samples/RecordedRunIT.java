@@ -8,7 +8,9 @@ import io.tidemark.ClusterRecording;
 import io.tidemark.backend.Capability;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
+import io.tidemark.junit5.WithoutHabits;
 import io.tidemark.requests.RequestFault;
+import io.tidemark.settings.Habit;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * An application commits an order before it writes the bill. At the end of its test all is well. The recording shows the
  * instant at which a crash would have lost the order.
  */
+@WithoutHabits(Habit.OFFSET_GAPS)
 class RecordedRunIT {
     @Test
     @KafkaCluster(topics = {@Topic(name = "orders"), @Topic(name = "bills")})

@@ -7,6 +7,8 @@ import io.tidemark.Cluster;
 import io.tidemark.PartitionHandle;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
+import io.tidemark.junit5.WithoutHabits;
+import io.tidemark.settings.Habit;
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.Test;
  * second.
  */
 @KafkaCluster(topics = {@Topic(name = "clicks"), @Topic(name = "contracts", config = "retention.ms=-1")})
+@WithoutHabits(Habit.OFFSET_GAPS)
 class RetentionAfterEightDaysIT {
     @Test
     void whatIsOlderThanAWeekIsGone(

@@ -8,6 +8,8 @@ import io.tidemark.Cluster;
 import io.tidemark.PartitionHandle;
 import io.tidemark.chaos.Chaos;
 import io.tidemark.junit5.KafkaCluster;
+import io.tidemark.junit5.WithoutHabits;
+import io.tidemark.settings.Habit;
 import io.tidemark.state.ReplicaRecord;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.Test;
  * broker 3 stays an eligible leader (KIP-966) because it has all committed records.
  */
 @KafkaCluster(brokers = 3)
+@WithoutHabits({Habit.OFFSET_GAPS, Habit.MOVING_LEADERS, Habit.RETRIABLE_ERRORS})
 class StrictTopicKeepsAnEligibleLeaderIT {
     @Test
     void nothingIsCommittedUntilBothAreBack(
