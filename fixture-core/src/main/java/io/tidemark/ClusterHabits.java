@@ -44,6 +44,9 @@ public final class ClusterHabits implements AutoCloseable {
 
     private static final int LATE_FETCHES = 3;
 
+    /** A round trip for each of many thousands of records would only make a test exceed its time. */
+    private static final int SINGLE_RECORDS = 200;
+
     /** The producer of the markers that cause gaps. No controller hands this id out. */
     private static final long OTHER_PRODUCER_ID = Long.MAX_VALUE - 1;
 
@@ -73,7 +76,8 @@ public final class ClusterHabits implements AutoCloseable {
         RequestRule first = all.timesForEachClient(1);
         RequestRule firstCommit = first.on(ApiKey.OFFSET_COMMIT, ApiKey.TXN_OFFSET_COMMIT, ApiKey.END_TXN);
         return switch (habit) {
-            case ONE_RECORD_PER_POLL -> List.of(all.answerOneRecord());
+            case ONE_RECORD_PER_POLL ->
+                List.of(all.timesForEachClient(SINGLE_RECORDS).answerOneRecord());
             case EMPTY_POLLS -> List.of(all.timesForEachClient(LATE_FETCHES).delayRecords(LATE));
             case SMALL_BATCHES -> List.of(all.splitBatches());
             case OFFSET_GAPS -> List.of(afterEachWrite(all, this::appendMarker));
@@ -82,7 +86,9 @@ public final class ClusterHabits implements AutoCloseable {
                 List.of(all.on(ApiKey.OFFSET_COMMIT, ApiKey.TXN_OFFSET_COMMIT).intercept(this::onCommit));
             case RETRIABLE_ERRORS ->
                 List.of(
-                        first.on(ApiKey.PRODUCE, ApiKey.LIST_OFFSETS).answer(ErrorCode.NOT_LEADER_OR_FOLLOWER),
+                        // An error for one batch alone would let the next one of a new producer overtake it.
+                        first.on(ApiKey.PRODUCE).closeConnection(),
+                        first.on(ApiKey.LIST_OFFSETS).answer(ErrorCode.NOT_LEADER_OR_FOLLOWER),
                         firstCommit
                                 .on(ApiKey.OFFSET_FETCH, ApiKey.INIT_PRODUCER_ID)
                                 .answer(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS));

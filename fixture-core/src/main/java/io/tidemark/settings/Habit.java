@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * }</pre>
  */
 public enum Habit {
-    /** Each fetch returns one record, or one batch if that is compressed. */
+    /** Each consumer gets its first 200 records from a broker one at a time, or batch by batch if they are compressed. */
     ONE_RECORD_PER_POLL,
     /** The first three answers with records to each consumer take half a second, so shorter polls return nothing. */
     EMPTY_POLLS,

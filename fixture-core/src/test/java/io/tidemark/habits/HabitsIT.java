@@ -1,5 +1,6 @@
 package io.tidemark.habits;
 
+import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.ClusterHabits;
@@ -16,6 +17,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -72,5 +74,16 @@ class HabitsIT extends HabitEffects {
                 .containsExactlyElementsOf(Stream.of("a", "b")
                         .flatMap(outcome -> IntStream.range(0, 200).mapToObj(number -> outcome + number))
                         .toList());
+    }
+
+    @Test
+    void newProducerWithSeveralBatchesUnderWayWritesThemAll() {
+        habits = ClusterHabits.on(cluster, Set.of(Habit.RETRIABLE_ERRORS));
+        Producer<String, String> shop = clients.producer(String.class, String.class, Map.of("batch.size", "0"));
+        String[] values = IntStream.range(0, 50).mapToObj(Integer::toString).toArray(String[]::new);
+
+        Stream.of(values).forEach(value -> shop.send(new ProducerRecord<>(topic, value)));
+
+        assertThat(cluster.topic(topic)).eventually().hasValues(values);
     }
 }

@@ -6,6 +6,8 @@ import io.tidemark.broker.protocol.MessageReader;
 import io.tidemark.broker.protocol.MessageWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
@@ -32,25 +34,31 @@ final class BatchSplit {
 
     private BatchSplit() {}
 
-    /** A batch stays whole if it is compressed, if it is damaged, or if compaction has removed some of its records. */
-    static List<FetchedBatch> of(FetchedBatch batch) {
+    /**
+     * Returns the parts from an offset on, each of which is built only when it is needed.
+     *
+     * <p>A batch stays whole if it is compressed, if it is damaged, or if compaction has removed some of its records.
+     */
+    static Stream<FetchedBatch> of(FetchedBatch batch, long fromOffset) {
         ByteBuf bytes = batch.bytes();
         int count = bytes.getInt(COUNT_AT);
         if (count < 2
                 || (bytes.getShort(ATTRIBUTES_AT) & COMPRESSION) != 0
                 || count != bytes.getInt(FetchedBatch.LAST_OFFSET_DELTA_AT) + 1
                 || crcOf(bytes) != bytes.getInt(CRC_AT)) {
-            return List.of(batch);
+            return Stream.of(batch);
         }
-        List<FetchedBatch> parts = new ArrayList<>();
+        List<ByteBuf> records = new ArrayList<>();
         int position = FetchedBatch.HEADER_BYTES;
         for (int delta = 0; delta < count; delta++) {
             MessageReader rest = new MessageReader(bytes.slice(position, bytes.readableBytes() - position));
             int length = rest.readVarint("record length");
-            parts.add(single(bytes, delta, bytes.slice(position + rest.position(), length)));
+            records.add(bytes.slice(position + rest.position(), length));
             position += rest.position() + length;
         }
-        return parts;
+        return IntStream.range(0, count)
+                .filter(delta -> bytes.getLong(0) + delta >= fromOffset)
+                .mapToObj(delta -> single(bytes, delta, records.get(delta)));
     }
 
     private static FetchedBatch single(ByteBuf batch, int offsetDelta, ByteBuf record) {

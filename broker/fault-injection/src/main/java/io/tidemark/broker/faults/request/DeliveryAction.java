@@ -24,8 +24,10 @@ public sealed interface DeliveryAction extends RequestAction {
             PartitionData partition,
             List<FetchedBatch> batches,
             @Nullable Long fetchOffset) {
-        Stream<FetchedBatch> singleRecords() {
-            return batches.stream().flatMap(batch -> BatchSplit.of(batch).stream());
+        Stream<FetchedBatch> singleRecords(long fromOffset) {
+            return batches.stream()
+                    .filter(batch -> batch.lastOffset() >= fromOffset)
+                    .flatMap(batch -> BatchSplit.of(batch, fromOffset));
         }
     }
 
@@ -45,7 +47,7 @@ public sealed interface DeliveryAction extends RequestAction {
         @Override
         public long deliver(List<Delivery> deliveries, ActiveFault fault) {
             deliveries.forEach(each ->
-                    FetchedBatch.replace(each.partition(), each.singleRecords().toList()));
+                    FetchedBatch.replace(each.partition(), each.singleRecords(0).toList()));
             return 0;
         }
     }
@@ -59,11 +61,7 @@ public sealed interface DeliveryAction extends RequestAction {
             Long from = chosen.fetchOffset();
             if (from != null) {
                 FetchedBatch.replace(
-                        chosen.partition(),
-                        chosen.singleRecords()
-                                .filter(batch -> batch.lastOffset() >= from)
-                                .limit(1)
-                                .toList());
+                        chosen.partition(), chosen.singleRecords(from).limit(1).toList());
             }
             return 0;
         }
