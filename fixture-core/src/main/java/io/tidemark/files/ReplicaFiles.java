@@ -22,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -79,6 +80,23 @@ public final class ReplicaFiles {
     public static void forEachBatch(Path folder, Consumer<RecordBatch> take) {
         for (Path segment : segments(folder)) {
             forEachBatchOf(segment, take);
+        }
+    }
+
+    /** Like {@link #forEachBatch}, but ends before the first damaged batch, as the recovery after a power loss does. */
+    public static void forEachIntactBatch(Path folder, Consumer<RecordBatch> take) {
+        AtomicBoolean isIntact = new AtomicBoolean(true);
+        try {
+            forEachBatch(folder, batch -> {
+                isIntact.set(isIntact.get() && batch.isValid());
+                if (isIntact.get()) {
+                    take.accept(batch);
+                }
+            });
+        } catch (ClusterException e) {
+            if (!(e.getCause() instanceof CorruptBatchException)) {
+                throw e;
+            }
         }
     }
 

@@ -102,9 +102,7 @@ public final class RecordedInstant {
         List<RecordBatch> batches = new ArrayList<>();
         for (RecordBatch batch : file.batches(entry + RecordingFile.LOG)) {
             // After an unclean election, a later leader has written other records at these offsets.
-            if (batch.nextOffset() <= highWatermark
-                    && batch.partitionLeaderEpoch() <= partition.leaderEpoch()
-                    && batch.isValid()) {
+            if (batch.nextOffset() <= highWatermark && batch.partitionLeaderEpoch() <= partition.leaderEpoch()) {
                 batches.add(batch);
             }
         }

@@ -35,7 +35,7 @@ public final class RecordingWriter {
     private record LogEnd(Path folder, int leaderEpoch, long offset) {
         static LogEnd of(Path folder) {
             AtomicReference<LogEnd> end = new AtomicReference<>(new LogEnd(folder, -1, 0));
-            ReplicaFiles.forEachBatch(
+            ReplicaFiles.forEachIntactBatch(
                     folder, batch -> end.set(new LogEnd(folder, batch.partitionLeaderEpoch(), batch.nextOffset())));
             return Objects.requireNonNull(end.get());
         }
@@ -55,7 +55,7 @@ public final class RecordingWriter {
     public boolean write(RecordingFile.Header header, Path file, long mostBytes) throws IOException {
         Path metadata = newest(InternalTopics.CLUSTER_METADATA + "-0");
         List<RecordBatch> batches = new ArrayList<>();
-        ReplicaFiles.forEachBatch(metadata, batches::add);
+        ReplicaFiles.forEachIntactBatch(metadata, batches::add);
         Collection<TopicImage> topics = RecordedMetadata.at(Long.MAX_VALUE, batches)
                 .image()
                 .topics()
@@ -90,7 +90,7 @@ public final class RecordingWriter {
             Path folder = nodes.brokerIds().contains(leader)
                     ? nodes.broker(leader).directory().resolve(partition.toString())
                     : newest(partition.toString());
-            ReplicaFiles.forEachBatch(folder, batch -> write(batch, zip));
+            ReplicaFiles.forEachIntactBatch(folder, batch -> write(batch, zip));
         }
     }
 

@@ -48,7 +48,7 @@ final class MetadataTimeline {
     /** Returns the events in the metadata log of one node, in log order. */
     static List<TimelineEvent> in(Path nodeFolder) {
         MetadataTimeline timeline = new MetadataTimeline();
-        ReplicaFiles.forEachBatch(nodeFolder.resolve(METADATA_FOLDER), timeline::take);
+        ReplicaFiles.forEachIntactBatch(nodeFolder.resolve(METADATA_FOLDER), timeline::take);
         return timeline.events;
     }
 

@@ -8,10 +8,13 @@ import static org.awaitility.Awaitility.await;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterRecording;
 import io.tidemark.OpenTransaction;
+import io.tidemark.broker.record.RecordBatch;
+import io.tidemark.files.ReplicaFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterEach;
@@ -77,6 +80,20 @@ class ClusterRecordingIT {
 
         try (Cluster opened = open(cluster.clock().now())) {
             assertThat(opened.topic("orders")).hasValues("one", "two");
+        }
+    }
+
+    @Test
+    void tornLogOfANodeWithoutPowerHidesNeitherTimelineNorRecording() throws Exception {
+        cluster.broker(2).kill();
+        Path log = ReplicaFiles.segment(cluster.broker(2).logDirectory().resolve("__cluster_metadata-0"), 0);
+        byte[] torn = Files.readAllBytes(log);
+        Arrays.fill(torn, RecordBatch.LOG_OVERHEAD_BYTES, torn.length, (byte) 0);
+        Files.write(log, torn);
+
+        assertThat(cluster.timeline()).anyMatch(event -> event.toString().equals("TOPIC orders: created"));
+        try (Cluster opened = open(instant())) {
+            assertThat(opened.topics()).containsExactly("orders");
         }
     }
 
