@@ -53,6 +53,10 @@ final class PartitionEventDispatcher {
     }
 
     void changed(HostedPartition partition) {
+        if (partition.isLeader() && partition.highWatermark() == partition.logEndOffset()) {
+            // A leader without followers answers its producer in this task, and may be killed before the next one.
+            show(partition.topicPartition());
+        }
         changed.add(partition.topicPartition());
         schedule();
     }
