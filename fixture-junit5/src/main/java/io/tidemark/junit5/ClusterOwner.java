@@ -36,4 +36,10 @@ public interface ClusterOwner {
      */
     @Nullable
     OwnedClusters clustersOf(ExtensionContext context);
+
+    /**
+     * Closes the application of a test class with its clusters, so that the next test gets new ones. Called after a test
+     * that has run in another class loader, for example to repeat it.
+     */
+    default void discard(Class<?> testClass) {}
 }

@@ -4,6 +4,7 @@ import io.tidemark.Cluster;
 import io.tidemark.ClusterClock;
 import io.tidemark.TopicHandle;
 import io.tidemark.clients.ClientConfig;
+import io.tidemark.junit5.nested.NestedInvocation;
 import io.tidemark.spi.InjectionPoint;
 import io.tidemark.spi.InjectionScope;
 import io.tidemark.spi.ParameterProvider;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 
 /**
  * Decides which parameters and fields can be injected, and creates their values. Parameters and fields with an
@@ -61,7 +63,17 @@ record Injection(List<ParameterProvider> providers, List<ClusterOwner> owners) {
         return owners.stream()
                 .filter(owner -> owner.owns(context.getRequiredTestClass()))
                 .findFirst()
-                .map(owner -> owner.clustersOf(context));
+                .map(owner -> clustersOf(owner, context));
+    }
+
+    /** A nested run must not find the records or the clock of the one before it. */
+    private static @Nullable OwnedClusters clustersOf(ClusterOwner owner, ExtensionContext context) {
+        Class<?> testClass = context.getRequiredTestClass();
+        if (context.getConfigurationParameter(NestedInvocation.IS_NESTED).isPresent()) {
+            context.getRoot().getStore(Namespace.create(Injection.class)).put(testClass, (StoredResource)
+                    () -> owner.discard(testClass));
+        }
+        return owner.clustersOf(context);
     }
 
     /**

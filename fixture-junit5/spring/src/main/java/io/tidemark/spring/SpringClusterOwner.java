@@ -7,6 +7,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.springframework.context.ApplicationContext;
+import org.springframework.test.annotation.DirtiesContext.HierarchyMode;
+import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 
 /**
@@ -32,6 +34,11 @@ public final class SpringClusterOwner implements ClusterOwner {
         return application.containsBean(ClusterContextCustomizer.CLUSTERS)
                 ? application.getBean(ClusterContextCustomizer.CLUSTERS, OwnedClusters.class)
                 : null;
+    }
+
+    @Override
+    public void discard(Class<?> testClass) {
+        new TestContextManager(testClass).getTestContext().markApplicationContextDirty(HierarchyMode.EXHAUSTIVE);
     }
 
     /** Returns true if the class or an enclosing class uses the SpringExtension; nested classes inherit extensions. */

@@ -13,6 +13,9 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
  * method, so that the time for class loading does not count towards the test's timeout.
  */
 public interface NestedInvocation extends BeforeTestExecutionCallback, InvocationInterceptor {
+    /** The configuration parameter that is set in every nested run. */
+    String IS_NESTED = "tidemark.nested";
+
     /** Returns true if the test is run by {@link #runNested}, and false if it runs as usual. */
     boolean needsNestedRun(ExtensionContext context);
 

@@ -104,6 +104,7 @@ public final class NestedTestRun implements TestExecutionListener {
                 .enableImplicitConfigurationParameters(false)
                 .parentConfigurationParameters(new ParametersOf(outer))
                 .configurationParameters(parameters)
+                .configurationParameter(NestedInvocation.IS_NESTED, "true")
                 .configurationParameter("junit.jupiter.execution.parallel.enabled", "false")
                 .configurationParameter("junit.platform.output.capture.stdout", "false")
                 .configurationParameter("junit.platform.output.capture.stderr", "false")

@@ -1,7 +1,5 @@
 package io.tidemark.broker.faults.request;
 
-import io.tidemark.broker.faults.request.RequestAction.Stage;
-import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.message.FetchResponse;
 import io.tidemark.broker.protocol.message.FetchResponse.FetchableTopicResponse;
 import io.tidemark.broker.protocol.message.FetchResponse.PartitionData;
@@ -14,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Delivers the records of a fetch later or in smaller pieces. A consumer still gets each record once and in order. The fault
  * is triggered only by answers with records of a partition that its scope covers.
  */
-public sealed interface DeliveryAction extends RequestAction {
+public sealed interface DeliveryAction extends FetchAnswerAction {
     /**
      * The records of one partition in an answer.
      *
@@ -73,11 +71,6 @@ public sealed interface DeliveryAction extends RequestAction {
     }
 
     @Override
-    default boolean canApply(FaultPipeline pipeline) {
-        return pipeline.request().apiKey() == ApiKey.FETCH;
-    }
-
-    @Override
     default boolean after(FaultPipeline pipeline, ActiveFault fault) {
         if (!(pipeline.request().answerBody() instanceof FetchResponse answer)) {
             return false;
@@ -113,20 +106,5 @@ public sealed interface DeliveryAction extends RequestAction {
             }
         }
         return deliveries;
-    }
-
-    @Override
-    default Stage stage() {
-        return Stage.OWN;
-    }
-
-    @Override
-    default boolean isOfLink() {
-        return true;
-    }
-
-    @Override
-    default boolean readsAnswer() {
-        return true;
     }
 }

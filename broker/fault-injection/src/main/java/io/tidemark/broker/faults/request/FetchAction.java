@@ -1,6 +1,5 @@
 package io.tidemark.broker.faults.request;
 
-import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.message.FetchResponse;
 import io.tidemark.broker.protocol.message.FetchResponse.FetchableTopicResponse;
 import io.tidemark.broker.protocol.message.FetchResponse.PartitionData;
@@ -12,7 +11,7 @@ import java.util.List;
  * Changes the record batches that a fetch returns, for each partition that the fault's scope covers. The fault is
  * triggered only by answers in which this makes a difference.
  */
-public sealed interface FetchAction extends RequestAction {
+public sealed interface FetchAction extends FetchAnswerAction {
     /**
      * Much shorter than the time after which a follower counts as lagging, and much longer than one turn of an event
      * loop.
@@ -40,11 +39,6 @@ public sealed interface FetchAction extends RequestAction {
             Collections.reverse(reversed);
             return reversed;
         }
-    }
-
-    @Override
-    default boolean canApply(FaultPipeline pipeline) {
-        return pipeline.request().apiKey() == ApiKey.FETCH;
     }
 
     @Override
@@ -82,21 +76,6 @@ public sealed interface FetchAction extends RequestAction {
             return false;
         }
         FetchedBatch.replace(partition, changed);
-        return true;
-    }
-
-    @Override
-    default Stage stage() {
-        return Stage.OWN;
-    }
-
-    @Override
-    default boolean isOfLink() {
-        return true;
-    }
-
-    @Override
-    default boolean readsAnswer() {
         return true;
     }
 }

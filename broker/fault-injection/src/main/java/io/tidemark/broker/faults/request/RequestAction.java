@@ -8,7 +8,7 @@ package io.tidemark.broker.faults.request;
  * {@code RequestRule}.
  */
 public sealed interface RequestAction
-        permits AnswerAction, ConnectionAction, DeliveryAction, FetchAction, ObserveAction, TimingAction {
+        permits AnswerAction, ConnectionAction, FetchAnswerAction, ObserveAction, TimingAction {
     /** Returns true if the action is possible for this request. Otherwise the fault is not triggered. */
     default boolean canApply(FaultPipeline pipeline) {
         return true;
