@@ -55,7 +55,7 @@ final class SlowPoll extends RiskWatch {
         }
     }
 
-    /** Consumers send their poll interval as the rebalance timeout. One that has left because it was closed does not join again. */
+    /** Consumers send their poll interval as the rebalance timeout. A closed one leaves too, but does not return. */
     private void onJoin(String clientId, int rebalanceTimeoutMs) {
         intervalsMs.put(clientId, rebalanceTimeoutMs);
         lastFetchNanos.remove(clientId);

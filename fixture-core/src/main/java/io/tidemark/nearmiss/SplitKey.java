@@ -82,8 +82,7 @@ final class SplitKey extends RiskWatch {
                 && key.equals(withheld)
                 && !Objects.requireNonNull(firstWrites.get(key)).partition().equals(partition)) {
             trial.onLoss()
-                    .accept(
-                            "one partition was slower, and a consumer got the later record of the key before the earlier one");
+                    .accept("one partition was slower, and a consumer got the later record before the earlier one");
         }
     }
 }
