@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.broker.protocol.message.DescribeShareGroupOffsetsRequest;
+import io.tidemark.broker.protocol.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup;
+import io.tidemark.broker.protocol.message.DescribeShareGroupOffsetsResponse;
 import io.tidemark.broker.protocol.message.FindCoordinatorRequest;
 import io.tidemark.broker.protocol.message.FindCoordinatorResponse;
 import io.tidemark.broker.protocol.message.StreamsGroupHeartbeatRequest;
@@ -26,7 +29,6 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -192,7 +194,7 @@ class GroupFailoverIT {
         worker.acknowledge(jobs.get(2), AcknowledgeType.ACCEPT);
         worker.commitSync();
         // A record can be in the queue twice if its leader dies before it has stored that the record is there.
-        await("the stored end of the rejected record").atMost(SOON).until(() -> startOffset(admin, workers) == 2);
+        await("the stored end of the rejected record").atMost(SOON).until(() -> storedStartOffset(workers) == 2);
 
         cluster.broker(victim).kill();
         awaitNextCoordinator(List.of(workers));
@@ -266,11 +268,21 @@ class GroupFailoverIT {
         assertThat(cluster.group(workers)).eventually().hasStartOffset("jobs", 0, 1);
     }
 
-    private static long startOffset(Admin admin, String groupId) throws Exception {
-        return admin.listShareGroupOffsets(Map.of(groupId, new ListShareGroupOffsetsSpec()))
-                .partitionsToOffsetInfo(groupId)
-                .get()
-                .get(new TopicPartition("jobs", 0))
+    /** Asks without an admin client, whose method for it differs between the versions that this class compiles with. */
+    private long storedStartOffset(String groupId) {
+        DescribeShareGroupOffsetsRequest request = new DescribeShareGroupOffsetsRequest()
+                .setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup()
+                        .setGroupId(groupId)
+                        .setTopics(null)));
+        return cluster.broker(victim)
+                .send(request)
+                .as(DescribeShareGroupOffsetsResponse.class)
+                .groups()
+                .get(0)
+                .topics()
+                .get(0)
+                .partitions()
+                .get(0)
                 .startOffset();
     }
 
