@@ -41,17 +41,29 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class DefinitionsBesideKafkaTest {
     /** The configs that Tidemark defines differently on purpose, with the reason. */
-    private static final Map<String, String> ACCEPTED = Map.of(
-            "streams.assignor.name", "Kafka refuses an unknown assignor only when the config of a group is changed",
-            "allow.everyone.if.no.acl.found", "Kafka's authorizer reads it, although the broker does not define it",
-            "super.users", "Kafka's authorizer reads it, although the broker does not define it",
-            "authorizer.class.name", "custom classes are not loaded",
-            "controller.listener.names", "Kafka finds no default protocol for a name in small letters",
-            "controller.quorum.auto.join.enable",
-                    "it is ignored on a broker, so that all nodes can have the same configs",
-            "group.streams.rack.aware.assignment.tags", "a tag that is listed twice counts once",
-            "metadata.log.dir", "Kafka accepts a blank path",
-            "sasl.oauthbearer.jwt.retriever.class", "nodes request no OAuth tokens, and do not load the class");
+    private static final Map<String, String> ACCEPTED = Map.ofEntries(
+            Map.entry(
+                    "streams.assignor.name",
+                    "Kafka refuses an unknown assignor only when the config of a group is changed"),
+            Map.entry(
+                    "allow.everyone.if.no.acl.found",
+                    "Kafka's authorizer reads it, although the broker does not define it"),
+            Map.entry("super.users", "Kafka's authorizer reads it, although the broker does not define it"),
+            Map.entry("authorizer.class.name", "custom classes are not loaded"),
+            Map.entry("controller.listener.names", "Kafka finds no default protocol for a name in small letters"),
+            Map.entry(
+                    "controller.quorum.auto.join.enable",
+                    "it is ignored on a broker, so that all nodes can have the same configs"),
+            Map.entry("group.streams.rack.aware.assignment.tags", "a tag that is listed twice counts once"),
+            Map.entry("metadata.log.dir", "Kafka accepts a blank path"),
+            Map.entry(
+                    "sasl.oauthbearer.jwt.retriever.class", "nodes request no OAuth tokens, and do not load the class"),
+            Map.entry(
+                    "alter.config.policy.class.name",
+                    "a missing class is refused when the node starts, and a blank name means no policy"),
+            Map.entry(
+                    "create.topic.policy.class.name",
+                    "a missing class is refused when the node starts, and a blank name means no policy"));
 
     private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
     private static final Pattern WORD = Pattern.compile("(?<=[\\[ ])[A-Za-z_]+(?=[],])");
