@@ -13,6 +13,7 @@ import io.tidemark.settings.TopicSpec;
 import io.tidemark.state.PartitionState;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -84,7 +85,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      * @throws IllegalArgumentException if there is no such user; the message lists the users
      */
     public Map<String, String> clientConfig(String user) {
-        return running.clientConfig(user);
+        return services().addTo(running.clientConfig(user));
     }
 
     /**
@@ -129,11 +130,6 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
     @Override
     public long seed() {
         return running.spec().seed();
-    }
-
-    /** Returns the folder of the cluster. It contains one folder for each node. */
-    public Path directory() {
-        return running.directory();
     }
 
     /**
@@ -359,7 +355,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      *     would delete
      */
     public void reset() {
-        running.reset(clients::close);
+        services().resetWithNodes(clients);
     }
 
     /**
@@ -374,7 +370,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      * @throws ClusterException if a node does not serve again in time; the message names it
      */
     public void heal() {
-        running.heal();
+        services().healWithNodes();
     }
 
     /**
@@ -423,17 +419,13 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
         running.saveTo(folder);
     }
 
-    public boolean isClosed() {
-        return running.isClosed();
-    }
-
     /**
      * Closes the clients, stops all nodes and deletes the cluster's folder, unless {@link Builder#keepFiles} is set.
      * Calling it again has no effect.
      */
     @Override
     public void close() {
-        running.close(clients);
+        services().closeWithNodes(clients);
     }
 
     @Override
@@ -453,7 +445,15 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
 
     /** Collects the settings of a cluster, checks them and starts the cluster. Not thread-safe. */
     public static final class Builder extends ClusterSettings<Builder> {
+        private final List<ServiceSpec<?>> services = new ArrayList<>();
+
         private Builder() {}
+
+        /** Declares a service beside the cluster. It is started when the declared topics exist. */
+        public Builder service(ServiceSpec<?> service) {
+            services.add(service);
+            return this;
+        }
 
         /**
          * Starts the cluster and waits until every broker is registered, unfenced and caught up with the metadata, and
@@ -463,7 +463,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
          * @throws ClusterException if the cluster is not ready in time; its nodes are stopped and its files deleted
          */
         public Cluster start() {
-            return Cluster.start(spec(), newBackend());
+            return Cluster.start(spec(), newBackend()).services().startDeclared(services);
         }
 
         /**
@@ -478,7 +478,12 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
          *     determines the defaults of some configs
          */
         public Cluster start(Backend backend) {
-            return Cluster.start(spec(), backend);
+            return Cluster.start(spec(), backend).services().startDeclared(services);
+        }
+
+        @Override
+        public String toString() {
+            return super.toString() + (services.isEmpty() ? "" : ", services " + services);
         }
 
         @Override

@@ -19,6 +19,7 @@ import io.tidemark.state.ReplicaHistory;
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.timeline.ClusterTimeline;
 import io.tidemark.timeline.FaultLog;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -34,7 +35,23 @@ import java.util.stream.Collectors;
  * }</pre>
  */
 public abstract sealed class InspectableCluster permits Cluster {
+    private final ClusterServices services = new ClusterServices(this);
+
     InspectableCluster() {}
+
+    /** Returns the services that run beside the cluster, such as a schema registry. */
+    public ClusterServices services() {
+        return services;
+    }
+
+    /** Returns the folder of the cluster. It contains one folder for each node. */
+    public Path directory() {
+        return running().directory();
+    }
+
+    public boolean isClosed() {
+        return running().isClosed();
+    }
 
     public abstract String clusterId();
 
@@ -325,6 +342,7 @@ public abstract sealed class InspectableCluster permits Cluster {
     public String describe() {
         ClusterView view = view();
         return "Cluster " + clusterId() + " (seed " + seed() + "), nodes " + view.states() + "\n"
-                + view.partitions().stream().map(PartitionState::toString).collect(Collectors.joining("\n"));
+                + view.partitions().stream().map(PartitionState::toString).collect(Collectors.joining("\n"))
+                + services.describe();
     }
 }

@@ -3,9 +3,11 @@ package io.tidemark.chaos;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterLinks;
 import io.tidemark.ClusterNode;
+import io.tidemark.ClusterService;
 import io.tidemark.LinkFault;
 import io.tidemark.NodeDisk;
 import io.tidemark.SecurityChange;
+import io.tidemark.ServiceFault;
 import io.tidemark.requests.RequestFault;
 import io.tidemark.state.NodeState;
 import java.time.Duration;
@@ -34,7 +36,10 @@ final class ActiveFaults {
     private boolean isLeadershipChanged;
     private final List<LinkFault> linkFaults = new ArrayList<>();
     private final List<RequestFault> requestFaults = new ArrayList<>();
-    private final Deque<SecurityChange> securityChanges = new ArrayDeque<>();
+
+    /** Undoes the changes of security and the faults of services, the last one first. They need running nodes. */
+    private final Deque<Runnable> undoSteps = new ArrayDeque<>();
+
     private final DeclaredFaults declared = new DeclaredFaults();
     private final List<Fault> timeline = new ArrayList<>();
     private final SplittableRandom random;
@@ -142,18 +147,28 @@ final class ActiveFaults {
     }
 
     synchronized void changed(SecurityChange change) {
-        securityChanges.push(change);
+        undoSteps.push(change::undo);
         remember("security", change.toString());
     }
 
-    /** Undoes changes of users, rights, quotas and certificates, the last one first. */
-    private void healSecurity() {
-        List<SecurityChange> undone;
+    synchronized void injected(ClusterService service, ServiceFault fault) {
+        declared.add(DeclaredFault.of(service.name() + " " + fault, fault::triggerCount));
+        undoSteps.push(() -> {
+            // To heal a service that was stopped meanwhile could start it again.
+            if (cluster.services().all().contains(service)) {
+                fault.heal();
+            }
+        });
+        remember(service.name(), fault.toString());
+    }
+
+    private void undo() {
+        List<Runnable> undone;
         synchronized (this) {
-            undone = List.copyOf(securityChanges);
-            securityChanges.clear();
+            undone = List.copyOf(undoSteps);
+            undoSteps.clear();
         }
-        undone.forEach(SecurityChange::undo);
+        undone.forEach(Runnable::run);
     }
 
     synchronized void healLinks() {
@@ -182,7 +197,7 @@ final class ActiveFaults {
                     && linkFaults.isEmpty()
                     && requestFaults.isEmpty()
                     && skewed.isEmpty()
-                    && securityChanges.isEmpty()
+                    && undoSteps.isEmpty()
                     && !isLeadershipChanged;
             if (isWhole) {
                 return;
@@ -200,7 +215,8 @@ final class ActiveFaults {
                 brokenIds,
                 HEAL_TIMEOUT,
                 node -> remember(node.state() == NodeState.PAUSED ? "resume" : "restart", String.valueOf(node.id())));
-        healSecurity();
+        undo();
+        cluster.services().all().forEach(ClusterService::heal);
         boolean isToBeGivenBack;
         synchronized (this) {
             faultyNodes.removeAll(brokenIds);

@@ -9,6 +9,7 @@ import io.tidemark.ClusterQuotas;
 import io.tidemark.ClusterTokens;
 import io.tidemark.ClusterTransactions;
 import io.tidemark.ClusterUsers;
+import io.tidemark.FaultyService;
 import io.tidemark.LinkFault;
 import io.tidemark.OpenTransaction;
 import io.tidemark.PartitionHandle;
@@ -339,6 +340,24 @@ public final class Chaos implements AutoCloseable {
      */
     public ClusterTokens tokens() {
         return cluster.tokens().whenChanged(activeFaults::changed);
+    }
+
+    /**
+     * Returns the faults of a service beside the cluster. {@link #heal()} ends them.
+     *
+     * <pre>{@code
+     * AuditFaults faults = chaos.service(Audit.class);
+     * }</pre>
+     *
+     * @throws IllegalStateException if the cluster has no such service
+     */
+    public <F> F service(Class<? extends FaultyService<F>> type) {
+        return service(cluster.services().get(type));
+    }
+
+    /** Returns the faults of a service like {@link #service(Class)}, for a test that has the service itself. */
+    public <F> F service(FaultyService<F> service) {
+        return cluster.services().faults(service, fault -> activeFaults.injected(service, fault));
     }
 
     /**

@@ -1,0 +1,157 @@
+package io.tidemark;
+
+import io.tidemark.errors.Closing;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.Consumer;
+
+/**
+ * The services that run beside a cluster. Thread-safe.
+ *
+ * <pre>{@code
+ * Audit audit = cluster.services().get(Audit.class);
+ * }</pre>
+ */
+public final class ClusterServices {
+    private final InspectableCluster cluster;
+    private final Deque<ClusterService> running = new ConcurrentLinkedDeque<>();
+    private final Deque<Injected> faults = new ConcurrentLinkedDeque<>();
+
+    /** The services that the cluster has started with. A reset stops the others. */
+    private volatile List<ClusterService> declared = List.of();
+
+    private record Injected(ClusterService service, ServiceFault fault) {}
+
+    ClusterServices(InspectableCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** Starts a service, which runs until it is stopped, or until the cluster is reset or closed. */
+    public <S extends ClusterService> S start(ServiceSpec<S> spec) {
+        cluster.running().requireOpen();
+        S service = spec.start(cluster.self());
+        running.add(service);
+        return service;
+    }
+
+    /** Closes a service and removes it from the cluster. Calling it again has no effect. */
+    public void stop(ClusterService service) {
+        if (running.remove(service)) {
+            faults.removeIf(injected -> injected.service().equals(service));
+            service.close();
+        }
+    }
+
+    /** Returns the services in the order of their starts. */
+    public List<ClusterService> all() {
+        return List.copyOf(running);
+    }
+
+    /** Returns the service of a type that was started last, if there is one. */
+    public <S> Optional<S> find(Class<S> type) {
+        return running.stream().filter(type::isInstance).map(type::cast).reduce((earlier, later) -> later);
+    }
+
+    /**
+     * Returns the service of a type that was started last.
+     *
+     * @throws IllegalStateException if there is none; the message lists the services
+     */
+    public <S> S get(Class<S> type) {
+        return find(type)
+                .orElseThrow(() -> new IllegalStateException(cluster + " has no " + type.getSimpleName()
+                        + "; its services are "
+                        + running.stream().map(ClusterService::name).toList()
+                        + ". Declare it with the cluster, or start it with cluster.services().start(...)"));
+    }
+
+    /**
+     * Returns the faults of a service. They are shown on the timeline, and {@link Cluster#heal()} ends them.
+     *
+     * @param listener is called with each fault after it was injected
+     */
+    public <F> F faults(FaultyService<F> service, Consumer<ServiceFault> listener) {
+        return service.faults(fault -> {
+            faults.removeIf(injected -> injected.fault().isHealed());
+            faults.push(new Injected(service, fault));
+            cluster.faultLog().add(service.name(), fault.toString());
+            listener.accept(fault);
+        });
+    }
+
+    /** Starts the services of a new cluster. If one of them fails, the cluster is closed. */
+    Cluster startDeclared(List<ServiceSpec<?>> specs) {
+        try {
+            for (ServiceSpec<?> spec : specs) {
+                start(spec);
+            }
+        } catch (RuntimeException | Error e) {
+            try {
+                cluster.self().close();
+            } catch (RuntimeException suppressed) {
+                e.addSuppressed(suppressed);
+            }
+            throw e;
+        }
+        declared = all();
+        return cluster.self();
+    }
+
+    /** Adds the settings with which clients find the services. */
+    Map<String, String> addTo(Map<String, String> clientConfig) {
+        for (ClusterService service : running) {
+            clientConfig.putAll(service.clientConfig());
+        }
+        return clientConfig;
+    }
+
+    /** Returns the state of each service, after a line break. */
+    String describe() {
+        StringBuilder text = new StringBuilder();
+        for (ClusterService service : running) {
+            text.append('\n').append(service.name()).append(": ");
+            try {
+                text.append(service.describe());
+            } catch (RuntimeException e) {
+                // A broken service must not hide the failure that the description is to explain.
+                text.append("its state is unknown: ").append(e);
+            }
+        }
+        return text.toString();
+    }
+
+    /** Heals the nodes, and then the services, which may need them. */
+    void healWithNodes() {
+        cluster.running().heal();
+        for (Injected injected = faults.poll(); injected != null; injected = faults.poll()) {
+            injected.fault().heal();
+        }
+        running.forEach(ClusterService::heal);
+    }
+
+    void resetWithNodes(ClusterClients clients) {
+        cluster.running().reset(() -> {
+            clients.close();
+            running.stream().filter(service -> !declared.contains(service)).forEach(this::stop);
+            if (faults.stream().anyMatch(injected -> !injected.fault().isHealed())) {
+                healWithNodes();
+            }
+            running.descendingIterator().forEachRemaining(ClusterService::beforeReset);
+        });
+        running.forEach(ClusterService::afterReset);
+    }
+
+    void closeWithNodes(ClusterClients clients) {
+        cluster.running().close(() -> {
+            Closing closing = new Closing();
+            closing.run(clients);
+            for (ClusterService service = running.pollLast(); service != null; service = running.pollLast()) {
+                closing.run(service);
+            }
+            closing.rethrow("close the clients and services");
+        });
+    }
+}
