@@ -1,6 +1,7 @@
 package io.tidemark.backend.apache;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.tidemark.broker.disk.Disk;
 import io.tidemark.broker.disk.FileSystemDisk;
@@ -11,6 +12,7 @@ import io.tidemark.broker.protocol.MetadataRecordSerde;
 import io.tidemark.broker.quorum.snapshot.SnapshotFiles;
 import io.tidemark.broker.quorum.snapshot.SnapshotReader;
 import io.tidemark.broker.raft.SnapshotId;
+import io.tidemark.broker.record.CorruptBatchException;
 import io.tidemark.broker.record.LogRecord;
 import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.record.RecordBatches;
@@ -33,23 +35,31 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the metadata of a node from its copy of the metadata log, to which the node appends meanwhile. The copy may end
- * with records that are not committed or that the node has not applied, so the caller says how far to read. Not
- * thread-safe.
+ * with records that are not committed or that the node has not applied, so the caller says how far to read. A former
+ * leader of the quorum can also replace records that were read already; the log is then read again. Not thread-safe.
  */
 final class MetadataCopy {
     private static final Pattern SEGMENT = Pattern.compile("(\\d{20})\\.log");
 
     private final Disk disk = FileSystemDisk.withoutForces();
     private final Path folder;
-    private Place place = new Place(MetadataImage.EMPTY, 0, 0);
+    private Place place = Place.START;
 
     /**
-     * The metadata up to the end of a batch, and the position of that end.
+     * The metadata up to the end of a batch, and the position of that batch.
      *
      * @param segmentOffset the base offset of the segment
-     * @param position the position in the segment
+     * @param position the position in the segment at which the batch begins
+     * @param batch its bytes; empty if no batch was read since the start of the log or since a snapshot
      */
-    private record Place(MetadataImage image, long segmentOffset, long position) {
+    private record Place(MetadataImage image, long segmentOffset, long position, ByteBuf batch) {
+        static final Place START = new Place(MetadataImage.EMPTY, 0, 0, Unpooled.EMPTY_BUFFER);
+
+        /** Returns true if the segment still has the batch. By Raft's rules, it then has all batches before it too. */
+        boolean isStartOf(ByteBuf bytes) {
+            return ByteBufUtil.equals(batch, 0, bytes, 0, batch.readableBytes());
+        }
+
         long endOffset() {
             return image.lastOffset() + 1;
         }
@@ -57,11 +67,15 @@ final class MetadataCopy {
         Place after(Unread unread) {
             MetadataDelta delta = new MetadataDelta(image);
             replay(unread.batch(), delta);
-            return new Place(delta.apply(), unread.segmentOffset(), unread.endPosition());
+            return new Place(
+                    delta.apply(),
+                    unread.segmentOffset(),
+                    unread.position(),
+                    unread.batch().bytes());
         }
     }
 
-    private record Unread(RecordBatch batch, long segmentOffset, long endPosition) {}
+    private record Unread(RecordBatch batch, long segmentOffset, long position) {}
 
     /** @param folder the folder of the metadata log, which need not exist yet */
     MetadataCopy(Path folder) {
@@ -128,6 +142,9 @@ final class MetadataCopy {
     /** Returns the complete batches after the current place. */
     private List<Unread> unread() throws IOException {
         List<Long> segments = segments();
+        if (!segments.isEmpty() && !segments.contains(place.segmentOffset())) {
+            place = Place.START;
+        }
         if (!segments.isEmpty() && segments.get(0) > place.endOffset()) {
             continueFromSnapshot(segments);
         }
@@ -137,14 +154,35 @@ final class MetadataCopy {
                 continue;
             }
             long position = segment == place.segmentOffset() ? place.position() : 0;
-            for (RecordBatch batch : RecordBatches.of(read(segment, position))) {
-                position += batch.sizeInBytes();
-                if (batch.baseOffset() >= place.endOffset()) {
-                    unread.add(new Unread(batch, segment, position));
-                }
+            ByteBuf bytes = read(segment, position);
+            if (segment == place.segmentOffset() && !place.isStartOf(bytes)) {
+                place = Place.START;
+                return unread();
+            }
+            if (!addBatches(bytes, segment, position, unread)) {
+                break;
             }
         }
         return unread;
+    }
+
+    /** Returns false at bytes that are no valid batch, because the node has replaced them during the read. */
+    private boolean addBatches(ByteBuf bytes, long segment, long firstPosition, List<Unread> unread) {
+        long position = firstPosition;
+        try {
+            for (RecordBatch batch : RecordBatches.of(bytes)) {
+                if (!batch.isValid()) {
+                    return false;
+                }
+                if (batch.baseOffset() >= place.endOffset()) {
+                    unread.add(new Unread(batch, segment, position));
+                }
+                position += batch.sizeInBytes();
+            }
+            return true;
+        } catch (CorruptBatchException e) {
+            return false;
+        }
     }
 
     /** Reads the newest snapshot, because the log does not contain the records before it any more. */
@@ -162,7 +200,7 @@ final class MetadataCopy {
                 .filter(base -> base <= newest.endOffset())
                 .max(Comparator.naturalOrder())
                 .orElse(newest.endOffset());
-        place = new Place(image, segment, 0);
+        place = new Place(image, segment, 0, Unpooled.EMPTY_BUFFER);
     }
 
     /** Returns the base offsets of the segments in ascending order. */
