@@ -86,9 +86,7 @@ public final class ClusterHabits implements AutoCloseable {
                 List.of(all.on(ApiKey.OFFSET_COMMIT, ApiKey.TXN_OFFSET_COMMIT).intercept(this::onCommit));
             case RETRIABLE_ERRORS ->
                 List.of(
-                        // An error for one batch alone would let the next one of a new producer overtake it.
-                        first.on(ApiKey.PRODUCE).closeConnection(),
-                        first.on(ApiKey.LIST_OFFSETS).answer(ErrorCode.NOT_LEADER_OR_FOLLOWER),
+                        first.on(ApiKey.PRODUCE, ApiKey.LIST_OFFSETS).answer(ErrorCode.NOT_LEADER_OR_FOLLOWER),
                         firstCommit
                                 .on(ApiKey.OFFSET_FETCH, ApiKey.INIT_PRODUCER_ID)
                                 .answer(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS));

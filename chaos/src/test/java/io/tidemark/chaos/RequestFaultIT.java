@@ -3,6 +3,7 @@ package io.tidemark.chaos;
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ErrorCode;
@@ -17,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -85,6 +87,33 @@ class RequestFaultIT extends ThreeBrokers {
 
         assertThat(cluster.partition(plain, 0)).eventually().hasHighWatermark(2);
         assertThat(cluster.partition(idempotent, 0)).eventually().hasHighWatermark(1);
+    }
+
+    @Test
+    void laterBatchesOfANewProducerDoNotOvertakeItsRefusedFirstBatch() throws Exception {
+        String topic = topic();
+        done(send(producer("earlier", PLAIN), topic));
+        Producer<String, String> producer = producer("new", Map.of("enable.idempotence", "true", "batch.size", "0"));
+        try (Chaos chaos = Chaos.on(cluster)) {
+            RequestFault held =
+                    chaos.requests().on(ApiKey.PRODUCE).topic(topic).once().hold();
+            chaos.requests().on(ApiKey.PRODUCE).topic(topic).once().answer(ErrorCode.NOT_ENOUGH_REPLICAS);
+            List<Future<RecordMetadata>> sent =
+                    Stream.generate(() -> send(producer, topic)).limit(10).toList();
+            await("five requests under way")
+                    .atMost(SOON)
+                    .until(() -> held.triggerCount() == 1
+                            && producer.metrics().values().stream()
+                                    .anyMatch(
+                                            metric -> metric.metricName().name().equals("requests-in-flight")
+                                                    && (double) metric.metricValue() >= 5));
+
+            held.heal();
+
+            for (int i = 0; i < sent.size(); i++) {
+                assertThat(done(sent.get(i)).offset()).isEqualTo(i + 1);
+            }
+        }
     }
 
     @Test

@@ -250,6 +250,9 @@ public final class RequestRule {
     /**
      * Answers everything in the request with an error, without handling the request. Not applied if the answer has no
      * field for an error: Produce with acks=0, and Metadata for all topics before version 13.
+     *
+     * <p>If a retriable error refuses the first batch of an idempotent producer, the batches that are already under way
+     * behind it get the error too. Otherwise they would overtake it, and it could never be written.
      */
     public RequestFault answer(ErrorCode error) {
         return declare("answer " + error, new AnswerAction.Answer(error, false));

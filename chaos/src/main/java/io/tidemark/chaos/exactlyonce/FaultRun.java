@@ -77,9 +77,11 @@ final class FaultRun implements TestRun {
     private RequestFault declare(RequestRule rule) {
         return switch (type) {
             case LOSE_ANSWER -> rule.loseAnswer();
-            // An error for one batch alone would let the next one of a new producer overtake it.
             case RETRIABLE_ERROR ->
-                apiKey == ApiKey.PRODUCE ? rule.closeConnection() : rule.answer(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
+                rule.answer(
+                        apiKey == ApiKey.PRODUCE
+                                ? ErrorCode.NOT_ENOUGH_REPLICAS
+                                : ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
             case REBALANCE, MOVE_COORDINATOR -> rule.hold();
             case KILL -> throw new IllegalArgumentException("A kill is not a fault of a request");
         };

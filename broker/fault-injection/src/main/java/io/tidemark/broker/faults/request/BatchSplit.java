@@ -27,7 +27,7 @@ final class BatchSplit {
     private static final int ATTRIBUTES_AT = 21;
     private static final int BASE_TIMESTAMP_AT = 27;
     private static final int MAX_TIMESTAMP_AT = 35;
-    private static final int SEQUENCE_AT = 53;
+    static final int SEQUENCE_AT = 53;
     private static final int COUNT_AT = 57;
     private static final int COMPRESSION = 0x07;
     private static final int LOG_APPEND_TIME = 0x08;

@@ -26,6 +26,7 @@ final class FaultPipeline {
     private static final RequestFacts NOTHING = new RequestFacts(List.of(), Set.of(), Set.of());
 
     private final TopicNames topicNames;
+    private final RefusedFirstBatches firstBatches;
     private final InterceptedRequest request;
     private final List<ActiveFault> faults;
     private final List<ActiveFault> triggered = new ArrayList<>();
@@ -39,8 +40,13 @@ final class FaultPipeline {
     private int nextTriggered;
     private boolean isRepeated;
 
-    FaultPipeline(TopicNames topicNames, InterceptedRequest request, List<ActiveFault> faults) {
+    FaultPipeline(
+            TopicNames topicNames,
+            RefusedFirstBatches firstBatches,
+            InterceptedRequest request,
+            List<ActiveFault> faults) {
         this.topicNames = topicNames;
+        this.firstBatches = firstBatches;
         this.request = request;
         this.faults = faults;
     }
@@ -55,6 +61,10 @@ final class FaultPipeline {
 
     TopicNames topicNames() {
         return topicNames;
+    }
+
+    RefusedFirstBatches firstBatches() {
+        return firstBatches;
     }
 
     void start() {
@@ -94,7 +104,7 @@ final class FaultPipeline {
                 return;
             }
         }
-        request.pass();
+        firstBatches.refusalOf(request).ifPresentOrElse(request::answer, request::pass);
     }
 
     /** Adds a fault to the triggered ones and applies it, see {@link #applyIfTriggered}. */

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A record batch in the answer to a fetch. Only these fields of its header are read:
@@ -45,7 +46,11 @@ record FetchedBatch(long lastOffset, ByteBuf bytes) {
 
     /** Returns the complete batches that a fetch returns for a partition. */
     static List<FetchedBatch> in(PartitionData partition) {
-        Records records = partition.records();
+        return in(partition.records());
+    }
+
+    /** Returns the complete batches in a field of a request or an answer. */
+    static List<FetchedBatch> in(@Nullable Records records) {
         try {
             return records == null ? List.of() : in(records.toByteBuf());
         } catch (IOException e) {

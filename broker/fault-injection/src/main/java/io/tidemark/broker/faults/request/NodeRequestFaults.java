@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeRequestFaults implements RequestFaults {
     private final NodeListener listener;
     private final TopicNames topicNames;
+    private final RefusedFirstBatches firstBatches = new RefusedFirstBatches();
     private final List<ActiveFault> faults = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isRefusing = new AtomicBoolean();
     private volatile @Nullable InterceptingHost host;
@@ -114,12 +115,12 @@ public final class NodeRequestFaults implements RequestFaults {
 
     @Override
     public boolean isActive() {
-        return !faults.isEmpty();
+        return !faults.isEmpty() || !firstBatches.isEmpty();
     }
 
     @Override
     public void onRequest(InterceptedRequest request) {
-        FaultPipeline pipeline = new FaultPipeline(topicNames, request, List.copyOf(faults));
+        FaultPipeline pipeline = new FaultPipeline(topicNames, firstBatches, request, List.copyOf(faults));
         request.attach(pipeline);
         pipeline.start();
     }
@@ -128,7 +129,7 @@ public final class NodeRequestFaults implements RequestFaults {
     public void onAnswer(InterceptedRequest request, @Nullable OutboundFrame answer) {
         FaultPipeline pipeline = request.attachment() instanceof FaultPipeline begun
                 ? begun
-                : new FaultPipeline(topicNames, request, List.of());
+                : new FaultPipeline(topicNames, firstBatches, request, List.of());
         request.attach(pipeline);
         pipeline.answered(answer, faults);
     }
