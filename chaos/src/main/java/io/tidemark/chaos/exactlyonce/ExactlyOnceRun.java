@@ -456,10 +456,18 @@ public final class ExactlyOnceRun implements AutoCloseable {
         try {
             instances.close();
         } finally {
+            restartBrokersAndDisconnect();
+        }
+    }
+
+    /** The brokers come first, because the gateways need the coordinators to end the sessions of the instances. */
+    private void restartBrokersAndDisconnect() {
+        try {
+            List.copyOf(killedBrokers).forEach(this::restartBroker);
+        } finally {
             gateways.close();
             input.close();
             readers.forEach(TopicReader::close);
-            List.copyOf(killedBrokers).forEach(this::restartBroker);
         }
     }
 }

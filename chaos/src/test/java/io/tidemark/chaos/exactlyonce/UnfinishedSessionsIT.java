@@ -14,6 +14,8 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the group memberships and transactions of killed instances are ended without waiting for timeouts. */
 @Timeout(300)
@@ -46,8 +48,9 @@ class UnfinishedSessionsIT {
         }
     }
 
-    @Test
-    void failedScriptLeavesNoMemberForTheNextTest() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void failedScriptLeavesNoMemberForTheNextTest(boolean isCoordinatorDown) {
         try (Cluster cluster = Cluster.builder().topic("orders").topic("bills").start()) {
             ExactlyOnce test = ExactlyOnce.on(cluster)
                     .from("orders")
@@ -57,6 +60,9 @@ class UnfinishedSessionsIT {
                     .pipeline(1, instance -> new Application(instance, newTransactionalIdInEachLife()))
                     .during(run -> {
                         run.send(30).awaitOutputs(1);
+                        if (isCoordinatorDown) {
+                            run.killBroker(1);
+                        }
                         throw new IllegalStateException("the script fails");
                     });
 
