@@ -20,6 +20,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,9 +37,13 @@ public final class ClusterJournal {
     private static final int MOST_ENTRIES = 1_000;
     private static final int LONGEST_LINE = 400;
 
+    /** They take 4 MiB. */
+    private static final int MOST_HIGH_WATERMARKS = 262_144;
+
     private final LongSupplier clockMs;
     private final Map<Replica, ReplicaTrack> tracks = new TreeMap<>();
     private final Map<TopicPartition, HighWatermarks> highWatermarks = new ConcurrentHashMap<>();
+    private final AtomicInteger highWatermarkBudget = new AtomicInteger(MOST_HIGH_WATERMARKS);
     private final Deque<JournalEntry> connections = new ArrayDeque<>();
     private final Deque<JournalEntry> lines = new ArrayDeque<>();
     private final Deque<JournalEntry> refusals = new ArrayDeque<>();
@@ -185,12 +190,13 @@ public final class ClusterJournal {
     public synchronized void forgetHistories() {
         tracks.clear();
         highWatermarks.clear();
+        highWatermarkBudget.set(MOST_HIGH_WATERMARKS);
         metrics.clear();
     }
 
     /** Returns the high watermarks that a partition has had, also one of an internal topic. */
     public HighWatermarks highWatermarks(TopicPartition partition) {
-        return highWatermarks.computeIfAbsent(partition, key -> new HighWatermarks());
+        return highWatermarks.computeIfAbsent(partition, key -> new HighWatermarks(highWatermarkBudget));
     }
 
     /** Returns the histories of all replicas, sorted by topic, partition and broker. */

@@ -3,6 +3,7 @@ package io.tidemark.journal;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The high watermark of one partition over time, as its leaders have reported it: at most one value for each millisecond.
@@ -15,10 +16,19 @@ import java.util.OptionalLong;
 public final class HighWatermarks {
     private static final int MOST = 16_384;
 
+    private static final int LEAST = 16;
+
+    /** The number of values for which all partitions of the cluster together may still take memory. */
+    private final AtomicInteger budget;
+
     private long[] timesMs = new long[0];
     private long[] offsets = new long[0];
     private int size;
     private boolean hasDropped;
+
+    HighWatermarks(AtomicInteger budget) {
+        this.budget = budget;
+    }
 
     synchronized void add(long timeMs, long offset) {
         if (size > 0 && timesMs[size - 1] == timeMs) {
@@ -32,7 +42,9 @@ public final class HighWatermarks {
 
     private void makeRoom() {
         if (size == timesMs.length) {
-            int dropped = size == MOST ? MOST / 2 : 0;
+            boolean mayGrow = size < LEAST || (size < MOST && budget.get() >= size);
+            int dropped = mayGrow ? 0 : size / 2;
+            budget.addAndGet(mayGrow ? -size : 0);
             size -= dropped;
             hasDropped |= dropped > 0;
             timesMs = Arrays.copyOfRange(timesMs, dropped, dropped + Math.max(4, 2 * size));
@@ -73,7 +85,7 @@ public final class HighWatermarks {
     /** Reads the result of {@link #toBytes}. */
     public static HighWatermarks of(byte[] bytes) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
-        HighWatermarks read = new HighWatermarks();
+        HighWatermarks read = new HighWatermarks(new AtomicInteger(MOST));
         read.hasDropped = in.get() == 1;
         while (in.hasRemaining()) {
             read.add(in.getLong(), in.getLong());

@@ -5,10 +5,9 @@ import io.tidemark.broker.time.Loop;
 import io.tidemark.broker.types.TopicPartition;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -20,7 +19,10 @@ final class PartitionEventDispatcher {
     private final Map<TopicPartition, HostedPartition> partitions;
     private final Purgatory<TopicPartition> waiting;
     private final Map<String, List<PartitionListener>> listeners = new HashMap<>();
-    private final Set<TopicPartition> changed = new LinkedHashSet<>();
+
+    /** The partitions that have changed, and whether the watch has their newest state already. */
+    private final Map<TopicPartition, Boolean> changed = new LinkedHashMap<>();
+
     private final List<Runnable> notices = new ArrayList<>();
     private ReplicaWatch watch = ReplicaWatch.NONE;
     private boolean isScheduled;
@@ -53,11 +55,14 @@ final class PartitionEventDispatcher {
     }
 
     void changed(HostedPartition partition) {
-        if (partition.isLeader() && partition.highWatermark() == partition.logEndOffset()) {
+        boolean isCommitted = partitions.containsKey(partition.topicPartition())
+                && partition.isLeader()
+                && partition.highWatermark() == partition.logEndOffset();
+        if (isCommitted) {
             // A leader without followers answers its producer in this task, and may be killed before the next one.
             show(partition.topicPartition());
         }
-        changed.add(partition.topicPartition());
+        changed.put(partition.topicPartition(), isCommitted);
         schedule();
     }
 
@@ -84,9 +89,13 @@ final class PartitionEventDispatcher {
         isScheduled = false;
         List<Runnable> told = new ArrayList<>(notices);
         notices.clear();
-        List<TopicPartition> woken = new ArrayList<>(changed);
+        List<TopicPartition> woken = new ArrayList<>(changed.keySet());
+        changed.forEach((id, isShown) -> {
+            if (!isShown) {
+                show(id);
+            }
+        });
         changed.clear();
-        woken.forEach(this::show);
         told.forEach(Runnable::run);
         woken.forEach(waiting::onEvent);
     }
