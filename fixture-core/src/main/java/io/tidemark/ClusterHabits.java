@@ -3,6 +3,7 @@ package io.tidemark;
 import io.tidemark.broker.faults.control.BrokerCommand.CallApi;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.broker.protocol.message.DeleteGroupsRequest;
 import io.tidemark.broker.protocol.message.OffsetCommitRequest;
 import io.tidemark.broker.protocol.message.ProduceResponse;
 import io.tidemark.broker.protocol.message.TxnOffsetCommitRequest;
@@ -83,7 +84,8 @@ public final class ClusterHabits implements AutoCloseable {
             case OFFSET_GAPS -> List.of(afterEachWrite(all, this::appendMarker));
             case REBALANCES -> List.of(first.on(ApiKey.HEARTBEAT).answer(ErrorCode.REBALANCE_IN_PROGRESS));
             case REDELIVERY ->
-                List.of(all.on(ApiKey.OFFSET_COMMIT, ApiKey.TXN_OFFSET_COMMIT).intercept(this::onCommit));
+                List.of(all.on(ApiKey.OFFSET_COMMIT, ApiKey.TXN_OFFSET_COMMIT, ApiKey.DELETE_GROUPS)
+                        .intercept(this::onGroupRequest));
             case RETRIABLE_ERRORS ->
                 List.of(
                         first.on(ApiKey.PRODUCE, ApiKey.LIST_OFFSETS).answer(ErrorCode.NOT_LEADER_OR_FOLLOWER),
@@ -131,13 +133,18 @@ public final class ClusterHabits implements AutoCloseable {
     private void moveLeaderOnce(PartitionState partition, int leader) {
         boolean isHealthy = cluster.nodes().stream().allMatch(node -> node.state() == NodeState.RUNNING)
                 && cluster.running().control().links().holds().isEmpty();
-        if (isHealthy && partition.isr().size() > 1 && movedPartitions.add(partition.name())) {
+        if (isHealthy
+                && partition.isr().size() > 1
+                && movedPartitions.add(partition.topicId() + "-" + partition.partition())) {
             cluster.leadership().move(partition.topic(), partition.partition());
         }
     }
 
-    private void onCommit(ObservedMessage message) {
-        if (message.body() instanceof OffsetCommitRequest commit
+    private void onGroupRequest(ObservedMessage message) {
+        if (message.body() instanceof DeleteGroupsRequest deletion) {
+            // The next test of a suite on this cluster may create a group with the same id.
+            deletion.groupsNames().forEach(rebalancedGroups::remove);
+        } else if (message.body() instanceof OffsetCommitRequest commit
                 && !commit.memberId().isEmpty()) {
             expireOnce(commit.groupId(), commit.memberId());
         } else if (message.body() instanceof TxnOffsetCommitRequest commit

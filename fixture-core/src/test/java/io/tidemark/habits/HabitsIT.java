@@ -2,6 +2,7 @@ package io.tidemark.habits;
 
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.ClusterHabits;
 import io.tidemark.settings.BackendType;
@@ -12,6 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -85,5 +88,25 @@ class HabitsIT extends HabitEffects {
         Stream.of(values).forEach(value -> shop.send(new ProducerRecord<>(topic, value)));
 
         assertThat(cluster.topic(topic)).eventually().hasValues(values);
+    }
+
+    @Test
+    void aTopicAndAGroupThatAreCreatedAgainMeetTheHabitsAgain() throws Exception {
+        habits = ClusterHabits.on(cluster, Set.of(Habit.MOVING_LEADERS, Habit.REDELIVERY));
+        Admin admin = clients.admin();
+        for (int test = 0; test < 2; test++) {
+            cluster.createTopic("again", again -> again.replicas(0, 1, 2));
+            try (Producer<String, String> shop = clients.producer(String.class, String.class);
+                    Consumer<String, String> billing = clients.consumer(
+                            String.class, String.class, Map.of("group.id", "again", "enable.auto.commit", "false"))) {
+                shop.send(new ProducerRecord<>("again", "order")).get();
+                assertThat(cluster.partition("again", 0)).hasLeader(2);
+                billing.subscribe(List.of("again"));
+                assertThat(billing.poll(SOON).count()).isOne();
+                assertThatThrownBy(billing::commitSync).isInstanceOf(CommitFailedException.class);
+            }
+            admin.deleteConsumerGroups(List.of("again")).all().get();
+            admin.deleteTopics(List.of("again")).all().get();
+        }
     }
 }
