@@ -150,8 +150,10 @@
         <beside.kafka.version>4.3.1</beside.kafka.version>
         <maven.test.skip>false</maven.test.skip>
         <skipTests>true</skipTests>
-        <bench.forks>7</bench.forks>
+        <bench.forks>3</bench.forks>
         <bench.warm.rounds>5</bench.warm.rounds>
+        <!-- What each round under load writes. With 0, only starts are measured. -->
+        <bench.megabytes>100</bench.megabytes>
         <!-- Or io.tidemark.beside.bench.JoinBenchmark: the first record of a new consumer, by group protocol. -->
         <bench.main>io.tidemark.beside.bench.Benchmark</bench.main>
       </properties>
@@ -213,6 +215,7 @@
                     <argument>${bench.forks}</argument>
                     <argument>${bench.warm.rounds}</argument>
                     <argument>Apache Kafka ${beside.kafka.version}</argument>
+                    <argument>${bench.megabytes}</argument>
                   </arguments>
                 </configuration>
               </execution>

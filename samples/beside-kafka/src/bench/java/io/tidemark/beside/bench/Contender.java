@@ -1,15 +1,40 @@
 package io.tidemark.beside.bench;
 
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** A way to start a cluster in this JVM. */
 interface Contender {
     /** Starts a new cluster with one controller and this many brokers, and returns when all brokers are available. */
-    Running start(int brokers) throws Exception;
+    default Running start(int brokers) throws Exception {
+        return start(brokers, false);
+    }
+
+    /** @param isCombined true if every broker is a controller too, and there is no other one */
+    Running start(int brokers, boolean isCombined) throws Exception;
 
     /** A running cluster. */
     interface Running extends AutoCloseable {
         String bootstrapServers();
+
+        default void createTopic(String name, int partitions, int replicas) throws Exception {
+            try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers()))) {
+                admin.createTopics(List.of(new NewTopic(name, partitions, (short) replicas)))
+                        .all()
+                        .get();
+            }
+        }
+
+        default KafkaProducer<byte[], byte[]> producer(String acks, int lingerMs) {
+            return new KafkaProducer<>(
+                    Map.of("bootstrap.servers", bootstrapServers(), "acks", acks, "linger.ms", lingerMs),
+                    new ByteArraySerializer(),
+                    new ByteArraySerializer());
+        }
 
         /** Stops all nodes and deletes their files. */
         @Override

@@ -26,9 +26,10 @@ final class TestKitContender implements Contender {
     }
 
     @Override
-    public Running start(int brokers) throws Exception {
+    public Running start(int brokers, boolean isCombined) throws Exception {
         KafkaClusterTestKit.Builder builder = new KafkaClusterTestKit.Builder(new TestKitNodes.Builder()
-                .setNumControllerNodes(1)
+                .setCombined(isCombined)
+                .setNumControllerNodes(isCombined ? brokers : 1)
                 .setNumBrokerNodes(brokers)
                 .build());
         settings.forEach(builder::setConfigProp);

@@ -1,0 +1,167 @@
+package io.tidemark.beside.bench;
+
+import static org.awaitility.Awaitility.await;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
+import java.lang.management.ThreadMXBean;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.producer.Callback;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Measures a cluster under load and at rest, in a separate JVM. Arguments: the name of the cluster, the number of rounds,
+ * and the megabytes that each round writes. One more round comes first and does not count, since the JVM compiles then.
+ */
+final class LoadMeasurement {
+    private static final int SMALL = 100;
+    private static final int LARGE = 1024;
+    private static final int PARTITIONS = 1_000;
+
+    private final int rounds;
+    private final int megabytes;
+
+    private LoadMeasurement(int rounds, int megabytes) {
+        this.rounds = rounds;
+        this.megabytes = megabytes;
+    }
+
+    public static void main(String[] args) throws Exception {
+        Contender contender = Contender.named(args[0]);
+        LoadMeasurement measurement = new LoadMeasurement(Integer.parseInt(args[1]), Integer.parseInt(args[2]));
+        int threadsOfJvm = Thread.activeCount();
+        try (Contender.Running three = contender.start(3)) {
+            measurement.produce(three, 3, SMALL, Figure.REPLICATED_SMALL);
+            measurement.produce(three, 3, LARGE, Figure.REPLICATED_LARGE);
+            measurement.latency(three);
+            measurement.idle(threadsOfJvm);
+            manyPartitions(three);
+        }
+        try (Contender.Running one = contender.start(1)) {
+            measurement.produce(one, 1, SMALL, Figure.SINGLE_SMALL);
+            measurement.produce(one, 1, LARGE, Figure.SINGLE_LARGE);
+            RawFetch.measure(one.bootstrapServers(), Figure.SINGLE_LARGE.name(), measurement.rounds);
+        }
+        // Exit even if a cluster has left a thread behind.
+        System.exit(0);
+    }
+
+    private void produce(Contender.Running cluster, int replicas, int recordBytes, Figure figure) throws Exception {
+        cluster.createTopic(figure.name(), replicas, replicas);
+        long records = megabytes * 1_000_000L / recordBytes;
+        byte[] value = new byte[recordBytes];
+        AtomicReference<Exception> failure = new AtomicReference<>();
+        Callback keepFailure = (written, exception) -> failure.compareAndSet(null, exception);
+        try (KafkaProducer<byte[], byte[]> producer = cluster.producer(replicas == 1 ? "1" : "all", 5)) {
+            // A first batch that comes before its leader is ready could be overtaken, and would never be written.
+            for (int partition = 0; partition < replicas; partition++) {
+                producer.send(new ProducerRecord<>(figure.name(), partition, null, value))
+                        .get();
+            }
+            for (int round = 0; round <= rounds; round++) {
+                NodeCpu cpu = new NodeCpu();
+                long start = System.nanoTime();
+                for (long record = 0; record < records; record++) {
+                    producer.send(new ProducerRecord<>(figure.name(), value), keepFailure);
+                }
+                producer.flush();
+                if (failure.get() != null) {
+                    throw failure.get();
+                }
+                if (round > 0) {
+                    figure.reportRateSince(start, records * recordBytes);
+                }
+                if (round > 0 && figure == Figure.REPLICATED_SMALL) {
+                    Figure.PRODUCE_CPU.report(cpu.usedMs() * 1_000_000 / records);
+                }
+            }
+        }
+    }
+
+    private void latency(Contender.Running cluster) throws Exception {
+        cluster.createTopic("latency", 1, 3);
+        long[] nanos = new long[Math.max(100, 20 * megabytes)];
+        try (KafkaProducer<byte[], byte[]> producer = cluster.producer("all", 0)) {
+            for (int round = 0; round <= rounds; round++) {
+                for (int record = 0; record < nanos.length; record++) {
+                    long start = System.nanoTime();
+                    producer.send(new ProducerRecord<>("latency", new byte[SMALL]))
+                            .get();
+                    nanos[record] = System.nanoTime() - start;
+                }
+                Arrays.sort(nanos);
+                if (round > 0) {
+                    Figure.LATENCY.report(nanos[nanos.length * 99 / 100 - 1] / 1e6);
+                }
+            }
+        }
+    }
+
+    private void idle(int threadsOfJvm) throws InterruptedException {
+        for (int round = 0; round < rounds; round++) {
+            NodeCpu cpu = new NodeCpu();
+            Thread.sleep(1_000);
+            Figure.IDLE_CPU.report(cpu.usedMs());
+        }
+        Figure.THREADS.report(Thread.activeCount() - threadsOfJvm);
+    }
+
+    /** A new partition has its full ISR at once, so the time ends when each leader has answered. */
+    private static void manyPartitions(Contender.Running cluster) throws Exception {
+        Map<TopicPartition, OffsetSpec> all = IntStream.range(0, PARTITIONS)
+                .boxed()
+                .collect(Collectors.toMap(
+                        partition -> new TopicPartition("many", partition), partition -> OffsetSpec.latest()));
+        try (Admin admin = Admin.create(Map.of(
+                "bootstrap.servers",
+                cluster.bootstrapServers(),
+                "retry.backoff.ms",
+                "10",
+                "retry.backoff.max.ms",
+                "50"))) {
+            long start = System.nanoTime();
+            cluster.createTopic("many", PARTITIONS, 3);
+            await("all leaders")
+                    .atMost(Duration.ofMinutes(2))
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(10))
+                    .ignoreExceptions()
+                    .until(() -> admin.listOffsets(all).all().get().size() == PARTITIONS);
+            Figure.MANY_PARTITIONS.reportMillisSince(start);
+        }
+        if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
+            Figure.OPEN_FILES.report(unix.getOpenFileDescriptorCount());
+        }
+    }
+
+    /** The CPU time of all threads but those of the producer. The JVM's compilers and collectors do not count. */
+    private static final class NodeCpu {
+        private final Map<Long, Long> before = nanosByThread();
+
+        private static Map<Long, Long> nanosByThread() {
+            ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+            return Stream.of(threads.getThreadInfo(threads.getAllThreadIds()))
+                    .filter(thread -> thread != null && !thread.getThreadName().matches("main|kafka-producer.*"))
+                    .collect(Collectors.toMap(
+                            ThreadInfo::getThreadId, thread -> threads.getThreadCpuTime(thread.getThreadId())));
+        }
+
+        double usedMs() {
+            return nanosByThread().entrySet().stream()
+                            .mapToLong(now -> Math.max(0, now.getValue() - before.getOrDefault(now.getKey(), 0L)))
+                            .sum()
+                    / 1e6;
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.tidemark.beside.bench;
+
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringDeserializer;
+
+/**
+ * Runs whole tests in a separate JVM: first a cold one, then warm ones. Arguments: the name of the cluster and the number
+ * of warm rounds.
+ */
+final class StartMeasurement {
+    private static final int BROKERS = 3;
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    private StartMeasurement() {}
+
+    public static void main(String[] args) throws Exception {
+        Contender contender = Contender.named(args[0]);
+        wholeTest(contender, Figure.READY_COLD);
+        Figure.WHOLE_TEST_COLD.report(ManagementFactory.getRuntimeMXBean().getUptime());
+        for (int round = 0; round < Integer.parseInt(args[1]); round++) {
+            long start = System.nanoTime();
+            Contender.Running combined = contender.start(BROKERS, true);
+            Figure.READY_COMBINED.reportMillisSince(start);
+            combined.close();
+
+            start = System.nanoTime();
+            wholeTest(contender, Figure.READY);
+            Figure.WHOLE_TEST.reportMillisSince(start);
+        }
+        // Exit even if a cluster has left a thread behind.
+        System.exit(0);
+    }
+
+    /** Starts a cluster, creates a topic, writes a record, reads it in a consumer group, and closes everything. */
+    private static void wholeTest(Contender contender, Figure ready) throws Exception {
+        long start = System.nanoTime();
+        try (Contender.Running running = contender.start(BROKERS)) {
+            ready.reportMillisSince(start);
+            running.createTopic("first", 1, BROKERS);
+            try (KafkaProducer<byte[], byte[]> producer = running.producer("all", 5)) {
+                producer.send(new ProducerRecord<>("first", new byte[1])).get();
+            }
+            Map<String, Object> member = Map.of(
+                    "bootstrap.servers",
+                    running.bootstrapServers(),
+                    "group.id",
+                    "application",
+                    "auto.offset.reset",
+                    "earliest");
+            try (KafkaConsumer<String, String> consumer =
+                    new KafkaConsumer<>(member, new StringDeserializer(), new StringDeserializer())) {
+                consumer.subscribe(List.of("first"));
+                if (consumer.poll(LIMIT).isEmpty()) {
+                    throw new IllegalStateException("No record was consumed within " + LIMIT);
+                }
+            }
+            start = System.nanoTime();
+        }
+        Figure.CLOSE.reportMillisSince(start);
+    }
+}
