@@ -21,7 +21,7 @@ final class DescriptorLimit {
     private static final int SHARE = 24;
 
     private static final int LEAST_PER_DISK = 32;
-    private static final int MOST_PER_DISK = 1_000;
+    private static final int MOST_PER_DISK = 128;
 
     private DescriptorLimit() {}
 

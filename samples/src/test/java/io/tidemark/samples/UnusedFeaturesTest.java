@@ -1,0 +1,126 @@
+package io.tidemark.samples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.Cluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+
+/** A plain test pays nothing for the features that it does not use. It runs in a new JVM, which logs its classes. */
+class UnusedFeaturesTest {
+    private static List<String> classes;
+    private static List<String> threads;
+
+    /** Runs {@link OrdersTest}, and prints the names of the new threads that run at the end of its method. */
+    static final class PlainTest {
+        private PlainTest() {}
+
+        public static void main(String[] arguments) {
+            Set<Thread> ofJvm = Thread.getAllStackTraces().keySet();
+            SummaryGeneratingListener summary = new SummaryGeneratingListener();
+            TestExecutionListener printThreads = new TestExecutionListener() {
+                @Override
+                public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+                    if (test.isTest()) {
+                        Thread.getAllStackTraces().keySet().stream()
+                                .filter(thread -> !ofJvm.contains(thread))
+                                .forEach(thread -> System.out.println(thread.getName()));
+                    }
+                }
+            };
+            LauncherFactory.create()
+                    .execute(
+                            LauncherDiscoveryRequestBuilder.request()
+                                    .selectors(DiscoverySelectors.selectClass(OrdersTest.class))
+                                    .build(),
+                            summary,
+                            printThreads);
+            summary.getSummary().getFailures().forEach(failure -> failure.getException()
+                    .printStackTrace());
+            System.exit(summary.getSummary().getTestsSucceededCount() == 1 ? 0 : 1);
+        }
+    }
+
+    @BeforeAll
+    static void runAPlainTest(@TempDir Path folder) throws Exception {
+        Process jvm = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-Xlog:class+load:file=classes:none",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        PlainTest.class.getName())
+                .directory(folder.toFile())
+                .redirectOutput(folder.resolve("threads").toFile())
+                .redirectError(folder.resolve("errors").toFile())
+                .start();
+        try {
+            assertThat(jvm.waitFor(2, TimeUnit.MINUTES)).as("the JVM has ended").isTrue();
+            assertThat(jvm.exitValue())
+                    .as(Files.readString(folder.resolve("errors")))
+                    .isZero();
+        } finally {
+            jvm.destroyForcibly();
+        }
+        classes = Files.readAllLines(folder.resolve("classes")).stream()
+                .map(line -> line.split(" ")[0])
+                .toList();
+        threads = Files.readAllLines(folder.resolve("threads"));
+        assertThat(classes).contains(Cluster.class.getName());
+    }
+
+    /** @param prefix a package or a class that is on the class path */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "io.tidemark.ClusterHabits",
+                "io.tidemark.chaos.exactlyonce",
+                "io.tidemark.chaos.gateway",
+                "io.tidemark.clients.time",
+                "io.tidemark.junit5.repeat",
+                "io.tidemark.nearmiss",
+                "io.tidemark.quiet",
+                "io.tidemark.recording",
+                "org.objectweb.asm"
+            })
+    void noClassOfAFeatureIsLoadedExceptTheProviderOfItsParameters(String prefix) {
+        String path = "/" + prefix.replace('.', '/');
+        assertThat(Stream.of(path, path + ".class")).anyMatch(name -> getClass().getResource(name) != null);
+
+        assertThat(classes.stream().filter(name -> name.startsWith(prefix) && !name.endsWith("Parameters")))
+                .isEmpty();
+    }
+
+    @Test
+    void onlyTheNodesHaveThreads() {
+        assertThat(threads)
+                .contains("tidemark-controller-1001")
+                .filteredOn(name -> !name.startsWith("ForkJoinPool"))
+                .allMatch(name -> name.matches("tidemark-(broker|controller)-\\d+(-beside-\\d+)?"));
+    }
+
+    /** The limit is a tenth above what was measured. Raise it only for something that every test needs. */
+    @Test
+    void theNumberOfClassesDoesNotGrow() {
+        assertThat(classes.stream()
+                        .filter(name -> name.startsWith("io.tidemark."))
+                        .count())
+                .isLessThan(1_950);
+    }
+}
