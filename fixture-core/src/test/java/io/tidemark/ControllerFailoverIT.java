@@ -3,6 +3,7 @@ package io.tidemark;
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
 import io.tidemark.errors.ClusterException;
 import io.tidemark.node.Readiness;
@@ -22,6 +23,16 @@ import org.junit.jupiter.api.Test;
 /** Some of three controllers are killed while producers write. */
 class ControllerFailoverIT {
     private static final long AWAIT_MS = 30_000;
+
+    @Test
+    void aNewQuorumDoesNotWaitForItsElectionTimeout() {
+        try (Cluster cluster = Cluster.builder()
+                .controllers(3)
+                .config("controller.quorum.election.timeout.ms", "3600000")
+                .start()) {
+            assertThat(cluster.controller().id()).isEqualTo(1001);
+        }
+    }
 
     @Test
     void anotherControllerTakesOverWhileProducersGoOn() throws Exception {

@@ -55,6 +55,8 @@ public final class FixtureDefaults {
         values.put("controller.quorum.election.timeout.ms", "500");
         values.put("controller.quorum.election.backoff.max.ms", "500");
         values.put("controller.quorum.fetch.timeout.ms", "1000");
+        // A new quorum has no leader to wait for.
+        values.put("tidemark.controller.quorum.early.election.enable", "true");
         // A follower soon retries when the new leader is not ready yet.
         values.put("replica.fetch.backoff.ms", "20");
         // The evidence and recordings read the metadata log from its start, also after a test has let weeks pass.

@@ -57,6 +57,8 @@ public final class BrokerConfigs {
     public static final String CONTROLLER_QUORUM_FETCH_SNAPSHOT_MAX_BYTES =
             "controller.quorum.fetch.snapshot.max.bytes";
     public static final String CONTROLLER_QUORUM_REQUEST_TIMEOUT_MS = "controller.quorum.request.timeout.ms";
+    public static final String CONTROLLER_QUORUM_EARLY_ELECTION_ENABLE =
+            "tidemark.controller.quorum.early.election.enable";
     public static final String CONTROLLER_QUORUM_RETRY_BACKOFF_MS = "controller.quorum.retry.backoff.ms";
     public static final String CONTROLLER_SOCKET_TIMEOUT_MS = "controller.socket.timeout.ms";
     public static final String UNSTABLE_FEATURE_VERSIONS_ENABLE = "unstable.feature.versions.enable";

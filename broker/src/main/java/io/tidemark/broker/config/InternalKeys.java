@@ -46,6 +46,7 @@ final class InternalKeys {
             "streams.assignor.offload.enable",
             "streams.num.warmup.replicas",
             "streams.task.offset.interval.ms",
+            "tidemark.controller.quorum.early.election.enable",
             "tidemark.group.disconnect.timeout.ms",
             "tidemark.share.auto.offset.reset",
             "unclean.leader.election.interval.ms",

@@ -55,6 +55,7 @@ final class QuorumKeys {
         keys.add("metadata.max.idle.interval.ms", INT, "500", atLeast(0));
         keys.add("metadata.max.retention.bytes", LONG, "104857600");
         keys.add("metadata.max.retention.ms", LONG, "604800000");
+        keys.add("tidemark.controller.quorum.early.election.enable", BOOLEAN, "false");
         keys.add("unclean.leader.election.enable", BOOLEAN, "false");
         keys.add("unclean.leader.election.interval.ms", LONG, "300000", atLeast(1))
                 .with(new ConfigEffect.None("an unclean election takes place as soon as it is possible"));

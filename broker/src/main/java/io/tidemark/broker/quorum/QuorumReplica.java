@@ -180,6 +180,9 @@ final class QuorumReplica {
             directory.forceFormat(ELECTION_LANE);
         }
         perform(raft.start(clock.monotonicMs()));
+        if (settings.startsFirstElection()) {
+            perform(raft.startFirstElection(clock.monotonicMs()));
+        }
     }
 
     MetadataStorage storage() {

@@ -64,6 +64,13 @@ public record QuorumSettings(
                 retryBackoffMs());
     }
 
+    /** Returns true for the one voter that starts the first election. It is the first one that other nodes ask. */
+    boolean startsFirstElection() {
+        return values.booleanValue(BrokerConfigs.CONTROLLER_QUORUM_EARLY_ELECTION_ENABLE)
+                && !voters.isEmpty()
+                && voters.get(0).nodeId() == nodeId;
+    }
+
     long fetchTimeoutMs() {
         return values.intValue(BrokerConfigs.CONTROLLER_QUORUM_FETCH_TIMEOUT_MS);
     }

@@ -96,6 +96,17 @@ public final class RaftNode {
         return out.drain();
     }
 
+    /**
+     * Ends the election timeout of a voter that has never seen an epoch. It only starts a pre-vote, which the others
+     * refuse if they have a leader.
+     */
+    public List<RaftEffect> startFirstElection(long nowMs) {
+        if (state.leaderEpoch() == 0 && state.role() instanceof Unattached) {
+            elections.onDeadline(nowMs);
+        }
+        return out.drain();
+    }
+
     /** Handles timeouts that are due. Does no harm before the deadline. */
     public List<RaftEffect> onTime(long nowMs) {
         if (state.role() instanceof Leader leader) {
