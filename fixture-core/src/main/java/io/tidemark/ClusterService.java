@@ -1,5 +1,6 @@
 package io.tidemark;
 
+import io.tidemark.state.ReplicaRecord;
 import java.util.Map;
 
 /**
@@ -25,6 +26,21 @@ public interface ClusterService extends AutoCloseable {
     /** Returns the settings with which clients find the service. {@link Cluster#clientConfig()} contains them. */
     default Map<String, String> clientConfig() {
         return Map.of();
+    }
+
+    /**
+     * Returns the settings of a client for keys or values of a type that Kafka has no serde for; empty if the service has
+     * none either.
+     *
+     * @param setting the setting that names the class, for example {@code value.serializer}
+     */
+    default Map<String, String> serdeConfig(Class<?> type, String setting) {
+        return Map.of();
+    }
+
+    /** Returns a record of a topic as assertions and the evidence show it. Must neither wait nor throw. */
+    default ReplicaRecord decode(String topic, ReplicaRecord record) {
+        return record;
     }
 
     /** Returns the state of the service for the evidence of a failed test. Must not wait for brokers that are down. */

@@ -1,12 +1,17 @@
 package io.tidemark;
 
+import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.errors.Closing;
+import io.tidemark.state.ReplicaRecord;
+import io.tidemark.transactions.PlainProducer;
+import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The services that run beside a cluster. Thread-safe.
@@ -82,6 +87,18 @@ public final class ClusterServices {
         });
     }
 
+    /**
+     * Appends a record of a service's own state with {@code acks=all}. It needs no login, and request faults do not apply.
+     * A retry may append it twice.
+     *
+     * @param value null for a tombstone
+     * @throws io.tidemark.errors.ClusterException if it is refused, or not acknowledged in time
+     */
+    public void append(String topic, int partition, byte[] key, byte @Nullable [] value, Duration timeout) {
+        new PlainProducer(cluster.members(), new TopicPartition(topic, partition), timeout.toMillis())
+                .append(cluster.wallTimeMs(), key, value);
+    }
+
     /** Starts the services of a new cluster. If one of them fails, the cluster is closed. */
     Cluster startDeclared(List<ServiceSpec<?>> specs) {
         try {
@@ -106,6 +123,16 @@ public final class ClusterServices {
             clientConfig.putAll(service.clientConfig());
         }
         return clientConfig;
+    }
+
+    List<ReplicaRecord> decode(String topic, List<ReplicaRecord> records) {
+        List<ReplicaRecord> decoded = records;
+        for (ClusterService service : running) {
+            decoded = decoded.stream()
+                    .map(record -> service.decode(topic, record))
+                    .toList();
+        }
+        return decoded;
     }
 
     /** Returns the state of each service, after a line break. */

@@ -22,6 +22,7 @@ import io.tidemark.timeline.FaultLog;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
@@ -42,6 +43,15 @@ public abstract sealed class InspectableCluster permits Cluster {
     /** Returns the services that run beside the cluster, such as a schema registry. */
     public ClusterServices services() {
         return services;
+    }
+
+    /** Returns the first {@link ClusterService#serdeConfig} of the services that is not empty, if there is one. */
+    public Map<String, String> serdeConfig(Class<?> type, String setting) {
+        return services.all().stream()
+                .map(service -> service.serdeConfig(type, setting))
+                .filter(config -> !config.isEmpty())
+                .findFirst()
+                .orElse(Map.of());
     }
 
     /** Returns the folder of the cluster. It contains one folder for each node. */

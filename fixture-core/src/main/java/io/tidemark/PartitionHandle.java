@@ -132,7 +132,7 @@ public final class PartitionHandle {
      * @throws IllegalArgumentException if the broker does not exist
      */
     public List<ReplicaRecord> recordsOn(int brokerId) {
-        return inspection.recordsOn(brokerId);
+        return cluster.services().decode(topic(), inspection.recordsOn(brokerId));
     }
 
     /**
@@ -142,7 +142,7 @@ public final class PartitionHandle {
      * @throws IllegalStateException if the partition has no leader that is ready
      */
     public List<ReplicaRecord> committedRecords() {
-        return inspection.committedRecords();
+        return cluster.services().decode(topic(), inspection.committedRecords());
     }
 
     /**
@@ -156,7 +156,7 @@ public final class PartitionHandle {
      * @throws IllegalStateException if the partition has no leader that is ready
      */
     public List<ReplicaRecord> readCommittedRecords() {
-        return inspection.readCommittedRecords();
+        return cluster.services().decode(topic(), inspection.readCommittedRecords());
     }
 
     /**

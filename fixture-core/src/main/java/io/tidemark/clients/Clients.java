@@ -89,14 +89,13 @@ public final class Clients implements AutoCloseable {
 
     /** Creates a producer like {@link #producer(Class, Class)}. The given settings override the fixture's defaults. */
     public <K, V> Producer<K, V> producer(Class<K> key, Class<V> value, Map<String, ?> settings) {
+        Map<String, ?> all = SerdeTypes.complete(cluster, key, value, "serializer", settings);
         return make(
-                settings.containsKey("key.serializer")
-                        ? null
-                        : SerdeTypes.of(key).serializer(),
-                settings.containsKey("value.serializer")
+                all.containsKey("key.serializer") ? null : SerdeTypes.of(key).serializer(),
+                all.containsKey("value.serializer")
                         ? null
                         : SerdeTypes.of(value).serializer(),
-                settings);
+                all);
     }
 
     /** Creates a producer with the given serializers. The given settings override the fixture's defaults. */
@@ -129,7 +128,12 @@ public final class Clients implements AutoCloseable {
 
     /** Creates a consumer like {@link #consumer(Class, Class)}. The given settings override the fixture's defaults. */
     public <K, V> Consumer<K, V> consumer(Class<K> key, Class<V> value, Map<String, ?> settings) {
-        return make(deserializer(key, "key", settings), deserializer(value, "value", settings), settings);
+        Map<String, ?> all = withDeserializers(key, value, settings);
+        return make(deserializer(key, "key", all), deserializer(value, "value", all), all);
+    }
+
+    Map<String, ?> withDeserializers(Class<?> key, Class<?> value, Map<String, ?> settings) {
+        return SerdeTypes.complete(cluster, key, value, "deserializer", settings);
     }
 
     /** Returns the deserializer for a type, or null if the settings name one, which Kafka then creates. */

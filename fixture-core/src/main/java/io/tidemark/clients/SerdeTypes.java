@@ -4,8 +4,10 @@ import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
@@ -48,12 +50,34 @@ public final class SerdeTypes {
         return (Serde<T>) serde.get();
     }
 
-    /** Returns the class for a type argument. */
-    public static Class<?> classOf(Type type) {
+    /**
+     * Adds the serdes of the cluster's services for types that Kafka has none for.
+     *
+     * @param role {@code serializer} or {@code deserializer}
+     */
+    static Map<String, ?> complete(
+            TargetCluster cluster, Class<?> key, Class<?> value, String role, Map<String, ?> settings) {
+        Map<String, Object> all = new LinkedHashMap<>();
+        for (String part : List.of("key.", "value.")) {
+            Class<?> type = part.equals("key.") ? key : value;
+            if (!settings.containsKey(part + role) && !SERDES.containsKey(type)) {
+                all.putAll(cluster.serdeConfig(type, part + role));
+            }
+        }
+        all.putAll(settings);
+        return all;
+    }
+
+    /**
+     * Returns the class for a type argument.
+     *
+     * @param hasOtherSerde is asked about classes that Kafka has no serde for
+     */
+    public static Class<?> classOf(Type type, Predicate<Class<?>> hasOtherSerde) {
         if (type instanceof GenericArrayType array && array.getGenericComponentType() == byte.class) {
             return byte[].class;
         }
-        if (type instanceof Class<?> named && SERDES.containsKey(named)) {
+        if (type instanceof Class<?> named && (SERDES.containsKey(named) || hasOtherSerde.test(named))) {
             return named;
         }
         throw unknown(type);

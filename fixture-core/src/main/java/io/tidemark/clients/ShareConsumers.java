@@ -50,15 +50,12 @@ public final class ShareConsumers {
      */
     public static Object create(Clients clients, Class<?> key, Class<?> value, Map<String, ?> settings) {
         Map<String, Object> all = clients.reader("share-consumer");
-        all.putAll(settings);
+        all.putAll(clients.withDeserializers(key, value, settings));
         readFromTheBeginning(clients, String.valueOf(all.get("group.id")));
         try {
             Class<?> type = Class.forName(TYPE);
             Object consumer = type.getConstructor(Map.class, Deserializer.class, Deserializer.class)
-                    .newInstance(
-                            all,
-                            Clients.deserializer(key, "key", settings),
-                            Clients.deserializer(value, "value", settings));
+                    .newInstance(all, Clients.deserializer(key, "key", all), Clients.deserializer(value, "value", all));
             Method close = type.getMethod("close", Duration.class);
             return clients.closedLater(consumer, () -> close(close, consumer));
         } catch (ReflectiveOperationException e) {

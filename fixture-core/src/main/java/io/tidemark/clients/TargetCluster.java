@@ -18,6 +18,13 @@ public interface TargetCluster {
     Map<String, String> clientConfig();
 
     /**
+     * Returns the settings with which a service beside the cluster serializes a type; empty if none does.
+     *
+     * @param setting the setting that names the class, for example {@code value.serializer}
+     */
+    Map<String, String> serdeConfig(Class<?> type, String setting);
+
+    /**
      * Returns true if the running brokers support an API and advertise it to clients.
      *
      * @param apiKey Kafka's number for the API

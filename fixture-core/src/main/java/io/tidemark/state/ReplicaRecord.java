@@ -29,6 +29,8 @@ public final class ReplicaRecord {
     private final byte @Nullable [] key;
     private final byte @Nullable [] value;
     private final List<Header> headers;
+    private final @Nullable DecodedData decodedKey;
+    private final @Nullable DecodedData decodedValue;
 
     /**
      * A header of a record.
@@ -51,9 +53,15 @@ public final class ReplicaRecord {
         this.headers = record.headers().stream()
                 .map(header -> new Header(header.key(), header.value()))
                 .toList();
+        this.decodedKey = null;
+        this.decodedValue = null;
     }
 
-    private ReplicaRecord(ReplicaRecord record, TransactionOutcome outcome) {
+    private ReplicaRecord(
+            ReplicaRecord record,
+            TransactionOutcome outcome,
+            @Nullable DecodedData decodedKey,
+            @Nullable DecodedData decodedValue) {
         this.offset = record.offset;
         this.leaderEpoch = record.leaderEpoch;
         this.timestampMs = record.timestampMs;
@@ -63,6 +71,8 @@ public final class ReplicaRecord {
         this.key = record.key;
         this.value = record.value;
         this.headers = record.headers;
+        this.decodedKey = decodedKey;
+        this.decodedValue = decodedValue;
     }
 
     public static ReplicaRecord of(RecordBatch batch, LogRecord record) {
@@ -70,7 +80,12 @@ public final class ReplicaRecord {
     }
 
     public ReplicaRecord withOutcome(TransactionOutcome outcome) {
-        return new ReplicaRecord(this, outcome);
+        return new ReplicaRecord(this, outcome, decodedKey, decodedValue);
+    }
+
+    /** Returns this record with the texts of its key and value. Null stands for data without a schema. */
+    public ReplicaRecord decoded(@Nullable DecodedData ofKey, @Nullable DecodedData ofValue) {
+        return new ReplicaRecord(this, transactionOutcome, ofKey, ofValue);
     }
 
     private static byte @Nullable [] bytes(@Nullable ByteBuf buffer) {
@@ -128,14 +143,14 @@ public final class ReplicaRecord {
         return headers;
     }
 
-    /** Returns the key as UTF-8 text, or null if there is none. */
+    /** Returns the key as UTF-8 text, or as JSON if the schema registry decodes it; null if there is none. */
     public @Nullable String keyText() {
-        return text(key);
+        return decodedKey != null ? decodedKey.text() : text(key);
     }
 
-    /** Returns the value as UTF-8 text, or null for a tombstone. */
+    /** Returns the value as UTF-8 text, or as JSON if the schema registry decodes it; null for a tombstone. */
     public @Nullable String valueText() {
-        return text(value);
+        return decodedValue != null ? decodedValue.text() : text(value);
     }
 
     private static @Nullable String text(byte @Nullable [] bytes) {
@@ -159,6 +174,7 @@ public final class ReplicaRecord {
     /** Returns for example {@code 5 (epoch 1) order-3=30}. */
     @Override
     public String toString() {
-        return offset + " (epoch " + leaderEpoch + ") " + keyText() + "=" + valueText();
+        return offset + " (epoch " + leaderEpoch + ") " + (decodedKey == null ? keyText() : decodedKey) + "="
+                + (decodedValue == null ? valueText() : decodedValue);
     }
 }

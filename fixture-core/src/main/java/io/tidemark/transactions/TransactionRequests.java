@@ -1,11 +1,18 @@
 package io.tidemark.transactions;
 
+import io.tidemark.broker.faults.control.MetadataReport;
+import io.tidemark.broker.faults.control.MetadataReport.Topic;
 import io.tidemark.broker.protocol.ApiMessage;
+import io.tidemark.broker.protocol.BufferRecords;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.FindCoordinatorRequest;
 import io.tidemark.broker.protocol.message.FindCoordinatorResponse;
+import io.tidemark.broker.protocol.message.ProduceRequest;
+import io.tidemark.broker.protocol.message.ProduceResponse;
+import io.tidemark.broker.record.RecordBatchBuilder;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.broker.types.Uuid;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.inspection.CoordinatorRequests;
 import io.tidemark.node.ClusterNodes;
@@ -16,6 +23,7 @@ import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests to transaction coordinators and partition leaders through the brokers' request routers, and retries
@@ -26,9 +34,15 @@ public final class TransactionRequests {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final ClusterNodes nodes;
+    private final long timeoutMs;
 
     public TransactionRequests(ClusterNodes nodes) {
+        this(nodes, nodes.timeoutMs());
+    }
+
+    TransactionRequests(ClusterNodes nodes, long timeoutMs) {
         this.nodes = nodes;
+        this.timeoutMs = timeoutMs;
     }
 
     /** The answer to a request, and the broker that sent it. */
@@ -61,7 +75,7 @@ public final class TransactionRequests {
                             .setKeyType(TRANSACTION_KEY)
                             .setCoordinatorKeys(List.of(transactionalId)),
                     FindCoordinatorResponse.class,
-                    timeoutMs());
+                    timeoutMs);
         }
         return coordinator;
     }
@@ -85,7 +99,7 @@ public final class TransactionRequests {
      * Sends a request to the leader of a partition until the answer has no retriable error. Each attempt goes to the
      * current leader.
      */
-    <R extends ApiMessage> Answer<R> ofLeader(
+    private <R extends ApiMessage> Answer<R> ofLeader(
             TopicPartition partition,
             Supplier<ApiMessage> request,
             Class<R> type,
@@ -116,7 +130,7 @@ public final class TransactionRequests {
             int asked = broker.getAsInt();
             ErrorCode outcome = ErrorCode.BROKER_NOT_AVAILABLE;
             if (asked >= 0) {
-                R response = CoordinatorRequests.ask(nodes.broker(asked), request.get(), type, timeoutMs());
+                R response = CoordinatorRequests.ask(nodes.broker(asked), request.get(), type, timeoutMs);
                 if (response != null) {
                     outcome = error.apply(response);
                     if (!passes.test(outcome)) {
@@ -131,7 +145,10 @@ public final class TransactionRequests {
     private void pause(long deadline, String task, ErrorCode outcome) {
         if (System.nanoTime() - deadline > 0) {
             throw new ClusterException(
-                    "Could not " + task + " within " + timeoutMs() + " ms: the last answer was " + outcome);
+                    "Could not " + task + " within " + timeoutMs + " ms: the last answer was " + outcome);
+        }
+        if (Thread.currentThread().isInterrupted()) {
+            throw new ClusterException("Interrupted while trying to " + task);
         }
         LockSupport.parkNanos(POLL_NANOS);
     }
@@ -145,10 +162,57 @@ public final class TransactionRequests {
     }
 
     private long deadline() {
-        return System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs());
+        return System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
     }
 
-    private long timeoutMs() {
-        return nodes.timeoutMs();
+    /** Appends a batch with acks=all, and returns the offset of its first record. */
+    long produce(
+            TopicPartition partition,
+            @Nullable String transactionalId,
+            Supplier<RecordBatchBuilder> batch,
+            String task) {
+        ProduceResponse appended = ofLeader(
+                        partition,
+                        () -> produceRequest(partition, transactionalId, batch.get()),
+                        ProduceResponse.class,
+                        response -> ErrorCode.forCode(answerOf(response).errorCode()),
+                        task)
+                .response();
+        requireNone(answerOf(appended).errorCode(), task);
+        return answerOf(appended).baseOffset();
+    }
+
+    private ProduceRequest produceRequest(
+            TopicPartition partition, @Nullable String transactionalId, RecordBatchBuilder batch) {
+        return new ProduceRequest()
+                .setTransactionalId(transactionalId)
+                .setAcks((short) -1)
+                .setTimeoutMs((int) timeoutMs)
+                .setTopicData(List.of(new ProduceRequest.TopicProduceData()
+                        // Apache Kafka before 4.1 only knows topics by name here.
+                        .setName(partition.topic())
+                        .setTopicId(topicId(partition.topic()))
+                        .setPartitionData(List.of(new ProduceRequest.PartitionProduceData()
+                                .setIndex(partition.partition())
+                                .setRecords(new BufferRecords(batch.build()))))));
+    }
+
+    private static ProduceResponse.PartitionProduceResponse answerOf(ProduceResponse response) {
+        return response.responses().get(0).partitionResponses().get(0);
+    }
+
+    private Uuid topicId(String name) {
+        MetadataReport metadata = nodes.view().metadata();
+        Topic topic = metadata == null ? null : metadata.topic(name);
+        if (topic == null) {
+            throw new IllegalArgumentException("Topic [" + name + "] does not exist");
+        }
+        return topic.id();
+    }
+
+    static void requireNone(short errorCode, String task) {
+        if (errorCode != ErrorCode.NONE.code()) {
+            throw new ClusterException("Could not " + task + ": " + ErrorCode.forCode(errorCode));
+        }
     }
 }

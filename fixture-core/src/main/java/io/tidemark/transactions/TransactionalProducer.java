@@ -1,19 +1,12 @@
 package io.tidemark.transactions;
 
-import io.tidemark.broker.faults.control.MetadataReport;
-import io.tidemark.broker.faults.control.MetadataReport.Topic;
-import io.tidemark.broker.protocol.BufferRecords;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.EndTxnRequest;
 import io.tidemark.broker.protocol.message.EndTxnResponse;
 import io.tidemark.broker.protocol.message.InitProducerIdRequest;
 import io.tidemark.broker.protocol.message.InitProducerIdResponse;
-import io.tidemark.broker.protocol.message.ProduceRequest;
-import io.tidemark.broker.protocol.message.ProduceResponse;
 import io.tidemark.broker.record.RecordBatchBuilder;
 import io.tidemark.broker.types.TopicPartition;
-import io.tidemark.broker.types.Uuid;
-import io.tidemark.errors.ClusterException;
 import io.tidemark.inspection.PartitionInspection;
 import io.tidemark.node.ClusterNodes;
 import io.tidemark.state.ProducerState;
@@ -63,7 +56,7 @@ public final class TransactionalProducer {
                         answer -> ErrorCode.forCode(answer.errorCode()),
                         task)
                 .response();
-        requireNone(response.errorCode(), task + " transactional id " + transactionalId);
+        TransactionRequests.requireNone(response.errorCode(), task + " transactional id " + transactionalId);
         return new TransactionalProducer(nodes, transactionalId, response.producerId(), response.producerEpoch(), true);
     }
 
@@ -91,16 +84,13 @@ public final class TransactionalProducer {
         int sequence = nextSequences.computeIfAbsent(partition, this::nextSequence);
         String task = "produce to " + partition + " in transactional id " + transactionalId;
         // If a retried request was already appended, its sequence number identifies it as a duplicate.
-        ProduceResponse appended = requests.ofLeader(
-                        partition,
-                        () -> produce(partition, batch(producerId, producerEpoch, sequence, timestampMs, values)),
-                        ProduceResponse.class,
-                        response -> ErrorCode.forCode(answerOf(response).errorCode()),
-                        task)
-                .response();
-        requireNone(answerOf(appended).errorCode(), task);
+        long offset = requests.produce(
+                partition,
+                transactionalId,
+                () -> batch(producerId, producerEpoch, sequence, timestampMs, values),
+                task);
         nextSequences.put(partition, sequence + values.size());
-        return answerOf(appended).baseOffset();
+        return offset;
     }
 
     /** Returns the next sequence number; another producer with this epoch may have written to the partition before. */
@@ -131,33 +121,6 @@ public final class TransactionalProducer {
         return batch;
     }
 
-    private ProduceRequest produce(TopicPartition partition, RecordBatchBuilder batch) {
-        return new ProduceRequest()
-                .setTransactionalId(transactionalId)
-                .setAcks((short) -1)
-                .setTimeoutMs((int) nodes.timeoutMs())
-                .setTopicData(List.of(new ProduceRequest.TopicProduceData()
-                        // Apache Kafka before 4.1 only knows topics by name here.
-                        .setName(partition.topic())
-                        .setTopicId(topicId(partition.topic()))
-                        .setPartitionData(List.of(new ProduceRequest.PartitionProduceData()
-                                .setIndex(partition.partition())
-                                .setRecords(new BufferRecords(batch.build()))))));
-    }
-
-    private static ProduceResponse.PartitionProduceResponse answerOf(ProduceResponse response) {
-        return response.responses().get(0).partitionResponses().get(0);
-    }
-
-    private Uuid topicId(String name) {
-        MetadataReport metadata = nodes.view().metadata();
-        Topic topic = metadata == null ? null : metadata.topic(name);
-        if (topic == null) {
-            throw new IllegalArgumentException("Topic [" + name + "] does not exist");
-        }
-        return topic.id();
-    }
-
     /** Commits or aborts the transaction. On return this is decided, but the markers may not be written yet. */
     public void end(boolean commit) {
         String task = commit ? "commit" : "abort";
@@ -172,12 +135,6 @@ public final class TransactionalProducer {
                         answer -> ErrorCode.forCode(answer.errorCode()),
                         task)
                 .response();
-        requireNone(response.errorCode(), task + " transactional id " + transactionalId);
-    }
-
-    private static void requireNone(short errorCode, String task) {
-        if (errorCode != ErrorCode.NONE.code()) {
-            throw new ClusterException("Could not " + task + ": " + ErrorCode.forCode(errorCode));
-        }
+        TransactionRequests.requireNone(response.errorCode(), task + " transactional id " + transactionalId);
     }
 }

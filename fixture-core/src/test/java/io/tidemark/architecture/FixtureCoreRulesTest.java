@@ -55,6 +55,8 @@ class FixtureCoreRulesTest {
                                 "finds out whether kafka-clients is on the class path",
                                 "KafkaPlugins",
                                 "creates the classes that configs name",
+                                "SchemaRegistryProvider",
+                                "finds the module of the schema registry",
                                 "ShareConsumers",
                                 "kafka-clients has them from 4.0 on")));
     }

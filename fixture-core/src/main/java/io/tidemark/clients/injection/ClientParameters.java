@@ -70,22 +70,22 @@ public final class ClientParameters implements ParameterProvider {
         return switch (point.rawType().getName()) {
             case PRODUCER ->
                 clients.producer(
-                        argument(point, 0, settings, "key.serializer"),
-                        argument(point, 1, settings, "value.serializer"),
+                        argument(scope, point, 0, settings, "key.serializer"),
+                        argument(scope, point, 1, settings, "value.serializer"),
                         settings);
             case CONSUMER -> {
                 requireServed(scope, point, settings);
                 yield clients.consumer(
-                        argument(point, 0, settings, "key.deserializer"),
-                        argument(point, 1, settings, "value.deserializer"),
+                        argument(scope, point, 0, settings, "key.deserializer"),
+                        argument(scope, point, 1, settings, "value.deserializer"),
                         settings);
             }
             case SHARE_CONSUMER -> {
                 ShareConsumers.requireServed(scope.cluster(), point);
                 yield ShareConsumers.create(
                         clients,
-                        argument(point, 0, settings, "key.deserializer"),
-                        argument(point, 1, settings, "value.deserializer"),
+                        argument(scope, point, 0, settings, "key.deserializer"),
+                        argument(scope, point, 1, settings, "value.deserializer"),
                         settings);
             }
             default -> clients.admin(settings);
@@ -128,7 +128,8 @@ public final class ClientParameters implements ParameterProvider {
     }
 
     /** Returns the type of keys or values. Any type is allowed if the settings name a serializer. */
-    private static Class<?> argument(InjectionPoint point, int index, Map<String, String> settings, String serializer) {
+    private static Class<?> argument(
+            InjectionScope scope, InjectionPoint point, int index, Map<String, String> settings, String serializer) {
         if (settings.containsKey(serializer)) {
             return Object.class;
         }
@@ -143,7 +144,9 @@ public final class ClientParameters implements ParameterProvider {
             argument = wildcard.getUpperBounds()[0];
         }
         try {
-            return SerdeTypes.classOf(argument);
+            return SerdeTypes.classOf(
+                    argument,
+                    other -> !scope.cluster().serdeConfig(other, serializer).isEmpty());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "Cannot inject " + point + ": " + e.getMessage() + ", or name yours with @ClientConfig(\""
