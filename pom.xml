@@ -22,6 +22,7 @@
     <module>broker</module>
     <module>fixture-core</module>
     <module>fixture-core/containers</module>
+    <module>fixture-core/schema-registry</module>
     <module>fixture-core/standalone</module>
     <module>chaos</module>
     <module>fixture-junit5</module>
@@ -60,6 +61,11 @@
     <zstd.version>1.5.7-17</zstd.version>
     <!-- Optional too: Testcontainers brings it. -->
     <jna.version>5.17.0</jna.version>
+    <!-- The formats of the schema registry, optional too, and the serdes that it is tested with. -->
+    <avro.version>1.12.2</avro.version>
+    <protobuf.version>4.33.4</protobuf.version>
+    <wire.version>5.3.3</wire.version>
+    <apicurio.version>3.1.7</apicurio.version>
     <archunit.version>1.5.0</archunit.version>
     <jackson.version>2.21.7</jackson.version>
     <jose4j.version>0.9.6</jose4j.version>
@@ -156,6 +162,11 @@
       <dependency>
         <groupId>io.tidemark</groupId>
         <artifactId>tidemark-chaos</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.tidemark</groupId>
+        <artifactId>tidemark-schema-registry</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -76,6 +76,11 @@
       <artifactId>junit-platform-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.tidemark</groupId>
+      <artifactId>tidemark-schema-registry</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

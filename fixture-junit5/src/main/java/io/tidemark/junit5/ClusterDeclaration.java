@@ -2,12 +2,14 @@ package io.tidemark.junit5;
 
 import io.tidemark.Cluster;
 import io.tidemark.broker.acl.ResourceType;
+import io.tidemark.schemas.SchemaRegistryProvider;
 import io.tidemark.settings.BackendType;
 import io.tidemark.settings.NearMisses;
 import io.tidemark.settings.TopicSpec;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -156,6 +158,9 @@ record ClusterDeclaration(
             builder.seed(annotation.seed());
         }
         eachPair(annotation.config(), builder::config);
+        if (annotation.schemaRegistry() || annotation.schemas().length > 0) {
+            builder.service(SchemaRegistryProvider.find().spec(List.of(annotation.schemas())));
+        }
         for (Allow rights : annotation.allow()) {
             allow(rights, builder);
         }

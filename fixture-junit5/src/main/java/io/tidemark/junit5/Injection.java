@@ -5,6 +5,7 @@ import io.tidemark.ClusterClock;
 import io.tidemark.TopicHandle;
 import io.tidemark.clients.ClientConfig;
 import io.tidemark.junit5.nested.NestedInvocation;
+import io.tidemark.schemas.SchemaRegistryProvider;
 import io.tidemark.spi.InjectionPoint;
 import io.tidemark.spi.InjectionScope;
 import io.tidemark.spi.ParameterProvider;
@@ -115,7 +116,14 @@ record Injection(List<ParameterProvider> providers, List<ClusterOwner> owners) {
 
     /** Returns true if a value of this type can be injected without an annotation. */
     boolean supports(InjectionPoint point) {
-        return point.rawType() == Cluster.class || point.rawType() == ClusterClock.class || isProvided(point);
+        return point.rawType() == Cluster.class
+                || point.rawType() == ClusterClock.class
+                || isRegistry(point)
+                || isProvided(point);
+    }
+
+    private static boolean isRegistry(InjectionPoint point) {
+        return point.rawType().getName().equals(SchemaRegistryProvider.SERVICE_CLASS);
     }
 
     /** Returns true if a provider supplies the value. Other extensions may support the same type. */
@@ -150,6 +158,13 @@ record Injection(List<ParameterProvider> providers, List<ClusterOwner> owners) {
         }
         if (point.rawType() == ClusterClock.class) {
             return of.cluster().clock();
+        }
+        if (isRegistry(point)) {
+            return of.cluster()
+                    .services()
+                    .find(point.rawType())
+                    .orElseThrow(() -> new IllegalArgumentException("Cannot inject " + point
+                            + ": its cluster has no schema registry; add schemaRegistry = true to @KafkaCluster"));
         }
         for (ParameterProvider provider : providers) {
             if (provider.supports(point)) {

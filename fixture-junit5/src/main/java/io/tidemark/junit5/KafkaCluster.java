@@ -1,6 +1,7 @@
 package io.tidemark.junit5;
 
 import io.tidemark.Cluster;
+import io.tidemark.schemas.Schema;
 import io.tidemark.security.Security;
 import io.tidemark.settings.BackendType;
 import io.tidemark.settings.FixtureDefaults;
@@ -110,6 +111,15 @@ public @interface KafkaCluster {
 
     /** The topics to create. Before the first test, each partition has its preferred leader and its full ISR. */
     Topic[] topics() default {};
+
+    /**
+     * Whether a schema registry runs beside the cluster. It needs the module {@code tidemark-schema-registry}. Injected
+     * clients know its address, and tests can have a parameter of type {@code SchemaRegistry}.
+     */
+    boolean schemaRegistry() default false;
+
+    /** The schemas to register before the first test. At least one implies {@link #schemaRegistry()}. */
+    Schema[] schemas() default {};
 
     /**
      * The rights of users. With at least one, or with {@code authorizer.class.name} in {@link #config()}, clients may do

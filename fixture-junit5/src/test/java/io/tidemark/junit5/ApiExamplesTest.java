@@ -14,8 +14,13 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that the Javadoc of every public type has an example, except in internal packages. */
 class ApiExamplesTest {
-    private static final List<String> MODULES =
-            List.of("fixture-core", "fixture-core/containers", "fixture-junit5", "fixture-junit5/spring", "chaos");
+    private static final List<String> MODULES = List.of(
+            "fixture-core",
+            "fixture-core/containers",
+            "fixture-core/schema-registry",
+            "fixture-junit5",
+            "fixture-junit5/spring",
+            "chaos");
     private static final Pattern PUBLIC_TYPE = Pattern.compile(
             "^public (?:final |abstract |sealed |non-sealed )*(?:class|interface|record|enum|@interface) (\\w+)",
             Pattern.MULTILINE);

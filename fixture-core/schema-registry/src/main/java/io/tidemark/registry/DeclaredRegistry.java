@@ -1,0 +1,34 @@
+package io.tidemark.registry;
+
+import io.tidemark.registry.schema.SchemaReference;
+import io.tidemark.registry.schema.SchemaSource;
+import io.tidemark.schemas.Schema;
+import io.tidemark.schemas.SchemaRegistryProvider;
+import java.util.List;
+
+/**
+ * Turns the annotations of a test into the settings of a registry. The fixture finds this class on the class path.
+ *
+ * <pre>{@code
+ * @KafkaCluster(schemaRegistry = true)
+ * }</pre>
+ */
+public final class DeclaredRegistry implements SchemaRegistryProvider {
+    @Override
+    public RegistrySpec spec(List<Schema> schemas) {
+        RegistrySpec spec = SchemaRegistry.spec();
+        for (Schema schema : schemas) {
+            SchemaSource source = SchemaSource.file(schema.file());
+            for (String reference : schema.references()) {
+                String[] parts = reference.split("=", 2);
+                if (parts.length < 2) {
+                    throw new IllegalArgumentException("@Schema of [" + schema.file() + "] has the reference ["
+                            + reference + "]: write [name=subject], for example [shop.Address=address]");
+                }
+                source = source.withReference(parts[0].strip(), parts[1].strip(), SchemaReference.LATEST);
+            }
+            spec = spec.schema(schema.subject(), source);
+        }
+        return spec;
+    }
+}

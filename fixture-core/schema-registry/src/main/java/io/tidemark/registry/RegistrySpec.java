@@ -1,0 +1,57 @@
+package io.tidemark.registry;
+
+import io.tidemark.Cluster;
+import io.tidemark.ServiceSpec;
+import io.tidemark.registry.schema.Compatibility;
+import io.tidemark.registry.schema.SchemaSource;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The settings of a schema registry. Immutable: each method returns new settings.
+ *
+ * <pre>{@code
+ * Cluster cluster = Cluster.builder().service(SchemaRegistry.spec().compatibility(Compatibility.FULL)).start();
+ * }</pre>
+ *
+ * @param schemas the subjects and schemas to register at the start and after a reset, in order
+ */
+public record RegistrySpec(
+        InetSocketAddress address,
+        Compatibility compatibility,
+        boolean usesPlain409,
+        List<Map.Entry<String, SchemaSource>> schemas)
+        implements ServiceSpec<SchemaRegistry> {
+    public RegistrySpec {
+        schemas = List.copyOf(schemas);
+    }
+
+    /** Sets the address to listen at. The default is 127.0.0.1 with the port 0, which stands for any free one. */
+    public RegistrySpec address(String host, int port) {
+        return new RegistrySpec(new InetSocketAddress(host, port), compatibility, usesPlain409, schemas);
+    }
+
+    /** Sets the level that applies until a client sets another one. The default is BACKWARD. */
+    public RegistrySpec compatibility(Compatibility level) {
+        return new RegistrySpec(address, level, usesPlain409, schemas);
+    }
+
+    /** Reports an incompatible schema with the {@code error_code} 409, as Confluent did before 8.0.4, instead of 40901. */
+    public RegistrySpec plain409() {
+        return new RegistrySpec(address, compatibility, true, schemas);
+    }
+
+    /** Adds a schema. The start fails with a {@code RegistryException} if it is invalid or incompatible. */
+    public RegistrySpec schema(String subject, SchemaSource schema) {
+        List<Map.Entry<String, SchemaSource>> all = new ArrayList<>(schemas);
+        all.add(Map.entry(subject, schema));
+        return new RegistrySpec(address, compatibility, usesPlain409, all);
+    }
+
+    @Override
+    public SchemaRegistry start(Cluster cluster) {
+        return new SchemaRegistry(cluster, this);
+    }
+}

@@ -1,0 +1,123 @@
+package io.tidemark.registry.format;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.Descriptors.OneofDescriptor;
+import com.google.protobuf.Message;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.StringJoiner;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Writes a descriptor as a .proto file, with full type names and with the fields in the order of their numbers. */
+final class ProtobufPrinter {
+    private static final Pattern WORD_START = Pattern.compile("_+(\\w?)");
+
+    private final StringJoiner text = new StringJoiner("\n");
+    private final boolean isProto3;
+
+    private ProtobufPrinter(boolean isProto3) {
+        this.isProto3 = isProto3;
+    }
+
+    static String print(FileDescriptor file) {
+        String syntax =
+                file.toProto().getSyntax().isEmpty() ? "proto2" : file.toProto().getSyntax();
+        ProtobufPrinter printer = new ProtobufPrinter(syntax.equals("proto3"));
+        printer.text.add("syntax = " + quoted(syntax) + ";");
+        if (!file.getPackage().isEmpty()) {
+            printer.text.add("package " + file.getPackage() + ";");
+        }
+        file.getDependencies().stream()
+                .map(other -> "import " + (file.getPublicDependencies().contains(other) ? "public " : "")
+                        + quoted(other.getName()) + ";")
+                .sorted()
+                .forEach(printer.text::add);
+        printer.printOptions(file.getOptions());
+        file.getMessageTypes().forEach(printer::printMessage);
+        file.getEnumTypes().forEach(printer::printEnum);
+        return printer.text.toString();
+    }
+
+    static String typeOf(FieldDescriptor field) {
+        return switch (field.getType()) {
+            case MESSAGE -> "." + field.getMessageType().getFullName();
+            case ENUM -> "." + field.getEnumType().getFullName();
+            default -> field.getType().name().toLowerCase(Locale.ROOT);
+        };
+    }
+
+    static String camelCase(String name) {
+        return WORD_START.matcher(name).replaceAll(start -> start.group(1).toUpperCase(Locale.ROOT));
+    }
+
+    private void printMessage(Descriptor message) {
+        text.add("message " + message.getName() + " {");
+        printOptions(message.getOptions());
+        printFields(message.getFields().stream().filter(field -> field.getRealContainingOneof() == null));
+        for (OneofDescriptor oneOf : message.getRealOneofs()) {
+            text.add("oneof " + oneOf.getName() + " {");
+            printFields(oneOf.getFields().stream());
+            text.add("}");
+        }
+        // The entries of maps are written as messages, so that the indexes of the others stay the same.
+        message.getNestedTypes().forEach(this::printMessage);
+        message.getEnumTypes().forEach(this::printEnum);
+        text.add("}");
+    }
+
+    private void printFields(Stream<FieldDescriptor> fields) {
+        fields.sorted().forEach(field -> {
+            List<String> options = options(field.getOptions());
+            if (field.hasDefaultValue()) {
+                String value = field.toProto().getDefaultValue();
+                boolean isText =
+                        field.getType() == FieldDescriptor.Type.STRING || field.getType() == FieldDescriptor.Type.BYTES;
+                options.add("default = " + (isText ? quoted(value) : value));
+            }
+            if (!field.getJsonName().equals(camelCase(field.getName()))) {
+                options.add("json_name = " + quoted(field.getJsonName()));
+            }
+            text.add(label(field) + typeOf(field) + " " + field.getName() + " = " + field.getNumber()
+                    + (options.isEmpty() ? "" : " " + options) + ";");
+        });
+    }
+
+    private String label(FieldDescriptor field) {
+        if (field.isRepeated() || field.isRequired()) {
+            return field.isRepeated() ? "repeated " : "required ";
+        }
+        return field.toProto().getProto3Optional() || !isProto3 && field.getContainingOneof() == null
+                ? "optional "
+                : "";
+    }
+
+    private void printEnum(EnumDescriptor type) {
+        text.add("enum " + type.getName() + " {");
+        printOptions(type.getOptions());
+        type.getValues().forEach(value -> text.add(value.getName() + " = " + value.getNumber() + ";"));
+        text.add("}");
+    }
+
+    private void printOptions(Message options) {
+        options(options).forEach(option -> text.add("option " + option + ";"));
+    }
+
+    private static List<String> options(Message options) {
+        List<String> all = new ArrayList<>();
+        options.getAllFields().forEach((option, value) -> {
+            if (value instanceof String || value instanceof Boolean) {
+                all.add(option.getName() + " = " + Json.of(value));
+            }
+        });
+        return all;
+    }
+
+    private static String quoted(String value) {
+        return Json.of(value).toString();
+    }
+}

@@ -1,0 +1,185 @@
+package io.tidemark.registry.http;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.tidemark.registry.format.Json;
+import io.tidemark.registry.schema.RegistryError;
+import io.tidemark.registry.schema.RegistryException;
+import io.tidemark.registry.store.SchemaStore;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Serves the REST APIs on one port, which it keeps until it is closed. */
+public final class RegistryServer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RegistryServer.class);
+    private static final int MOST_BODY_BYTES = 4 * 1024 * 1024;
+    private static final int MOST_REFUSALS = 10;
+    private static final int MOST_REFUSAL_CHARS = 500;
+    private static final int CLOSE_TIMEOUT_SECONDS = 10;
+    private static final int OK = 200;
+
+    private final Routes routes = new Routes();
+    private final List<HttpFault> faults = new CopyOnWriteArrayList<>();
+    private final Deque<String> refusals = new ArrayDeque<>();
+    private final boolean usesPlain409;
+    private final HttpServer server;
+    private final ExecutorService threads;
+    private final String url;
+
+    /** @param usesPlain409 true to report an incompatible schema with the code 409 instead of 40901 */
+    public RegistryServer(InetSocketAddress address, SchemaStore store, String clusterId, boolean usesPlain409) {
+        this.usesPlain409 = usesPlain409;
+        new ConfluentApi(store).addTo(routes);
+        new SettingsApi(store, clusterId, usesPlain409).addTo(routes);
+        new ApicurioApi(store).addTo(routes);
+        try {
+            server = HttpServer.create(address, 0);
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "The schema registry cannot listen at [" + address + "]: " + e.getMessage(), e);
+        }
+        int port = server.getAddress().getPort();
+        String host = address.getAddress().isAnyLocalAddress() ? "localhost" : address.getHostString();
+        url = "http://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        threads = Executors.newCachedThreadPool(task -> daemon(task, port));
+        server.setExecutor(threads);
+        server.createContext("/", this::handle);
+        // The server's own thread inherits the daemon flag. Spring closes its clusters only when the JVM exits.
+        CompletableFuture.runAsync(server::start, threads).join();
+    }
+
+    private static Thread daemon(Runnable task, int port) {
+        Thread thread = new Thread(task, "tidemark-schema-registry-" + port);
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    public String url() {
+        return url;
+    }
+
+    public String apicurioUrl() {
+        return url + ApicurioApi.ROOT;
+    }
+
+    public void add(HttpFault fault) {
+        faults.add(fault);
+    }
+
+    public void remove(HttpFault fault) {
+        faults.remove(fault);
+    }
+
+    /** Returns the last requests that have failed, each with its error. */
+    public synchronized List<String> refusals() {
+        return List.copyOf(refusals);
+    }
+
+    public synchronized void forgetRefusals() {
+        refusals.clear();
+    }
+
+    private synchronized void remember(String refusal) {
+        refusals.addLast(refusal.substring(0, Math.min(refusal.length(), MOST_REFUSAL_CHARS)));
+        if (refusals.size() > MOST_REFUSALS) {
+            refusals.removeFirst();
+        }
+    }
+
+    private void handle(HttpExchange exchange) throws IOException {
+        try {
+            String body = body(exchange);
+            for (HttpFault fault : faults) {
+                fault.beforeRequest();
+            }
+            send(exchange, OK, routes.answer(RestCall.of(exchange.getRequestMethod(), exchange.getRequestURI(), body)));
+        } catch (RegistryException e) {
+            refuse(exchange, e);
+        } catch (RuntimeException | StackOverflowError e) {
+            LOG.warn(
+                    "The schema registry could not answer {} {}",
+                    exchange.getRequestMethod(),
+                    exchange.getRequestURI(),
+                    e);
+            refuse(exchange, RegistryError.INTERNAL.exception("The schema registry has failed", e));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            exchange.close();
+        }
+    }
+
+    private static String body(HttpExchange exchange) throws IOException {
+        byte[] body = exchange.getRequestBody().readNBytes(MOST_BODY_BYTES);
+        // A client reads the error only after it has sent everything.
+        if (exchange.getRequestBody().transferTo(OutputStream.nullOutputStream()) > 0) {
+            throw RegistryError.TOO_LARGE.exception(
+                    "The request has more than " + MOST_BODY_BYTES + " bytes; split the schema with references");
+        }
+        return new String(body, StandardCharsets.UTF_8);
+    }
+
+    private void refuse(HttpExchange exchange, RegistryException e) throws IOException {
+        int code = usesPlain409 && e.error() == RegistryError.INCOMPATIBLE
+                ? e.error().status()
+                : e.error().code();
+        remember(
+                exchange.getRequestMethod() + " " + exchange.getRequestURI() + " with " + code + ": " + e.getMessage());
+        if (isApicurio(exchange)) {
+            send(exchange, ApicurioApi.status(e), ApicurioApi.problem(e).toString());
+        } else {
+            send(
+                    exchange,
+                    e.error().status(),
+                    Json.object()
+                            .put("error_code", code)
+                            .put("message", e.getMessage())
+                            .toString());
+        }
+    }
+
+    private static boolean isApicurio(HttpExchange exchange) {
+        return exchange.getRequestURI().getPath().startsWith("/apis/registry/");
+    }
+
+    private static void send(HttpExchange exchange, int status, String text) throws IOException {
+        byte[] body = text.getBytes(StandardCharsets.UTF_8);
+        boolean isPlain = isApicurio(exchange)
+                || "application/json".equals(exchange.getRequestHeaders().getFirst("Accept"));
+        exchange.getResponseHeaders()
+                .set("Content-Type", isPlain ? "application/json" : "application/vnd.schemaregistry.v1+json");
+        // The JDK's server writes headers and body separately. On a reused connection, Nagle's algorithm adds 40 ms.
+        exchange.getResponseHeaders().set("Connection", "close");
+        exchange.sendResponseHeaders(status, body.length);
+        exchange.getResponseBody().write(body);
+    }
+
+    @Override
+    public void close() {
+        if (threads.isShutdown()) {
+            return;
+        }
+        server.stop(0);
+        threads.shutdownNow();
+        try {
+            if (!threads.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                LOG.warn("A request to the schema registry at {} still runs after it was closed", url);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * Internal: the HTTP server of the registry, its two REST APIs, and the faults of its requests.
+ *
+ * <p>Each request runs in a thread of the server's pool. All classes are thread-safe.
+ */
+@NullMarked
+package io.tidemark.registry.http;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,67 @@
+package io.tidemark.registry.schema;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The text of a schema, and its references. The registry checks it when it is used.
+ *
+ * <pre>{@code
+ * SchemaSource order = SchemaSource.file("schemas/order.avsc").withReference("shop.Address", "address", 1);
+ * }</pre>
+ */
+public record SchemaSource(SchemaType type, String text, List<SchemaReference> references) {
+    public SchemaSource {
+        references = List.copyOf(references);
+    }
+
+    /** Returns a schema without references. */
+    public static SchemaSource of(SchemaType type, String text) {
+        return new SchemaSource(type, text, List.of());
+    }
+
+    /**
+     * Reads a schema in UTF-8 from the class path, or else from the file system.
+     *
+     * @param file a path that ends with {@code .avsc}, {@code .json} (JSON Schema) or {@code .proto}
+     * @throws IllegalArgumentException if the file has another ending or cannot be read
+     */
+    public static SchemaSource file(String file) {
+        SchemaType type =
+                switch (file.substring(file.lastIndexOf('.') + 1)) {
+                    case "avsc" -> SchemaType.AVRO;
+                    case "json" -> SchemaType.JSON;
+                    case "proto" -> SchemaType.PROTOBUF;
+                    default ->
+                        throw new IllegalArgumentException("The type of schema file [" + file
+                                + "] is unknown: its name must end with .avsc, .json or .proto");
+                };
+        ClassLoader loader = Objects.requireNonNullElse(
+                Thread.currentThread().getContextClassLoader(), SchemaSource.class.getClassLoader());
+        try (InputStream resource = loader.getResourceAsStream(file.startsWith("/") ? file.substring(1) : file)) {
+            return of(
+                    type,
+                    resource == null
+                            ? Files.readString(Path.of(file))
+                            : new String(resource.readAllBytes(), StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "Cannot read schema file [" + file + "] from the class path or from ["
+                            + Path.of(file).toAbsolutePath() + "]: " + e,
+                    e);
+        }
+    }
+
+    /** Returns this schema with one more {@link SchemaReference}. */
+    public SchemaSource withReference(String name, String subject, int version) {
+        List<SchemaReference> all = new ArrayList<>(references);
+        all.add(new SchemaReference(name, subject, version));
+        return new SchemaSource(type, text, all);
+    }
+}

@@ -1,0 +1,90 @@
+package io.tidemark.registry.store;
+
+import io.tidemark.registry.schema.RegistryError;
+import io.tidemark.registry.schema.SchemaVersion;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The options of a request to register a schema, and the decision on it.
+ *
+ * @param normalize true if a schema in another notation counts as the same
+ * @param id the id in mode IMPORT; negative for none
+ * @param version the version that the schema must get; less than 1 for the next
+ * @param isForced true to skip the check of compatibility
+ */
+public record Registration(boolean normalize, int id, int version, boolean isForced) {
+    public static final Registration PLAIN = new Registration(false, -1, 0, false);
+    public static final Registration FORCED = new Registration(false, -1, 0, true);
+
+    /** Returns the version that the subject already has, or the one to add. */
+    SchemaVersion decide(RegistryState state, Candidate candidate) {
+        String subject = candidate.subject();
+        List<SchemaVersion> versions = state.versions(subject, false);
+        Optional<SchemaVersion> existing = candidate
+                .findIn(versions, normalize)
+                .filter(same -> (id < 0 || id == same.id()) && (version < 1 || version == same.version()));
+        if (existing.isPresent()) {
+            return existing.get();
+        }
+        requirePermitted(state, subject);
+        List<String> violations =
+                isForced || id >= 0 ? List.of() : candidate.violations(state.level(subject), versions);
+        if (!violations.isEmpty()) {
+            throw RegistryError.INCOMPATIBLE.exception("The schema is incompatible with subject [" + subject
+                    + "] at level " + state.level(subject) + ": " + String.join("; ", violations));
+        }
+        SubjectName name = SubjectName.of(subject);
+        Optional<SchemaVersion> same = state.all(true)
+                .filter(other -> name.isInContext(other) && candidate.isSame(other, normalize))
+                .findFirst();
+        return new SchemaVersion(
+                subject,
+                newVersion(state, subject),
+                same.map(this::sharedId).orElseGet(() -> newId(state, name)),
+                state.nextGlobalId(),
+                same.map(SchemaVersion::schema).orElse(candidate.schema()),
+                false);
+    }
+
+    private void requirePermitted(RegistryState state, String subject) {
+        String name = SubjectName.of(subject).name();
+        if (List.of("", "__GLOBAL", "__EMPTY").contains(name) || subject.chars().anyMatch(Character::isISOControl)) {
+            throw RegistryError.INVALID_SUBJECT.exception(
+                    "Subject [" + subject + "] is empty, reserved, or has a control character");
+        }
+        state.requireWritable(subject);
+        if ((state.mode(subject) == Mode.IMPORT) != (id >= 0)) {
+            throw RegistryError.NOT_PERMITTED.exception("Subject [" + subject + "] is in mode " + state.mode(subject)
+                    + "; a request has an id in mode IMPORT, and only there");
+        }
+    }
+
+    private int sharedId(SchemaVersion same) {
+        if (id >= 0 && id != same.id()) {
+            throw RegistryError.ID_MISMATCH.exception(
+                    "The schema cannot get id [" + id + "]; it is registered as " + same);
+        }
+        return same.id();
+    }
+
+    private int newId(RegistryState state, SubjectName subject) {
+        if (state.all(true).anyMatch(other -> other.id() == id && subject.isInContext(other))) {
+            throw RegistryError.NOT_PERMITTED.exception("Id [" + id + "] belongs to another schema");
+        }
+        return id < 0 ? state.nextId(subject) : id;
+    }
+
+    private int newVersion(RegistryState state, String subject) {
+        List<Integer> taken = state.versions(subject, true).stream()
+                .map(SchemaVersion::version)
+                .toList();
+        int next = taken.isEmpty() ? 1 : Math.incrementExact(Collections.max(taken));
+        if (version >= 1 && (id < 0 ? version != next : taken.contains(version))) {
+            throw RegistryError.INVALID_SCHEMA.exception("The schema cannot be version [" + version + "] of subject ["
+                    + subject + "]; the next one is " + next);
+        }
+        return version < 1 ? next : version;
+    }
+}

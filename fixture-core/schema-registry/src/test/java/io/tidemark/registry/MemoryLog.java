@@ -1,0 +1,32 @@
+package io.tidemark.registry;
+
+import io.tidemark.registry.schema.Compatibility;
+import io.tidemark.registry.schema.RegistryError;
+import io.tidemark.registry.store.SchemaStore;
+import io.tidemark.registry.store.StoreLog;
+import io.tidemark.registry.store.StoreRecord;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** A log without a cluster. */
+final class MemoryLog implements StoreLog {
+    private final List<StoreRecord> records = new CopyOnWriteArrayList<>();
+    volatile boolean losesAnswers;
+
+    static SchemaStore newStore() {
+        return new SchemaStore(new MemoryLog(), Compatibility.BACKWARD);
+    }
+
+    @Override
+    public void append(StoreRecord record) {
+        records.add(record);
+        if (losesAnswers) {
+            throw RegistryError.TIMEOUT.exception("no answer");
+        }
+    }
+
+    @Override
+    public List<StoreRecord> read() {
+        return List.copyOf(records);
+    }
+}

@@ -1,0 +1,57 @@
+package io.tidemark.registry;
+
+import static io.tidemark.registry.Schemas.EMPTY;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.tidemark.ServiceFault;
+import io.tidemark.chaos.Chaos;
+import io.tidemark.junit5.KafkaCluster;
+import java.net.SocketException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(120)
+@KafkaCluster(schemaRegistry = true)
+class RegistryFaultIT {
+    @Test
+    void failingRegistryHandlesNothingUntilItIsHealed(Chaos chaos, SchemaRegistry registry) {
+        Rest rest = new Rest(registry.url());
+        chaos.service(SchemaRegistry.class).answer500();
+
+        rest.register("failing", EMPTY).hasError(50001);
+        assertThat(registry.subject("failing")).doesNotExist();
+        chaos.heal();
+        assertThat(rest.register("failing", EMPTY).id()).isEqualTo(1);
+    }
+
+    @Test
+    void registryThatIsAwayReturnsAtItsAddress(Chaos chaos, SchemaRegistry registry) {
+        Rest rest = new Rest(registry.url());
+        chaos.service(registry).away();
+
+        assertThatThrownBy(() -> rest.register("away", EMPTY)).hasCauseInstanceOf(SocketException.class);
+        assertThat(registry.subject("away")).doesNotExist();
+        chaos.heal();
+        assertThat(rest.register("away", EMPTY).id()).isEqualTo(1);
+    }
+
+    @Test
+    void slowRegistryAnswersAfterTheDelayOrTheHeal(Chaos chaos, SchemaRegistry registry) throws Exception {
+        Rest rest = new Rest(registry.url());
+        chaos.service(registry).slow(Duration.ofMillis(100));
+        long startNanos = System.nanoTime();
+        rest.send("GET /subjects");
+        assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThanOrEqualTo(Duration.ofMillis(100));
+
+        ServiceFault fault = chaos.service(registry).slow(Duration.ofHours(1));
+        CompletableFuture<Rest.Reply> reply = CompletableFuture.supplyAsync(() -> rest.register("slow", EMPTY));
+        await("the request waits").atMost(Duration.ofMinutes(1)).until(() -> fault.triggerCount() == 1);
+        assertThat(reply).isNotDone();
+        chaos.heal();
+        assertThat(reply.get().id()).isEqualTo(1);
+    }
+}

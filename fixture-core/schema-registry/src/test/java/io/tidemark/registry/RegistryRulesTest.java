@@ -1,0 +1,13 @@
+package io.tidemark.registry;
+
+import io.tidemark.rules.GeneralRules;
+import io.tidemark.rules.ModuleCode;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class RegistryRulesTest {
+    @Test
+    void followsTheRulesForEveryModule() {
+        GeneralRules.check(ModuleCode.ofThisModule(), Map.of());
+    }
+}
