@@ -21,6 +21,7 @@ async function startCluster(...options) {
     if (name === 'bootstrap.servers') {
       return {
         bootstrapServers: value.split(','),
+        schemaRegistryUrl: addresses['schema.registry.url'],
         send: (method, path) => send(method, addresses['control.url'] + path),
         stop: () => stop(program),
       };

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -15,6 +16,8 @@ import java.util.concurrent.CompletableFuture;
  * control.url=http://127.0.0.1:45123
  * bootstrap.servers=127.0.0.1:36001,127.0.0.1:36002,127.0.0.1:36003
  * </pre>
+ *
+ * <p>The addresses of a schema registry stand between the two.
  *
  * <p>Exit codes: 1 if the cluster does not start, 2 if the command line is invalid.
  */
@@ -56,6 +59,8 @@ public final class Main {
         ClusterApi api = new ClusterApi(cluster, options.clientListener());
         ControlServer server = ControlServer.start(options.httpHost(), options.httpPort(), api);
         System.out.println("control.url=" + server.url());
+        cluster.services().all().forEach(service -> new TreeMap<>(service.clientConfig())
+                .forEach((name, value) -> System.out.println(name + "=" + value)));
         System.out.println("bootstrap.servers=" + api.bootstrapServers());
         if (options.stopsWithInput()) {
             awaitEnd(System.in);

@@ -2,6 +2,7 @@ package io.tidemark.standalone;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterHabits;
+import io.tidemark.registry.SchemaRegistry;
 import io.tidemark.security.Security;
 import io.tidemark.settings.Habit;
 import java.nio.file.Path;
@@ -45,6 +46,7 @@ record Options(
               --manners LIST           shows rare but legal behaviour: worst, or habits such as empty-polls,redelivery
               --open FILE              starts with the state in a recording, which a failed test leaves as cluster.zip
               --at +TIMEms             the instant of the recording, as its evidence shows it; default: its end
+              --schema-registry PORT   starts a schema registry at the address of --http-host; 0 for any free port
               --http-port PORT         the port of the HTTP control interface; default: any free port
               --http-host HOST         the address of the HTTP control interface; default 127.0.0.1
               --stop-with-input        stops when the standard input ends, for example because its parent was killed
@@ -66,6 +68,7 @@ record Options(
         List<PublishedAddress> published = new ArrayList<>();
         String httpHost = LOOPBACK;
         int httpPort = 0;
+        Integer registryPort = null;
         boolean stopsWithInput = false;
         Iterator<String> rest = arguments.iterator();
         while (rest.hasNext()) {
@@ -81,6 +84,7 @@ record Options(
                 case "--manners" -> habits = Habit.parse(value(option, rest));
                 case "--open" -> file = Path.of(value(option, rest));
                 case "--at" -> at = OpenedRecording.time(value(option, rest));
+                case "--schema-registry" -> registryPort = port(option, value(option, rest));
                 case "--http-port" -> httpPort = port(option, value(option, rest));
                 case "--http-host" -> httpHost = value(option, rest);
                 case "--stop-with-input" -> stopsWithInput = true;
@@ -89,6 +93,9 @@ record Options(
         }
         if (file == null && at != null) {
             throw new IllegalArgumentException("Option --at needs a recording: add --open FILE");
+        }
+        if (registryPort != null) {
+            cluster.service(SchemaRegistry.spec().address(httpHost, registryPort));
         }
         OpenedRecording recording = file == null ? null : new OpenedRecording(file, at, arguments);
         return new Options(cluster, List.copyOf(published), httpHost, httpPort, stopsWithInput, recording, habits);
