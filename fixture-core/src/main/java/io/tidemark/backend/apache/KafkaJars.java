@@ -10,19 +10,23 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The jars of one version of Apache Kafka's server, with everything that they depend on.
+ * The jars of one version of Apache Kafka's server or of Kafka Connect, with everything that they depend on.
+ *
+ * <pre>{@code
+ * List<Path> classPath = KafkaJars.ofConnect().jars();
+ * }</pre>
  *
  * @param jars all jars of the folder, sorted by name
  * @param major the first number of the version
  * @param minor the second number of the version
  */
-record KafkaJars(List<Path> jars, int major, int minor) {
+public record KafkaJars(List<Path> jars, int major, int minor) {
     /** The system property that names the folder. */
     static final String FOLDER = "tidemark.kafka.jars";
 
     private static final String DEFAULT_NAME = "kafka";
     private static final int OLDEST_MAJOR = 4;
-    private static final Pattern SERVER = Pattern.compile("kafka_2\\.\\d+-(\\d+)\\.(\\d+)\\.\\d+(-\\w+)?\\.jar");
+    private static final String VERSION = "-(\\d+)\\.(\\d+)\\.\\d+(-\\w+)?\\.jar";
 
     /** The versions of Confluent Platform are ahead of Kafka's by this number: 8.1.0-ccs is Kafka 4.1. */
     private static final int CONFLUENT_AHEAD = 4;
@@ -36,7 +40,7 @@ record KafkaJars(List<Path> jars, int major, int minor) {
                 <dependencies>
                   <dependency>
                     <groupId>org.apache.kafka</groupId>
-                    <artifactId>kafka_2.13</artifactId>
+                    <artifactId>ARTIFACT</artifactId>
                     <version>4.4.0</version>
                   </dependency>
                   <dependency>
@@ -62,7 +66,7 @@ record KafkaJars(List<Path> jars, int major, int minor) {
 
             Or set the system property tidemark.kafka.jars to the folder [libs] of an Apache Kafka distribution.""";
 
-    KafkaJars {
+    public KafkaJars {
         jars = List.copyOf(jars);
     }
 
@@ -78,15 +82,30 @@ record KafkaJars(List<Path> jars, int major, int minor) {
 
     /** @throws IllegalStateException if the folder has no server of Apache Kafka, or not exactly one version of it */
     static KafkaJars in(Path folder) {
-        Path absolute = folder.toAbsolutePath();
+        return in(folder, "kafka_2.13", "This test is to run on Apache Kafka, but there is no jar of its server");
+    }
+
+    /**
+     * Returns the jars for a worker of Kafka Connect, which are in the same folder as those of the server.
+     *
+     * @throws IllegalStateException if the folder has no Kafka Connect, or not exactly one version of it
+     */
+    public static KafkaJars ofConnect() {
+        return in(folder(), "connect-runtime", "This test needs Kafka Connect, but there is no jar of its worker");
+    }
+
+    private static KafkaJars in(Path folder, String artifact, String ifMissing) {
+        // Old servers were also built for other versions of Scala.
+        Pattern name = Pattern.compile(artifact.replace("_2.13", "_2\\.\\d+") + VERSION);
+        Path absolute = folder.toAbsolutePath().normalize();
         List<Path> jars = jarsIn(absolute);
         List<Matcher> servers = jars.stream()
-                .map(jar -> SERVER.matcher(jar.getFileName().toString()))
+                .map(jar -> name.matcher(jar.getFileName().toString()))
                 .filter(Matcher::matches)
                 .toList();
         if (servers.isEmpty()) {
-            throw new IllegalStateException("This test is to run on Apache Kafka, but there is no jar of its server,"
-                    + " kafka_2.13-<version>.jar, in [" + absolute + "]. " + REMEDY);
+            throw new IllegalStateException(ifMissing + ", " + artifact + "-<version>.jar, in [" + absolute + "]. "
+                    + REMEDY.replace("ARTIFACT", artifact));
         }
         if (servers.size() > 1) {
             throw new IllegalStateException("The folder [" + absolute + "] has several versions of Apache Kafka: "

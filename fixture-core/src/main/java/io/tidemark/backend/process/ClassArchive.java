@@ -33,9 +33,14 @@ import org.slf4j.LoggerFactory;
  * <p>The archives are in a folder of the user beside the folders of clusters. It can be deleted at any time: without an
  * archive, or with one that the JVM does not accept, a node starts as usual.
  *
- * <p>An instance belongs to one process of a node.
+ * <p>An instance belongs to one process of a node, or of a service beside the cluster.
+ *
+ * <pre>{@code
+ * JvmProcess process = JvmProcess.start(archive.prepare(), line -> {});
+ * started.thenRun(archive::onStarted);
+ * }</pre>
  */
-final class ClassArchive {
+public final class ClassArchive {
     private static final Logger LOG = LoggerFactory.getLogger(ClassArchive.class);
 
     private static final String SUFFIX = ".jsa";
@@ -62,7 +67,7 @@ final class ClassArchive {
      * @param parent the folder for temporary files
      * @param command starts the node without an archive
      */
-    ClassArchive(Path parent, JvmCommand command) {
+    public ClassArchive(Path parent, JvmCommand command) {
         this.command = command;
         this.folder = parent.toAbsolutePath().resolve("tidemark-classes-" + System.getProperty("user.name"));
         String key = keyOf(command.classPath());
@@ -89,7 +94,7 @@ final class ClassArchive {
     }
 
     /** Returns the command that starts the node with the archive, or that lists its classes if there is none yet. */
-    JvmCommand prepare() {
+    public JvmCommand prepare() {
         try {
             if (!isPossible()) {
                 return command;
@@ -145,7 +150,7 @@ final class ClassArchive {
     }
 
     /** Creates the archive in the background if the node, which has started, has listed its classes. */
-    void onStarted() {
+    public void onStarted() {
         if (!isListing) {
             return;
         }

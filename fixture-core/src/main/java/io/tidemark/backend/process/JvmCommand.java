@@ -36,7 +36,7 @@ public record JvmCommand(
     static final List<String> JVM_VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
     /** A node runs for seconds, so a quick start matters more than compiled code. */
-    private static final List<String> NODE_OPTIONS = List.of(
+    public static final List<String> NODE_OPTIONS = List.of(
             "-Xms32m",
             "-Xmx256m",
             "-XX:+UseSerialGC",
@@ -72,13 +72,18 @@ public record JvmCommand(
 
     /** Returns the same command with the jars or folders of some classes at the end of the class path. */
     public JvmCommand withClasses(List<String> classNames) {
+        return withClassPath(NodeClassPath.locationsOf(classNames));
+    }
+
+    /** Returns the same command with more jars or folders at the end of the class path. */
+    public JvmCommand withClassPath(List<Path> more) {
         Set<Path> all = new LinkedHashSet<>(classPath);
-        all.addAll(NodeClassPath.locationsOf(classNames));
+        all.addAll(more);
         return new JvmCommand(name, folder, List.copyOf(all), options, mainClass, arguments);
     }
 
     /** Returns the same command with more options of the JVM. */
-    JvmCommand withOptions(String... more) {
+    public JvmCommand withOptions(String... more) {
         List<String> all = new ArrayList<>(options);
         all.addAll(List.of(more));
         return new JvmCommand(name, folder, classPath, all, mainClass, arguments);
