@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -64,6 +65,9 @@ public final class ExactlyOnce {
     @Nullable
     Supplier<List<Long>> sink;
 
+    @Nullable
+    LongConsumer source;
+
     Pipeline.@Nullable Factory factory;
     private Function<String, Long> textNumber = ExactlyOnce::leadingNumber;
     private ToLongFunction<ConsumerRecord<byte[], byte[]>> outputNumber = this::numberInText;
@@ -89,6 +93,23 @@ public final class ExactlyOnce {
     /** Sets the topic that the application reads. It must exist. */
     public ExactlyOnce from(String topic) {
         input = topic;
+        return this;
+    }
+
+    /**
+     * Sets the input of an application that does not read a topic but, for example, a table: a source connector of
+     * Kafka Connect (KIP-618). Instances are killed after a write to the output topic, and after its commit. The order
+     * of the output is not checked, and a missing record is {@link Finding.Kind#UNPROCESSED}.
+     *
+     * <pre>{@code
+     * .fromSource(number -> ordersTable.insert(number)).to("orders")
+     * }</pre>
+     *
+     * @param source adds the record with a number to the source; is called once for each number, in rising order
+     */
+    public ExactlyOnce fromSource(LongConsumer source) {
+        this.source = source;
+        isTransactional = false;
         return this;
     }
 
@@ -283,11 +304,15 @@ public final class ExactlyOnce {
      */
     public ExactlyOnceVerdict verdict() throws Exception {
         Pipeline.Factory made = factory;
-        if (made == null || input.isEmpty() || (output.isEmpty() && sink == null)) {
+        if (made == null || (input.isEmpty() && source == null) || (output.isEmpty() && sink == null)) {
             throw new IllegalStateException(
                     "Missing setting: from(topic), to(topic) or toSink(contents), and pipeline(instances, factory) are"
                             + " required; input ["
                             + input + "], output [" + output + "], " + (made == null ? "no pipeline" : "a pipeline"));
+        }
+        if (source != null && (!input.isEmpty() || !group.isEmpty() || inputRecord != null || sink != null)) {
+            throw new IllegalStateException(
+                    "fromSource() cannot be combined with from(), group(), inputRecord() or toSink(), which are for applications that read a topic. Remove them");
         }
         try (ExactlyOnceRun run = new ExactlyOnceRun(this, made)) {
             run.startAll();

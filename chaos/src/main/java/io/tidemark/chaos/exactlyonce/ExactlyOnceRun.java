@@ -79,7 +79,7 @@ public final class ExactlyOnceRun implements AutoCloseable {
         this.commits = new GroupCommits(cluster, settings.group);
         this.work = new WorkInProgress(settings, own, commits);
         this.gateways = new Gateways(cluster, own);
-        this.instances = new Instances(settings, factory, gateways, work::isLeftBy, this::note);
+        this.instances = new Instances(settings, factory, gateways, this::hasLeftWork, this::note);
         if (settings.sink == null) {
             readers.add(new TopicReader(cluster, settings.output, "read_committed", this::numberOf));
         }
@@ -89,6 +89,15 @@ public final class ExactlyOnceRun implements AutoCloseable {
     private long numberOf(ConsumerRecord<byte[], byte[]> record) {
         long number = settings.numberOf(record);
         return input.hasSent(number) ? number : -1;
+    }
+
+    /** Before its first output, an application has no position in its source that it could lose. */
+    private boolean hasLeftWork(Gateway killed) {
+        return settings.source == null ? work.isLeftBy(killed) : !visible().isEmpty();
+    }
+
+    private boolean awaitOutputOf(long number) {
+        return await(settings.patience, () -> visible().stream().anyMatch(output -> output.number() == number));
     }
 
     /** Returns the cluster of this run. */
@@ -207,7 +216,11 @@ public final class ExactlyOnceRun implements AutoCloseable {
     Observation finish() {
         List.copyOf(killedBrokers).forEach(this::restartBroker);
         instances.startAll();
-        killAtWork();
+        if (settings.source == null) {
+            killAtWork();
+        } else {
+            new SourceKills(settings, input, instances, gateways, this::awaitOutputOf).run();
+        }
         input.send(settings.records);
         input.endTransactions();
         // A commit returns before all partitions have their markers: wait until all records can be read.

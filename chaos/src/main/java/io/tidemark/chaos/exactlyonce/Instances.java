@@ -3,6 +3,7 @@ package io.tidemark.chaos.exactlyonce;
 import io.tidemark.chaos.gateway.Gateway;
 import io.tidemark.chaos.gateway.Gateways;
 import io.tidemark.chaos.gateway.KillMoment;
+import io.tidemark.chaos.gateway.OutputMoment;
 import io.tidemark.chaos.gateway.WriteMoment;
 import java.util.ArrayList;
 import java.util.Map;
@@ -107,7 +108,9 @@ final class Instances implements AutoCloseable {
         if (life == null || isOnlyStopped(life, instance)) {
             return;
         }
-        KillMoment moment = moment(life.gateway());
+        KillMoment moment = settings.source == null
+                ? moment(life.gateway())
+                : new OutputMoment(life.gateway(), settings.output, false);
         gateways.arm(moment);
         moment.await(AIM_MS);
         gateways.withdraw(moment);
@@ -175,7 +178,8 @@ final class Instances implements AutoCloseable {
 
     private void finishKill(int instance, Life life, String at, Runnable kill) {
         life.finishKill(kill, settings.patience, () -> {
-            boolean hitWork = isAtWork.test(life.gateway());
+            // The gateway does not see reads from a source, so only an interrupted write shows work in progress.
+            boolean hitWork = (settings.source == null || !at.isEmpty()) && isAtWork.test(life.gateway());
             kills++;
             killsAtWork += hitWork ? 1 : 0;
             note.accept("instance " + instance + " is killed" + (at.isEmpty() ? "" : " " + at) + ", "

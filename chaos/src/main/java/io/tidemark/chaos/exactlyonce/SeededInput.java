@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the numbered input records in transactions, some of which are aborted. The seed decides keys, sizes and
- * aborts.
+ * aborts. With {@link ExactlyOnce#fromSource}, the numbers go to the source instead.
  */
 final class SeededInput implements AutoCloseable {
     private static final int MOST_IN_TRANSACTION = 8;
@@ -104,6 +105,11 @@ final class SeededInput implements AutoCloseable {
         return sent.size();
     }
 
+    /** Returns the number of the last record that was sent. */
+    long lastNumber() {
+        return first + sent.size() - 1;
+    }
+
     /** Returns how many of the sent records are committed for certain. */
     int committed() {
         return (int)
@@ -129,8 +135,15 @@ final class SeededInput implements AutoCloseable {
     }
 
     private void sendUpTo(int end) {
+        LongConsumer source = settings.source;
         while (sent.size() < end) {
-            sendTransaction(Math.min(end - sent.size(), 1 + random.nextInt(MOST_IN_TRANSACTION)));
+            if (source == null) {
+                sendTransaction(Math.min(end - sent.size(), 1 + random.nextInt(MOST_IN_TRANSACTION)));
+            } else {
+                long number = lastNumber() + 1;
+                source.accept(number);
+                sent.add(new Sent(number, record(number, ""), SendOutcome.COMMITTED));
+            }
         }
     }
 
@@ -183,7 +196,7 @@ final class SeededInput implements AutoCloseable {
      * transaction would hide all later records from {@code read_committed} consumers.
      */
     void endTransactions() {
-        if (producer == null && !sent.isEmpty()) {
+        if (producer == null && !sent.isEmpty() && settings.source == null) {
             try {
                 sender();
             } catch (KafkaException e) {
@@ -217,6 +230,11 @@ final class SeededInput implements AutoCloseable {
      * @throws IllegalStateException if other producers have written records with the numbers of this run
      */
     List<Input> judged() {
+        if (settings.source != null) {
+            return sent.stream()
+                    .map(one -> new Input(one.number(), one.key(), InputFate.THERE, "the source", one.number() - first))
+                    .toList();
+        }
         Map<Long, Output> there = new HashMap<>();
         try (TopicReader reader =
                 new TopicReader(settings.cluster, settings.input, "read_committed", this::numberInInput)) {

@@ -60,6 +60,7 @@ public final class Gateway {
     private @Nullable MetadataResponse lastMetadata;
     private @Nullable SessionCleanup endings;
     private boolean isCut;
+    private boolean isReachable = true;
 
     /** The producer id and epoch of a transactional producer. */
     record ProducerIdentity(long producerId, short producerEpoch) {}
@@ -106,12 +107,24 @@ public final class Gateway {
         return isCut;
     }
 
+    /** Sets whether the brokers can be reached. If not, connections are reset, so that clients try again later. */
+    public void reachable(boolean reachable) {
+        isReachable = reachable;
+        if (!reachable) {
+            resetLinks();
+        }
+    }
+
     /** Cuts all connections of the instance. Requests without an answer may or may not have been handled. */
     public void cut() {
         if (isCut) {
             return;
         }
         isCut = true;
+        resetLinks();
+    }
+
+    private void resetLinks() {
         new ArrayList<>(links.values()).forEach(GatewayLink::cut);
         links.clear();
     }
@@ -256,7 +269,9 @@ public final class Gateway {
         @Override
         public void onOpen(Link client) {
             all.use();
-            if (!isCut) {
+            if (!isReachable) {
+                client.reset();
+            } else if (!isCut) {
                 links.put(client, new GatewayLink(Gateway.this, client, host, port));
             } else if (all.security().protocol().hasLogin()) {
                 // The client must log in before it accepts errors. Its broker may be down, but any other can do that.
@@ -277,7 +292,7 @@ public final class Gateway {
             GatewayLink link = links.get(client);
             if (link != null && (!isCut || RequestParser.isLogin(frame))) {
                 link.onRequest(frame);
-            } else {
+            } else if (isCut) {
                 answerAfterCut(client, frame);
             }
         }

@@ -73,7 +73,7 @@ final class GatewayLink {
         gateway.all().onRequest.accept(request);
         KillMoment moment = gateway.all().moment;
         KillMoment last = null;
-        if (moment != null && moment.isNow(gateway, request)) {
+        if (moment != null && moment.isNow(gateway, request, frame)) {
             gateway.all().moment = null;
             if (!moment.isAfterwards()) {
                 gateway.cut();

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.gateway;
 
+import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.protocol.ApiKey;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The request at which an instance is killed. The request is either not delivered, or it is handled and its answer is
  * lost. Used on the gateways' loop, except for thread-safe methods.
  */
-public abstract sealed class KillMoment permits WriteMoment, RequestMoment {
+public abstract sealed class KillMoment permits WriteMoment, RequestMoment, OutputMoment {
     private final boolean isAfterwards;
     private final CompletableFuture<Gateway> killed = new CompletableFuture<>();
     private boolean isWithdrawn;
@@ -24,12 +25,12 @@ public abstract sealed class KillMoment permits WriteMoment, RequestMoment {
     }
 
     /** Returns true if the instance is to be killed at this request. Called for each request until then. */
-    final boolean isNow(Gateway gateway, SentRequest request) {
-        return !killed.isDone() && matches(gateway, request);
+    final boolean isNow(Gateway gateway, SentRequest request, ByteBuf frame) {
+        return !killed.isDone() && matches(gateway, request, frame);
     }
 
     /** Returns true if this is the request that the moment describes. May count requests. */
-    abstract boolean matches(Gateway gateway, SentRequest request);
+    abstract boolean matches(Gateway gateway, SentRequest request, ByteBuf frame);
 
     boolean isAfterwards() {
         return isAfterwards;

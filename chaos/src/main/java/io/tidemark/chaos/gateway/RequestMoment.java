@@ -1,5 +1,7 @@
 package io.tidemark.chaos.gateway;
 
+import io.netty.buffer.ByteBuf;
+
 /** A kill at one request of certain clients, identified by its API and its number. */
 public final class RequestMoment extends KillMoment {
     private final KillPoint point;
@@ -14,7 +16,7 @@ public final class RequestMoment extends KillMoment {
     }
 
     @Override
-    boolean matches(Gateway gateway, SentRequest request) {
+    boolean matches(Gateway gateway, SentRequest request, ByteBuf frame) {
         return request.apiKey() == point.apiKey()
                 && request.clientId().startsWith(clientId)
                 && ++count == point.number();

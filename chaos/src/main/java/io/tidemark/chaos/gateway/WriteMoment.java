@@ -1,5 +1,6 @@
 package io.tidemark.chaos.gateway;
 
+import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.protocol.ApiKey;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,7 @@ public final class WriteMoment extends KillMoment {
     }
 
     @Override
-    boolean matches(Gateway gateway, SentRequest request) {
+    boolean matches(Gateway gateway, SentRequest request, ByteBuf frame) {
         return (only == null || only == gateway)
                 && request.isWrite()
                 && (apiKey == null || apiKey == request.apiKey())
