@@ -27,7 +27,9 @@
     <module>chaos</module>
     <module>fixture-junit5</module>
     <module>fixture-junit5/spring</module>
+    <module>chaos/connect</module>
     <module>samples</module>
+    <module>samples/connect</module>
   </modules>
 
   <properties>

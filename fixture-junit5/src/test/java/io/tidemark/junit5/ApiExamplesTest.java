@@ -20,7 +20,8 @@ class ApiExamplesTest {
             "fixture-core/schema-registry",
             "fixture-junit5",
             "fixture-junit5/spring",
-            "chaos");
+            "chaos",
+            "chaos/connect");
     private static final Pattern PUBLIC_TYPE = Pattern.compile(
             "^public (?:final |abstract |sealed |non-sealed )*(?:class|interface|record|enum|@interface) (\\w+)",
             Pattern.MULTILINE);

@@ -21,6 +21,8 @@ class DocsTest {
     /** The folders whose files contain pieces, each between two markers. */
     private static final List<Path> SOURCES = List.of(
             Path.of("src"),
+            Path.of("connect", "src"),
+            ROOT.resolve("chaos").resolve("connect").resolve("src"),
             Path.of("spring", "src"),
             Path.of("quarkus", "src"),
             Path.of("micronaut", "src"),

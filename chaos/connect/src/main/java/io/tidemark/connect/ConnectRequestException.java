@@ -1,0 +1,29 @@
+package io.tidemark.connect;
+
+/**
+ * Thrown when Kafka Connect refuses a request, for example for an invalid config. The message has the worker's reason.
+ *
+ * <pre>{@code
+ * assertThatThrownBy(() -> connect.create("ledger", LedgerSink.class, Map.of()))
+ *         .isInstanceOf(ConnectRequestException.class)
+ *         .hasMessageContaining("topics");
+ * }</pre>
+ */
+public final class ConnectRequestException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final int status;
+
+    ConnectRequestException(String request, RestResponse response) {
+        super("Kafka Connect answered [" + request + "] with " + response
+                + (response.body().contains("Failed to find any class")
+                        ? "\nName the class in plugins, or its folder in pluginPath, where the workers are declared"
+                        : ""));
+        this.status = response.status();
+    }
+
+    /** Returns the HTTP status; 0 if no worker answered in time. */
+    public int status() {
+        return status;
+    }
+}

@@ -1,0 +1,54 @@
+package io.tidemark.connect;
+
+import java.io.IOException;
+import java.lang.reflect.Modifier;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Writes service loader manifests (KIP-898), with which a worker finds plugins without a slow scan of all classes. */
+final class PluginManifests {
+    private static final List<String> TYPES = List.of(
+            "org.apache.kafka.connect.sink.SinkConnector",
+            "org.apache.kafka.connect.source.SourceConnector",
+            "org.apache.kafka.connect.storage.Converter",
+            "org.apache.kafka.connect.storage.HeaderConverter",
+            "org.apache.kafka.connect.transforms.Transformation",
+            "org.apache.kafka.connect.transforms.predicates.Predicate",
+            "org.apache.kafka.connect.rest.ConnectRestExtension",
+            "org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePolicy",
+            "org.apache.kafka.common.config.provider.ConfigProvider");
+
+    private PluginManifests() {}
+
+    static void requirePlugin(Class<?> plugin) {
+        if (!Modifier.isPublic(plugin.getModifiers())
+                || Modifier.isAbstract(plugin.getModifiers())
+                || TYPES.stream().noneMatch(type -> isSubtype(plugin, type))) {
+            throw new IllegalArgumentException("[" + plugin.getName()
+                    + "] is no plugin of Kafka Connect; expected a public, concrete subtype of one of " + TYPES);
+        }
+    }
+
+    /** Writes the manifests below a folder of the class path. */
+    static void write(List<Class<?>> plugins, Path folder) throws IOException {
+        Path services = Files.createDirectories(folder.resolve("META-INF").resolve("services"));
+        for (String type : TYPES) {
+            Files.write(
+                    services.resolve(type),
+                    plugins.stream()
+                            .filter(plugin -> isSubtype(plugin, type))
+                            .map(Class::getName)
+                            .toList());
+        }
+    }
+
+    private static boolean isSubtype(@Nullable Class<?> plugin, String type) {
+        return plugin != null
+                && (plugin.getName().equals(type)
+                        || isSubtype(plugin.getSuperclass(), type)
+                        || Stream.of(plugin.getInterfaces()).anyMatch(parent -> isSubtype(parent, type)));
+    }
+}

@@ -1,0 +1,123 @@
+package io.tidemark.connect;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Collectors;
+
+/** The processes of one group of workers, and the requests to whichever of them is available. Thread-safe. */
+final class Workers {
+    private static final Duration EVIDENCE_TIMEOUT = Duration.ofSeconds(5);
+
+    private final WorkerSetup setup;
+    private final Map<Integer, WorkerProcess> processes = new ConcurrentSkipListMap<>();
+
+    /** A standalone worker forgets its connectors. In production, its command line has them at each start. */
+    private final Map<String, String> standaloneConfigs = new ConcurrentSkipListMap<>();
+
+    Workers(WorkerSetup setup) {
+        this.setup = setup;
+    }
+
+    /** Starts a worker without waiting for it. */
+    void launch(int number, Map<String, String> clientConfig) {
+        if (number > 0 && !setup.isDistributed()) {
+            throw new IllegalArgumentException("Cannot start a second standalone worker; use distributed workers");
+        }
+        processes.put(number, setup.launch(number, clientConfig));
+    }
+
+    void awaitStart(int number) {
+        get(number).awaitStart();
+        standaloneConfigs.forEach((name, config) -> call("PUT", Rest.pathOf(name) + "/config", config));
+    }
+
+    WorkerProcess get(int number) {
+        WorkerProcess process = processes.get(number);
+        if (process == null) {
+            throw new IllegalArgumentException(
+                    "There is no Connect worker [" + number + "]; expected one of " + processes.keySet());
+        }
+        return process;
+    }
+
+    /** Kills a worker, if it was started. */
+    void kill(int number) {
+        Optional.ofNullable(processes.get(number)).ifPresent(WorkerProcess::kill);
+    }
+
+    /** Returns the number of the running worker with an id; -1 if there is none. */
+    int numberOf(String workerId) {
+        return processes.keySet().stream()
+                .filter(number -> get(number).hasId(workerId))
+                .findFirst()
+                .orElse(-1);
+    }
+
+    private Optional<URI> availableUrl() {
+        return processes.values().stream()
+                .filter(WorkerProcess::isAvailable)
+                .map(WorkerProcess::url)
+                .findFirst();
+    }
+
+    URI url() {
+        return availableUrl()
+                .orElseThrow(() -> new IllegalStateException(
+                        "No worker of Kafka Connect can answer. Heal its faults first.\n" + describeProcesses()));
+    }
+
+    RestResponse send(String method, String path, String body) {
+        return Rest.send(url(), method, path, body, Polling.TIMEOUT);
+    }
+
+    /** Sends a request, again after a retriable error, and throws {@link ConnectRequestException} after any other. */
+    JsonNode call(String method, String path, String body) {
+        RestResponse response =
+                Polling.until(Polling.TIMEOUT, () -> send(method, path, body), last -> !last.isRetriable());
+        if (!response.isSuccess()) {
+            throw new ConnectRequestException(method + " " + path, response);
+        }
+        return response.json();
+    }
+
+    List<String> connectors() {
+        return Rest.elements(call("GET", "/connectors", ""))
+                .map(JsonNode::asText)
+                .sorted()
+                .toList();
+    }
+
+    void put(String connector, Map<String, String> config) {
+        String json = Rest.toJson(config);
+        call("PUT", Rest.pathOf(connector) + "/config", json);
+        if (!setup.isDistributed()) {
+            standaloneConfigs.put(connector, json);
+        }
+    }
+
+    void delete(String connector) {
+        call("DELETE", Rest.pathOf(connector), "");
+        standaloneConfigs.remove(connector);
+    }
+
+    /** Returns the state of connectors and workers. A worker answers this from its memory, also without brokers. */
+    String describe() {
+        return availableUrl()
+                        .map(url -> Rest.send(url, "GET", "/connectors?expand=status", "", EVIDENCE_TIMEOUT))
+                        .filter(RestResponse::isSuccess)
+                        .stream()
+                        .flatMap(response -> Rest.elements(response.json()))
+                        .map(connector -> ConnectorState.of(connector.path("status"), this::numberOf) + "\n")
+                        .collect(Collectors.joining())
+                + describeProcesses();
+    }
+
+    private String describeProcesses() {
+        return processes.values().stream().map(WorkerProcess::describe).collect(Collectors.joining("\n"));
+    }
+}

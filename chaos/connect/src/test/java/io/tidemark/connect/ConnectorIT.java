@@ -1,0 +1,189 @@
+package io.tidemark.connect;
+
+import static io.tidemark.assertions.TidemarkAssertions.assertThat;
+import static io.tidemark.connect.ConnectorAssert.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.tidemark.Cluster;
+import io.tidemark.chaos.Chaos;
+import io.tidemark.junit5.KafkaCluster;
+import io.tidemark.junit5.Topic;
+import io.tidemark.security.Security;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Controls connectors on one worker, which all tests share. Its clients must log in. */
+@KafkaCluster(security = Security.PLAIN, topics = @Topic(name = "orders"))
+@KafkaConnect(
+        plugins = {LineSink.class, LineSource.class, FailingLookup.class},
+        config = "task.shutdown.graceful.timeout.ms=1000")
+class ConnectorIT {
+    private Cluster cluster;
+    private ConnectHandle connect;
+    private Producer<String, String> producer;
+    private String topic;
+    private Lines lines;
+    private Lines attempts;
+
+    @BeforeEach
+    void prepare(Cluster cluster, ConnectHandle connect, Producer<String, String> producer, @TempDir Path folder) {
+        this.cluster = cluster;
+        this.connect = connect;
+        this.producer = producer;
+        topic = cluster.createTopic(settings -> settings.partitions(1));
+        lines = new Lines(folder.resolve("lines"));
+        attempts = new Lines(folder.resolve("attempts"));
+    }
+
+    @AfterEach
+    void deleteConnectors() {
+        connect.connectors().forEach(name -> connect.connector(name).delete());
+        assertThat(connect.connectors()).isEmpty();
+        assertThat(cluster.services().all()).containsExactly(connect);
+    }
+
+    @Test
+    void sinkReadsAgainFromAnAlteredOffset() {
+        send("orders", "a", "b", "c");
+        String file = lines.toString();
+
+        // docs: connect-offsets
+        ConnectorHandle sink = connect.create("copy", LineSink.class, Map.of("topics", "orders", "file", file));
+        assertThat(sink).eventually().hasRunningTasks(1).hasOffset("orders", 0, 3);
+
+        sink.stop().alterOffsets(ConnectorOffset.ofSink("orders", 0, 1)).resume();
+        assertThat(sink).eventually().hasOffset("orders", 0, 3).hasNoErrors();
+        // docs: end
+
+        assertThat(lines.all()).containsExactly("a", "b", "c", "b", "c");
+        assertThat(cluster.describe()).contains("Kafka Connect: connector copy is RUNNING on worker 0");
+    }
+
+    @Test
+    void pausedSourceReadsNothingUntilItIsResumed() {
+        lines.add("a");
+        ConnectorHandle source = source(Map.of());
+        assertThat(source).eventually().isRunning().hasOffset(LineSource.offset(1));
+
+        source.pause();
+        lines.add("b");
+
+        assertThat(source).isPaused();
+        List<UnaryOperator<ConnectorAssert>> untrue = List.of(
+                ConnectorAssert::isRunning,
+                ConnectorAssert::isStopped,
+                ConnectorAssert::hasNoOffsets,
+                that -> that.hasRunningTasks(1),
+                that -> that.hasFailedWith(""),
+                that -> that.eventually(Duration.ofMillis(400)).hasOffset(LineSource.offset(2)));
+        untrue.forEach(check -> assertThatThrownBy(() -> check.apply(assertThat(source)))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("task 0 is PAUSED on worker 0"));
+        assertThat(cluster.topic(topic)).hasValues("a");
+        assertThat(source.resume()).isRunning().eventually().hasOffset(LineSource.offset(2));
+        assertThat(source.stop().resetOffsets()).isStopped().hasNoOffsets();
+    }
+
+    /** KAFKA-15917: the old task would overwrite the new offsets. */
+    @Test
+    void offsetsCannotChangeUntilTheOldTaskHasLeftItsGroup() {
+        ConnectorHandle sink = connect.create(topic, LineSink.class, Map.of("topics", topic, "file", lines.toString()));
+        send(topic, "a", "block");
+        await("the task hangs").atMost(Polling.TIMEOUT).until(() -> lines.all().contains("block"));
+        ConnectorOffset start = ConnectorOffset.ofSink(topic, 0, 0);
+        sink.stop();
+
+        RestResponse refusal = connect.request(
+                "PATCH", Rest.pathOf(topic) + "/offsets", Rest.toJson(Map.of("offsets", List.of(start))));
+
+        assertThat(refusal.status()).isEqualTo(500);
+        assertThat(refusal.body()).contains("zombie sink tasks");
+        lines.add("go");
+        assertThat(sink.alterOffsets(start)).hasOffset(start);
+        assertThat(cluster.group("connect-" + topic)).hasMembers(0);
+    }
+
+    @Test
+    void sourceRetriesARecordAfterARetriableErrorOfATransformation() {
+        ConnectorHandle source = sourceWithFailingLookup(-1);
+        await("a retry").atMost(Polling.TIMEOUT).until(() -> attempts.all().size() > 1);
+        assertThat(source).hasNoOffsets();
+
+        attempts.add("up");
+
+        assertThat(source).eventually().hasOffset(LineSource.offset(2)).hasNoErrors();
+        assertThat(cluster.topic(topic)).hasValues("a", "b");
+    }
+
+    /** KAFKA-18073: the record was dropped when the retries were used up. */
+    @Test
+    void sourceFailsInsteadOfDroppingARecordAndSendsItAfterARestart() {
+        ConnectorHandle source = sourceWithFailingLookup(50);
+        assertThat(source).eventually().hasFailedWith("the lookup is down").hasNoOffsets();
+        assertThatThrownBy(() -> assertThat(source).hasNoErrors()).hasMessageContaining("the lookup is down");
+        attempts.add("up");
+
+        source.restart();
+
+        assertThat(source).eventually().isRunning().hasOffset(LineSource.offset(2));
+        assertThat(cluster.topic(topic)).hasValues("a", "b");
+    }
+
+    @Test
+    void mistakesAreRefusedWithTheirReasons(Chaos chaos) {
+        source(Map.of());
+
+        assertThatThrownBy(() -> source(Map.of())).hasMessageContaining("exists already");
+        assertThatThrownBy(() -> connect.create("a b", LineSink.class, Map.of()))
+                .isInstanceOf(ConnectRequestException.class)
+                .hasMessageContaining("topics.regex");
+        assertThatThrownBy(() -> connect.create("a", Map.of("connector.class", "Missing")))
+                .hasMessageContaining("Name the class in plugins");
+        assertThatThrownBy(() -> connect.connector(topic).resetOffsets()).hasMessageContaining("STOPPED");
+        assertThatThrownBy(() -> assertThat(connect.connector("missing")).hasNoErrors())
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("404");
+        assertThatThrownBy(() -> chaos.service(connect).kill(1)).hasMessageContaining("[1]; expected one of [0]");
+    }
+
+    private ConnectorHandle sourceWithFailingLookup(int retryTimeoutMs) {
+        lines.add("a");
+        lines.add("b");
+        return source(Map.of(
+                "transforms",
+                "lookup",
+                "transforms.lookup.type",
+                FailingLookup.class.getName(),
+                "transforms.lookup.file",
+                attempts.toString(),
+                "errors.retry.timeout",
+                Integer.toString(retryTimeoutMs),
+                "errors.retry.delay.max.ms",
+                "20"));
+    }
+
+    private ConnectorHandle source(Map<String, String> more) {
+        Map<String, String> config = new HashMap<>(more);
+        config.put("topic", topic);
+        config.put("file", lines.toString());
+        return connect.create(topic, LineSource.class, config);
+    }
+
+    private void send(String to, String... values) {
+        Stream.of(values).forEach(value -> producer.send(new ProducerRecord<>(to, value)));
+        producer.flush();
+    }
+}
