@@ -1,4 +1,5 @@
 package io.tidemark.chaos.gateway;
+import java.util.SortedMap;
 
 import io.tidemark.Cluster;
 import io.tidemark.broker.SystemEnvironment;
@@ -51,8 +52,10 @@ record GatewaySecurity(SecurityProtocol protocol, Map<String, TlsContext> contex
     }
 
     private static TlsContext context(Map<String, String> config, Disk disk) {
-        return TlsContext.of(
-                new ListenerSecurity(CLIENTS, SecurityProtocol.SSL, new TreeMap<>(config), new TreeMap<>()), disk);
+        // A listener refuses some of the other settings of a client, for example its login handler.
+SortedMap<String, String> tls = new TreeMap<>(config);
+tls.keySet().removeIf(name -> !name.startsWith("ssl."));
+return TlsContext.of(new ListenerSecurity(CLIENTS, SecurityProtocol.SSL, tls, new TreeMap<>()), disk);
     }
 
     private static String nameFor(KafkaPrincipal client) {
