@@ -95,7 +95,10 @@ record Injection(List<ParameterProvider> providers, List<ClusterOwner> owners) {
             return false;
         }
         for (Annotation annotation : point.annotations().getAnnotations()) {
-            if (!NULLNESS.contains(annotation.annotationType().getSimpleName())) {
+            Class<?> type = annotation.annotationType();
+            // A module that provides a type can have an annotation for its settings beside it.
+            boolean isOfProvider = type.getPackageName().equals(point.rawType().getPackageName());
+            if (!isOfProvider && !NULLNESS.contains(type.getSimpleName())) {
                 return true;
             }
         }

@@ -27,21 +27,22 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Controls connectors on one worker, which all tests share. Its clients must log in. */
 @KafkaCluster(security = Security.PLAIN, topics = @Topic(name = "orders"))
-@KafkaConnect(
-        plugins = {LineSink.class, LineSource.class, FailingLookup.class},
-        config = "task.shutdown.graceful.timeout.ms=1000")
 class ConnectorIT {
     private Cluster cluster;
+
+    @KafkaConnect(
+            plugins = {LineSink.class, LineSource.class, FailingLookup.class},
+            config = "task.shutdown.graceful.timeout.ms=1000")
     private ConnectHandle connect;
+
     private Producer<String, String> producer;
     private String topic;
     private Lines lines;
     private Lines attempts;
 
     @BeforeEach
-    void prepare(Cluster cluster, ConnectHandle connect, Producer<String, String> producer, @TempDir Path folder) {
+    void prepare(Cluster cluster, Producer<String, String> producer, @TempDir Path folder) {
         this.cluster = cluster;
-        this.connect = connect;
         this.producer = producer;
         topic = cluster.createTopic(settings -> settings.partitions(1));
         lines = new Lines(folder.resolve("lines"));

@@ -1,5 +1,4 @@
 package io.tidemark.chaos.gateway;
-import java.util.SortedMap;
 
 import io.tidemark.Cluster;
 import io.tidemark.broker.SystemEnvironment;
@@ -12,6 +11,7 @@ import io.tidemark.broker.types.KafkaPrincipal;
 import io.tidemark.broker.types.SecurityProtocol;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -53,9 +53,9 @@ record GatewaySecurity(SecurityProtocol protocol, Map<String, TlsContext> contex
 
     private static TlsContext context(Map<String, String> config, Disk disk) {
         // A listener refuses some of the other settings of a client, for example its login handler.
-SortedMap<String, String> tls = new TreeMap<>(config);
-tls.keySet().removeIf(name -> !name.startsWith("ssl."));
-return TlsContext.of(new ListenerSecurity(CLIENTS, SecurityProtocol.SSL, tls, new TreeMap<>()), disk);
+        SortedMap<String, String> tls = new TreeMap<>(config);
+        tls.keySet().removeIf(name -> !name.startsWith("ssl."));
+        return TlsContext.of(new ListenerSecurity(CLIENTS, SecurityProtocol.SSL, tls, new TreeMap<>()), disk);
     }
 
     private static String nameFor(KafkaPrincipal client) {
