@@ -53,6 +53,19 @@
       <version>${kafka.version}</version>
       <scope>provided</scope>
     </dependency>
+    <!-- Only to compile: a user who has a RemoteStorageManager has this jar too. -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-storage-api</artifactId>
+      <version>${kafka.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- As a user on a Java before 22 adds it for page cache control. -->
     <dependency>
       <groupId>net.java.dev.jna</groupId>

@@ -105,9 +105,9 @@ class ClusterBuilderTest {
                 .isThrownBy(() -> builder.config("authorizer.class.name", "com.example.Acls"))
                 .withMessageStartingWith("Config authorizer.class.name has the invalid value [com.example.Acls]");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> builder.topic("orders", topic -> topic.config("remote.storage.enable", "true"))
+                .isThrownBy(() -> builder.topic("orders", topic -> topic.config("remote.storage.enable", "maybe"))
                         .start())
-                .withMessageStartingWith("Config remote.storage.enable is [true], which is not supported")
+                .withMessageStartingWith("Config remote.storage.enable has the invalid value [maybe]")
                 .withMessageEndingWith("(of topic [orders])");
     }
 

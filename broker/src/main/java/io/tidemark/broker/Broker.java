@@ -11,10 +11,13 @@ import io.tidemark.broker.security.tls.TlsContext;
 import io.tidemark.broker.transport.NodeHost;
 import io.tidemark.broker.types.Metric;
 import io.tidemark.broker.types.ShareDeliveries;
+import io.tidemark.broker.types.TierSnapshot;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.broker.types.Uuid;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -332,6 +335,20 @@ public final class Broker {
     public CompletableFuture<Long> appendUnverified(TopicPartition partition, ByteBuf batch) {
         return this.<Long>ask((running, answer) -> answer.complete(running.appendUnverified(partition, batch)))
                 .whenComplete((offset, failure) -> batch.release());
+    }
+
+    /** Calls {@link io.tidemark.broker.tiering.Tiering#move}. Fails if the node has stopped or has no tiered storage. */
+    public CompletableFuture<Optional<TierSnapshot>> moveTiers(
+            TopicPartition partition, long copyBelow, long evictBelow) {
+        return ask((running, answer) -> answer.complete(running.tiering().move(partition, copyBelow, evictBelow)));
+    }
+
+    /** Returns remote batches from the one with an offset on. Fails if the node has stopped or cannot read them. */
+    public CompletableFuture<ByteBuffer> readRemote(TopicPartition partition, long offset) {
+        return ask((running, answer) -> running.tiering()
+                .inspect(partition, offset)
+                .handle((batches, failure) ->
+                        failure == null ? answer.complete(batches) : answer.completeExceptionally(failure)));
     }
 
     @SuppressWarnings("CollectionUndefinedEquality") // the set compares futures by identity, as intended

@@ -138,7 +138,7 @@ public record BrokerConfig(
         List<String> unknown = new ArrayList<>(BrokerConfigs.DEFINITION.unknownNames(properties));
         unknown.removeIf(name -> name.startsWith("listener.name.")
                 || name.startsWith("config.providers.")
-                || name.startsWith(PluginConfigs.SETTING_PREFIX));
+                || PluginConfigs.isSetting(name));
         return unknown;
     }
 

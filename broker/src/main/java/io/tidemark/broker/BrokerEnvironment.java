@@ -1,6 +1,7 @@
 package io.tidemark.broker;
 
 import io.tidemark.broker.disk.Disk;
+import io.tidemark.broker.disk.RemoteAccess;
 import io.tidemark.broker.network.SocketSettings;
 import io.tidemark.broker.replication.ReplicaWatch;
 import io.tidemark.broker.telemetry.TelemetryReceiver;
@@ -29,6 +30,16 @@ public interface BrokerEnvironment {
 
     /** Returns the disk of one node. */
     Disk disk(int nodeId);
+
+    /** Returns the disk on which a node finds the default store of tiered storage. All brokers share its files. */
+    default Disk remoteDisk(int nodeId) {
+        return disk(nodeId);
+    }
+
+    /** Returns the way from a node to the store of tiered storage. */
+    default RemoteAccess remoteAccess(int nodeId) {
+        return RemoteAccess.OPEN;
+    }
 
     /** Returns the listener for the progress of a node's replicas. */
     default ReplicaWatch replicaWatch(int nodeId) {

@@ -43,6 +43,7 @@ import io.tidemark.broker.api.transaction.TransactionVerification;
 import io.tidemark.broker.api.transaction.TxnOffsetCommitHandler;
 import io.tidemark.broker.api.transaction.WriteTxnMarkersHandler;
 import io.tidemark.broker.config.BrokerConfigs;
+import io.tidemark.broker.config.TieringConfigs;
 import io.tidemark.broker.controller.ConfiguredValue;
 import io.tidemark.broker.controller.ControllerFeatures;
 import io.tidemark.broker.controller.EffectiveConfigs;
@@ -71,6 +72,7 @@ import io.tidemark.broker.replication.LocalAppend;
 import io.tidemark.broker.replication.ReadReplicas;
 import io.tidemark.broker.share.state.ShareKey;
 import io.tidemark.broker.telemetry.ClientTelemetry;
+import io.tidemark.broker.tiering.Tiering;
 import io.tidemark.broker.time.Loop.Completion;
 import io.tidemark.broker.types.Endpoint;
 import io.tidemark.broker.types.Metric;
@@ -110,6 +112,7 @@ final class BrokerRole {
     private final TopicAutoCreation topics;
     private final ShareGroupSetup shares;
     private final CoordinatorVerifier verifier;
+    private final @Nullable Tiering tiering;
     private Runnable onStarted = () -> {};
 
     /**
@@ -171,6 +174,9 @@ final class BrokerRole {
         this.groups = GroupCoordinatorSetup.add(context, partitions, quorum, router);
         this.transactions = TransactionCoordinatorSetup.add(context, partitions, quorum, router, groups);
         this.topics = new TopicAutoCreation(context.values(), quorum.controllerChannel());
+        this.tiering = context.values().booleanValue(TieringConfigs.ENABLE)
+                ? TieringSetup.add(context, partitions, quorum, topics)
+                : null;
         this.shares = ShareGroupSetup.add(context, partitions, quorum, router, topics);
         groups.runtime().start(new ShareStateRequests(groups, shares.persister()));
         ShareGroupHandlers.of(
@@ -307,6 +313,11 @@ final class BrokerRole {
         return partitions;
     }
 
+    @Nullable
+    Tiering tiering() {
+        return tiering;
+    }
+
     MetadataSource metadata() {
         return quorum.metadata();
     }
@@ -398,6 +409,9 @@ final class BrokerRole {
 
     /** Closes everything except the log directories. */
     void close() {
+        if (tiering != null) {
+            tiering.close();
+        }
         cleaner.close();
         transactions.close();
         shares.close();
@@ -415,6 +429,9 @@ final class BrokerRole {
             }
             partitions.start();
             cleaner.start();
+            if (tiering != null) {
+                tiering.start();
+            }
             router.serve();
         }
 

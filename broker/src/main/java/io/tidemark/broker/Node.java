@@ -12,6 +12,7 @@ import io.tidemark.broker.api.security.LoginFilter;
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.InvalidConfigException;
 import io.tidemark.broker.config.ListenerSecurity;
+import io.tidemark.broker.config.TieringConfigs;
 import io.tidemark.broker.disk.PageCacheAction;
 import io.tidemark.broker.journal.NodeLog;
 import io.tidemark.broker.log.LogFlushes;
@@ -24,6 +25,7 @@ import io.tidemark.broker.quorum.QuorumVoter;
 import io.tidemark.broker.security.sasl.LoginSources;
 import io.tidemark.broker.security.sasl.SaslSettings;
 import io.tidemark.broker.security.tls.TlsContext;
+import io.tidemark.broker.tiering.Tiering;
 import io.tidemark.broker.time.Clock;
 import io.tidemark.broker.time.Loop.Completion;
 import io.tidemark.broker.transport.Network.FrameHandler;
@@ -361,6 +363,16 @@ final class Node {
                     "Node " + config.nodeId() + " hosts no replica of " + partition + ": it is not a broker");
         }
         broker.pageCache(partition, action, done);
+    }
+
+    /** @throws IllegalStateException if the node is no broker with tiered storage */
+    Tiering tiering() {
+        Tiering tiering = broker == null ? null : broker.tiering();
+        if (tiering == null) {
+            throw new IllegalStateException(
+                    "Node " + config.nodeId() + " is no broker with " + TieringConfigs.ENABLE + "=true");
+        }
+        return tiering;
     }
 
     List<ShareDeliveries> shareDeliveries(String groupId, boolean endLocks) {

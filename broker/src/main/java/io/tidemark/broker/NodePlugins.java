@@ -2,19 +2,23 @@ package io.tidemark.broker;
 
 import io.tidemark.broker.config.InvalidConfigException;
 import io.tidemark.broker.config.PluginConfigs;
+import io.tidemark.broker.config.TieringConfigs;
 import io.tidemark.broker.controller.Policies;
 import io.tidemark.broker.group.Assignors;
 import io.tidemark.broker.group.assignment.PartitionAssignor;
+import io.tidemark.broker.log.remote.RemoteStore;
+import io.tidemark.broker.tiering.TieringSettings;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The policies and assignors of one start of a node. A node whose configs name no class loads nothing. */
+/** The policies, assignors and remote store of one start of a node. A node whose configs name no class loads nothing. */
 final class NodePlugins {
     private final BrokerConfig config;
     private final Map<String, PartitionAssignor> customAssignors = new TreeMap<>();
     private Policies policies = Policies.NONE;
+    private @Nullable RemoteStore remoteStore;
     private volatile @Nullable PluginLoader loader;
 
     NodePlugins(BrokerConfig config) {
@@ -37,6 +41,14 @@ final class NodePlugins {
         if (config.isBroker()) {
             loadAssignors(PluginConfigs.CONSUMER_ASSIGNORS);
             loadAssignors(PluginConfigs.SHARE_ASSIGNORS);
+            String store = given(PluginConfigs.REMOTE_STORE);
+            if (!store.isEmpty() && config.values().booleanValue(TieringConfigs.ENABLE)) {
+                remoteStore = loader(store)
+                        .remoteStore(
+                                store,
+                                given(PluginConfigs.REMOTE_STORE_PATH),
+                                TieringSettings.ofStore(config.values(), config.nodeId()));
+            }
         }
     }
 
@@ -66,6 +78,12 @@ final class NodePlugins {
             loader = found;
         }
         return found;
+    }
+
+    /** Returns the store of the user, or null if the configs name none. */
+    @Nullable
+    RemoteStore remoteStore() {
+        return remoteStore;
     }
 
     Policies policies() {

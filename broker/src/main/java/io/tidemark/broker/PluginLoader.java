@@ -2,6 +2,7 @@ package io.tidemark.broker;
 
 import io.tidemark.broker.controller.Policies;
 import io.tidemark.broker.group.assignment.PartitionAssignor;
+import io.tidemark.broker.log.remote.RemoteStore;
 import java.util.Map;
 
 /**
@@ -18,6 +19,9 @@ public interface PluginLoader extends AutoCloseable {
 
     /** @param config the config that names the class, which tells the type of the groups */
     PartitionAssignor assignor(String config, String className, Map<String, String> properties);
+
+    /** @param classPath jars and folders for a class loader of the store's own; empty for the node's class loader */
+    RemoteStore remoteStore(String className, String classPath, Map<String, ?> properties);
 
     /** Closes the plugins. Thread-safe; calling it again has no effect. */
     @Override

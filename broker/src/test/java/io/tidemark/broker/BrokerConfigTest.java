@@ -177,7 +177,7 @@ class BrokerConfigTest {
     @ParameterizedTest
     @CsvSource({
         "client.quota.callback.class, com.example.Quotas, Admin.alterClientQuotas",
-        "remote.log.storage.system.enable, true, set it to false",
+        "remote.log.metadata.manager.class.name, com.example.Metadata, remove it",
         "config.providers, file, write the values themselves",
         "principal.builder.class, com.example.Names, ssl.principal.mapping.rules",
         "cordoned.log.dirs, /tmp/one, leave the folder out of log.dirs",
@@ -193,7 +193,6 @@ class BrokerConfigTest {
     @CsvSource({
         "authorizer.class.name, ''",
         "create.topic.policy.class.name, ''",
-        "remote.log.storage.system.enable, FALSE",
         "config.providers, ''",
         "cordoned.log.dirs, ''",
     })

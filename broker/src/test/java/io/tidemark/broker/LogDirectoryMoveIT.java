@@ -75,6 +75,11 @@ class LogDirectoryMoveIT {
         properties.put("broker.session.timeout.ms", "1000");
         properties.put("log.segment.delete.delay.ms", "100");
         properties.put("log.segment.bytes", "1048576");
+        properties.put("remote.log.storage.system.enable", "true");
+        properties.put("remote.log.manager.task.interval.ms", "50");
+        properties.put("rlmm.config.remote.log.metadata.topic.num.partitions", "1");
+        properties.put("rlmm.config.remote.log.metadata.topic.replication.factor", "1");
+        properties.put("rlmm.config.remote.log.metadata.topic.min.isr", "1");
         client = Map.of("bootstrap.servers", HOST + ":" + port);
         broker = Broker.create(
                 BrokerConfig.of(properties, UnknownNames.TOLERATE), new SystemEnvironment(new SystemClock(), 42));
@@ -146,6 +151,27 @@ class LogDirectoryMoveIT {
             restart();
             throttle(admin, "");
             await("the move").atMost(PATIENCE).until(() -> place(admin).equals(to));
+            assertThat(read()).isEqualTo(written);
+        }
+    }
+
+    @Test
+    void aTieredReplicaKeepsItsRemoteRecords() throws Exception {
+        try (Admin admin = Admin.create(client)) {
+            List<AlterConfigOp> tiering = List.of(
+                    new AlterConfigOp(new ConfigEntry("remote.storage.enable", "true"), AlterConfigOp.OpType.SET),
+                    new AlterConfigOp(new ConfigEntry("local.retention.bytes", "1"), AlterConfigOp.OpType.SET));
+            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, "orders"), tiering))
+                    .all()
+                    .get(30, SECONDS);
+            Path from = place(admin);
+            await("the first segment to leave the disk")
+                    .atMost(PATIENCE)
+                    .until(() -> Files.notExists(from.resolve("orders-0/00000000000000000000.log")));
+
+            move(admin, other(from));
+
+            await("the move").atMost(PATIENCE).until(() -> place(admin).equals(other(from)));
             assertThat(read()).isEqualTo(written);
         }
     }

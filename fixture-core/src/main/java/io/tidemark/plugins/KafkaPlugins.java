@@ -5,6 +5,7 @@ import io.tidemark.broker.config.InvalidConfigException;
 import io.tidemark.broker.config.PluginConfigs;
 import io.tidemark.broker.controller.Policies;
 import io.tidemark.broker.group.assignment.PartitionAssignor;
+import io.tidemark.broker.log.remote.RemoteStore;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class KafkaPlugins implements PluginLoader {
     private static final Logger LOG = LoggerFactory.getLogger(KafkaPlugins.class);
     private static final String POLICIES = "org.apache.kafka.server.policy.";
+    private static final String REMOTE_STORE = "org.apache.kafka.server.log.remote.storage.RemoteStorageManager";
     private static final String ASSIGNORS = "org.apache.kafka.coordinator.group.api.assignor.";
 
     private final Queue<AutoCloseable> open = new ConcurrentLinkedQueue<>();
@@ -48,8 +50,22 @@ public final class KafkaPlugins implements PluginLoader {
         return KafkaAssignor.of(create(config, className, ASSIGNORS + type, properties));
     }
 
+    @Override
+    public RemoteStore remoteStore(String className, String classPath, Map<String, ?> properties) {
+        Thread thread = Thread.currentThread();
+        ClassLoader ofNode = thread.getContextClassLoader();
+        PluginClassLoader own = new PluginClassLoader(classPath, ofNode);
+        thread.setContextClassLoader(own);
+        try {
+            return KafkaRemoteStore.of(create(PluginConfigs.REMOTE_STORE, className, REMOTE_STORE, properties), own);
+        } finally {
+            thread.setContextClassLoader(ofNode);
+            open.add(own);
+        }
+    }
+
     /** @param type the name of Kafka's interface, whose jar may be missing */
-    private Object create(String config, String className, String type, Map<String, String> properties) {
+    private Object create(String config, String className, String type, Map<String, ?> properties) {
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
         String problem = "Config " + config + " names the class [" + className + "], ";
         try {
@@ -68,7 +84,7 @@ public final class KafkaPlugins implements PluginLoader {
         throw new InvalidConfigException(problem + "which does not implement " + type);
     }
 
-    private Object configured(Object plugin, Map<String, String> properties) {
+    private Object configured(Object plugin, Map<String, ?> properties) {
         if (plugin instanceof AutoCloseable closeable) {
             open.add(closeable);
         }
@@ -78,7 +94,7 @@ public final class KafkaPlugins implements PluginLoader {
         return plugin;
     }
 
-    private static InvalidConfigException invalid(String message, Throwable cause) {
+    static InvalidConfigException invalid(String message, Throwable cause) {
         InvalidConfigException invalid = new InvalidConfigException(message);
         invalid.initCause(cause);
         return invalid;

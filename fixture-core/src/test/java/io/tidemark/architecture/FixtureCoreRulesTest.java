@@ -57,6 +57,8 @@ class FixtureCoreRulesTest {
                                 "creates the classes that configs name",
                                 "SchemaRegistryProvider",
                                 "finds the module of the schema registry",
+                                "KafkaRemoteStore",
+                                "kafka-clients has TopicIdPartition from 3.0 on",
                                 "ShareConsumers",
                                 "kafka-clients has them from 4.0 on")));
     }

@@ -13,7 +13,13 @@ final class MissingFeatures {
     static final None KERBEROS = new None("GSSAPI is not supported, and a listener that enables it is refused");
     static final None TOKEN_CLIENTS = new None("nodes request no OAuth tokens");
     static final None SECURITY_PROVIDERS = new None("the JDK's default security providers are used");
-    static final None TIERED_STORAGE = new None("there is no tiered storage");
+    static final None REMOTE_CALLS =
+            new None("a broker makes one call to remote storage at a time, without a cache or a quota");
+    static final None REMOTE_RETRIES =
+            new None("a failed copy or deletion is repeated after remote.log.manager.task.interval.ms");
+    static final None REMOTE_WAIT = new None("a fetch waits for remote records as long as for local ones");
+    static final None REMOTE_METADATA =
+            new None("brokers themselves use __remote_log_metadata, on the listener between brokers");
     static final None DEAD_LETTER_CLASSES =
             new None("records always go to the topic in the group's errors.deadletterqueue.topic.name");
     static final None SHARE_PERSISTERS = new None("the state of share groups is always in __share_group_state");
@@ -34,8 +40,8 @@ final class MissingFeatures {
             "custom classes are not loaded", "remove it; Admin.describeStreamsGroups returns the topology without it");
     static final Refused QUOTA_CALLBACK =
             new Refused("custom classes are not loaded", "remove it, and set quotas with Admin.alterClientQuotas");
-    static final Refused REMOTE_STORAGE = new Refused(
-            "there is no tiered storage", "set it to false; all segments stay in the broker's log directories");
+    static final Refused REMOTE_METADATA_CLASS =
+            new Refused("custom classes are not loaded", "remove it; the metadata is in __remote_log_metadata");
     static final Refused CONFIG_PROVIDERS =
             new Refused("values are taken as they are written", "write the values themselves in place of ${...}");
     static final Refused CORDONED_DIRECTORIES = new Refused(

@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The configs that name classes of the user, which a node loads: policies and assignors. */
+/** The configs that name classes of the user, which a node loads: policies, assignors and remote stores. */
 public final class PluginConfigs {
     public static final String CREATE_TOPIC_POLICY = "create.topic.policy.class.name";
     public static final String ALTER_CONFIG_POLICY = "alter.config.policy.class.name";
     public static final String CONSUMER_ASSIGNORS = "group.consumer.assignors";
     public static final String SHARE_ASSIGNORS = "group.share.assignors";
+    public static final String REMOTE_STORE = "remote.log.storage.manager.class.name";
+    public static final String REMOTE_STORE_PATH = "remote.log.storage.manager.class.path";
 
     /** Marks a setting of a plugin, so that it is not taken for a mistyped config. Plugins get the name without it. */
     public static final String SETTING_PREFIX = "tidemark.plugin.";
@@ -21,7 +23,8 @@ public final class PluginConfigs {
     /** Returns the names of all classes of the user in the properties of a node. */
     public static List<String> classNames(Map<String, String> properties) {
         List<String> names = new ArrayList<>();
-        for (String config : List.of(CREATE_TOPIC_POLICY, ALTER_CONFIG_POLICY, CONSUMER_ASSIGNORS, SHARE_ASSIGNORS)) {
+        for (String config :
+                List.of(CREATE_TOPIC_POLICY, ALTER_CONFIG_POLICY, CONSUMER_ASSIGNORS, SHARE_ASSIGNORS, REMOTE_STORE)) {
             for (String item : properties.getOrDefault(config, "").split(",", -1)) {
                 if (isClassName(shortName(item.strip()))) {
                     names.add(item.strip());
@@ -39,6 +42,11 @@ public final class PluginConfigs {
             case KAFKA_ASSIGNORS + "SimpleAssignor" -> "simple";
             default -> assignor;
         };
+    }
+
+    /** Returns whether a name is that of a plugin's setting. Those of tiered storage have Kafka's default prefixes. */
+    public static boolean isSetting(String name) {
+        return name.startsWith(SETTING_PREFIX) || name.startsWith("rsm.config.") || name.startsWith("rlmm.config.");
     }
 
     /** Returns the name under which plugins get a property of their node. */

@@ -158,16 +158,14 @@ public final class TopicConfigs {
                             "-2",
                             atLeast(-2),
                             "With tiered storage, the most bytes of a partition kept locally; -2 follows retention.bytes.")
-                    .withSynonyms(new Synonym("log.local.retention.bytes", Unit.SAME))
-                    .with(MissingFeatures.TIERED_STORAGE),
+                    .withSynonyms(new Synonym("log.local.retention.bytes", Unit.SAME)),
             key(
                             LOCAL_RETENTION_MS,
                             LONG,
                             "-2",
                             atLeast(-2),
                             "With tiered storage, how long a segment is kept locally; -2 follows retention.ms.")
-                    .withSynonyms(new Synonym("log.local.retention.ms", Unit.SAME))
-                    .with(MissingFeatures.TIERED_STORAGE),
+                    .withSynonyms(new Synonym("log.local.retention.ms", Unit.SAME)),
             key(
                             MAX_COMPACTION_LAG_MS,
                             LONG,
@@ -229,22 +227,17 @@ public final class TopicConfigs {
                             "-1",
                             atLeast(-1),
                             "With tiered storage, the bytes that a copy may lag behind.")
-                    .withSynonyms(new Synonym("log.remote.copy.lag.bytes", Unit.SAME))
-                    .with(MissingFeatures.TIERED_STORAGE),
+                    .withSynonyms(new Synonym("log.remote.copy.lag.bytes", Unit.SAME)),
             key(REMOTE_COPY_LAG_MS, LONG, "0", atLeast(-1), "With tiered storage, the time that a copy may lag behind.")
-                    .withSynonyms(new Synonym("log.remote.copy.lag.ms", Unit.SAME))
-                    .with(MissingFeatures.TIERED_STORAGE),
-            key(REMOTE_LOG_COPY_DISABLE, BOOLEAN, "false", ConfigRule.NONE, "With tiered storage, stops copying.")
-                    .with(MissingFeatures.TIERED_STORAGE),
+                    .withSynonyms(new Synonym("log.remote.copy.lag.ms", Unit.SAME)),
+            key(REMOTE_LOG_COPY_DISABLE, BOOLEAN, "false", ConfigRule.NONE, "With tiered storage, stops copying."),
             key(
-                            REMOTE_LOG_DELETE_ON_DISABLE,
-                            BOOLEAN,
-                            "false",
-                            ConfigRule.NONE,
-                            "With tiered storage, deletes remote data when it is switched off.")
-                    .with(MissingFeatures.TIERED_STORAGE),
-            key(REMOTE_STORAGE_ENABLE, BOOLEAN, "false", ConfigRule.NONE, "Whether tiered storage is on.")
-                    .with(MissingFeatures.REMOTE_STORAGE),
+                    REMOTE_LOG_DELETE_ON_DISABLE,
+                    BOOLEAN,
+                    "false",
+                    ConfigRule.NONE,
+                    "With tiered storage, deletes remote data when it is switched off."),
+            key(REMOTE_STORAGE_ENABLE, BOOLEAN, "false", ConfigRule.NONE, "Whether tiered storage is on."),
             key(RETENTION_BYTES, LONG, "-1", ConfigRule.NONE, "The most bytes of a partition kept; -1 for no limit.")
                     .withSynonyms(new Synonym("log.retention.bytes", Unit.SAME)),
             key(RETENTION_MS, LONG, "604800000", atLeast(-1), "How long a segment is kept; -1 for no limit.")

@@ -232,6 +232,9 @@ final class ConfigChanges {
         if (resource.type() == ConfigResource.GROUP) {
             requireWithinLimits(resource, wanted, image);
         }
+        if (resource.type() == ConfigResource.TOPIC) {
+            configs.requireValidTiering(resource.name(), wanted, image);
+        }
         SortedMap<String, String> before = image.configsOf(resource);
         if (resource.type() == ConfigResource.BROKER) {
             wanted.forEach((name, value) -> {

@@ -6,10 +6,12 @@ import io.tidemark.broker.config.ConfigKey;
 import io.tidemark.broker.config.ConfigValues;
 import io.tidemark.broker.config.GroupConfigs;
 import io.tidemark.broker.config.InvalidConfigException;
+import io.tidemark.broker.config.TieringConfigs;
 import io.tidemark.broker.config.TopicConfigs;
 import io.tidemark.broker.controller.ConfigEntry.Source;
 import io.tidemark.broker.metadata.ConfigResource;
 import io.tidemark.broker.metadata.MetadataImage;
+import io.tidemark.broker.protocol.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -55,8 +57,24 @@ public final class EffectiveConfigs {
 
     /** Returns all configs that are in effect for a topic. Invalid stored values are ignored. */
     public ConfigValues topicValues(MetadataImage image, String topic) {
+        return topicValues(image, image.configsOf(ConfigResource.topic(topic)));
+    }
+
+    /** Rejects new configs of a topic that break the rules of tiered storage. Each value is valid on its own. */
+    void requireValidTiering(String topic, Map<String, String> wanted, MetadataImage image) {
+        boolean isAsked = Boolean.parseBoolean(
+                wanted.getOrDefault(TopicConfigs.REMOTE_STORAGE_ENABLE, "").trim());
+        if (isAsked || (Boolean) topicValue(image, topic, TopicConfigs.REMOTE_STORAGE_ENABLE)) {
+            try {
+                TieringConfigs.check(topicValues(image, wanted), nodeValues);
+            } catch (InvalidConfigException e) {
+                throw new Rejection(ErrorCode.INVALID_CONFIG, "For topic " + topic + ": " + e.getMessage());
+            }
+        }
+    }
+
+    private ConfigValues topicValues(MetadataImage image, Map<String, String> overrides) {
         Map<String, String> merged = new TreeMap<>();
-        Map<String, String> overrides = image.configsOf(ConfigResource.topic(topic));
         List<Layer> layers = layers(image);
         for (ConfigKey key : TopicConfigs.DEFINITION.keys()) {
             String text = setText(key, overrides, layers);

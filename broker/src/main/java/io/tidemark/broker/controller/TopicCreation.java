@@ -106,6 +106,7 @@ final class TopicCreation {
     private Creation decide(CreatableTopic topic, MetadataImage image) {
         TopicNames.requireCreatable(topic.name(), image.topics());
         SortedMap<String, String> overrides = overrides(topic);
+        configs.requireValidTiering(topic.name(), overrides, image);
         List<List<Integer>> assignments =
                 topic.assignments().isEmpty() ? placed(topic, image) : Assignments.explicit(topic, image.cluster());
         settings.policies()

@@ -89,7 +89,7 @@ final class DirectoryCheckpoints {
         Map<TopicPartition, Long> starts = new TreeMap<>();
         for (PartitionLog log : logs) {
             points.put(log.topicPartition(), log.recoveryPoint());
-            if (log.logStartOffset() > log.firstSegmentOffset()) {
+            if (log.logStartOffset() > log.firstSegmentOffset() || log.config().tiered()) {
                 starts.put(log.topicPartition(), log.logStartOffset());
             }
         }

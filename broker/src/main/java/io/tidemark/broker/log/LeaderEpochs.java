@@ -30,6 +30,8 @@ final class LeaderEpochs {
     /** Whether the file contains all entries. */
     private boolean isWritten = true;
 
+    private boolean isDurable;
+
     private LeaderEpochs(Disk disk, Path path) {
         this.disk = disk;
         this.path = path;
@@ -63,6 +65,11 @@ final class LeaderEpochs {
             epochs.startOffsets.clear();
         }
         return epochs;
+    }
+
+    /** Sets whether writes are forced. A tiered log needs that: recovery cannot read the epochs of its remote batches. */
+    void writeDurably(boolean durably) {
+        isDurable = durably;
     }
 
     boolean isEmpty() {
@@ -209,7 +216,11 @@ final class LeaderEpochs {
         for (Map.Entry<Integer, Long> entry : startOffsets.entrySet()) {
             lines.add(entry.getKey() + " " + entry.getValue());
         }
-        disk.rewrite(path, CheckpointFile.format(lines));
+        if (isDurable) {
+            disk.replace(path, CheckpointFile.format(lines));
+        } else {
+            disk.rewrite(path, CheckpointFile.format(lines));
+        }
         isWritten = true;
     }
 

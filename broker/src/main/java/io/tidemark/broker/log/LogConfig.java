@@ -43,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param flushMessages the number of unflushed records at which the log is flushed
  * @param flushMs the longest time that a record waits to be flushed
  * @param deleteRetentionMs how long compaction keeps tombstones and transaction markers, for readers that lag behind
+ * @param tiered whether the log may start below its first segment, in remote storage (KIP-405)
  */
 public record LogConfig(
         int segmentBytes,
@@ -68,7 +69,8 @@ public record LogConfig(
         boolean preallocate,
         long flushMessages,
         long flushMs,
-        long deleteRetentionMs) {
+        long deleteRetentionMs,
+        boolean tiered) {
     /** Kafka's defaults. */
     public static final LogConfig DEFAULTS = of(TopicConfigs.DEFINITION.defaults());
 
@@ -104,7 +106,8 @@ public record LogConfig(
                 values.booleanValue(TopicConfigs.PREALLOCATE),
                 values.longValue(TopicConfigs.FLUSH_MESSAGES),
                 values.longValue(TopicConfigs.FLUSH_MS),
-                values.longValue(TopicConfigs.DELETE_RETENTION_MS));
+                values.longValue(TopicConfigs.DELETE_RETENTION_MS),
+                values.booleanValue(TopicConfigs.REMOTE_STORAGE_ENABLE));
     }
 
     /** Returns this config for a log whose index files are created with their first entry. */
@@ -133,7 +136,8 @@ public record LogConfig(
                 preallocate,
                 flushMessages,
                 flushMs,
-                deleteRetentionMs);
+                deleteRetentionMs,
+                tiered);
     }
 
     /** Returns the rules for the records that a leader appends. */

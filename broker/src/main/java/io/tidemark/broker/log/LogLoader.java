@@ -45,6 +45,7 @@ final class LogLoader {
         this.snapshots = new ProducerSnapshots(disk, directory);
         this.epochs = LeaderEpochs.load(disk, directory.resolve(LogFiles.LEADER_EPOCHS));
         this.epochsLost = epochs.isEmpty();
+        epochs.writeDurably(config.tiered());
     }
 
     /** Opens the log, and recovers it if necessary. If this fails, all files are closed. */
@@ -71,7 +72,7 @@ final class LogLoader {
                     segments,
                     epochs,
                     snapshots,
-                    Math.max(lastStop.logStartOffset(), segments.firstKey()),
+                    Math.max(lastStop.logStartOffset(), firstKnownOffset()),
                     logEndOffset(),
                     Math.min(recoveryPoint, logEndOffset()),
                     !lastStop.clean() || !madeAnew.isEmpty());
@@ -207,11 +208,16 @@ final class LogLoader {
             SegmentRecovery.noteEarlierEpochs(segments.values(), epochs);
         }
         epochs.truncateTo(logEndOffset());
-        epochs.startAt(Math.max(logStartOffset, segments.firstKey()));
+        epochs.startAt(Math.max(logStartOffset, firstKnownOffset()));
         epochs.writeIfChanged();
     }
 
     private long logEndOffset() {
         return segments.lastEntry().getValue().nextOffset();
+    }
+
+    /** The leader epochs of a tiered log also cover its remote segments, so they show where it starts (KAFKA-15351). */
+    private long firstKnownOffset() {
+        return config.tiered() ? Math.min(epochs.knownFrom(), segments.firstKey()) : segments.firstKey();
     }
 }

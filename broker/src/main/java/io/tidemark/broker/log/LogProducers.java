@@ -35,6 +35,10 @@ public final class LogProducers {
         this.rules = new ProducerRules(partition, states, verifications);
     }
 
+    ProducerSnapshots snapshots() {
+        return snapshots;
+    }
+
     ProducerStates states() {
         return states;
     }

@@ -30,8 +30,9 @@ public final class LogReader {
     public LogSlice read(long startOffset, int maxBytes, long upperBoundOffset, boolean minOneBatch)
             throws IOException {
         long logEndOffset = log.logEndOffset();
-        if (startOffset < log.logStartOffset() || startOffset > logEndOffset) {
-            throw new OffsetOutOfRangeException(log.topicPartition(), startOffset, log.logStartOffset(), logEndOffset);
+        if (startOffset < log.localStartOffset() || startOffset > logEndOffset) {
+            throw new OffsetOutOfRangeException(
+                    log.topicPartition(), startOffset, log.localStartOffset(), logEndOffset);
         }
         if (startOffset >= Math.min(upperBoundOffset, logEndOffset)) {
             return LogSlice.EMPTY;

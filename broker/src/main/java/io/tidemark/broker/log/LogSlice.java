@@ -2,7 +2,6 @@ package io.tidemark.broker.log;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.tidemark.broker.protocol.Records;
 import io.tidemark.broker.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * requested. If the segment is closed, or truncated below the slice's end, before that, reading them fails with an
  * {@link IOException}; a slice never returns different bytes.
  */
-public final class LogSlice implements Records {
+public final class LogSlice implements BatchSlice {
     private static final int HEADERS_CHUNK_BYTES = 4096;
 
     static final LogSlice EMPTY = new LogSlice(null, 0, 0);
@@ -36,11 +35,6 @@ public final class LogSlice implements Records {
         this.seenTruncations = seenTruncations;
     }
 
-    /** Returns true if the read found no batch below its bound. */
-    public boolean isEmpty() {
-        return size == 0;
-    }
-
     /**
      * Returns the offset after the last complete batch of the slice.
      *
@@ -58,11 +52,7 @@ public final class LogSlice implements Records {
         return end;
     }
 
-    /**
-     * Passes the header of each complete batch to a visitor, in order. Only the headers are read.
-     *
-     * @param visitor receives a batch that is valid only during the call and whose records must not be read
-     */
+    @Override
     public void forEachHeader(Consumer<RecordBatch> visitor) throws IOException {
         if (segment != null) {
             BatchScanner scanner = untouched(segment).scan(start, start + size, HEADERS_CHUNK_BYTES);
@@ -72,7 +62,7 @@ public final class LogSlice implements Records {
         }
     }
 
-    /** Returns a part of the slice. Both positions are in bytes from its start; {@code toPosition} is exclusive. */
+    @Override
     public LogSlice part(int fromPosition, int toPosition) {
         return new LogSlice(segment, start + fromPosition, toPosition - fromPosition, seenTruncations);
     }

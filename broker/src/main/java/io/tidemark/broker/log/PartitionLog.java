@@ -58,6 +58,7 @@ public final class PartitionLog {
         this.durability = new LogDurability(environment, partition, segments, files);
         this.logStartOffset = files.logStartOffset();
         this.logEndOffset = files.logEndOffset();
+        epochs.writeDurably(config.tiered());
         producers.rebuild(files.logEndOffset());
     }
 
@@ -89,6 +90,8 @@ public final class PartitionLog {
 
     /** Applies new topic configs to all later operations. */
     public void reconfigure(LogConfig newConfig) {
+        logStartOffset = newConfig.tiered() ? logStartOffset : localStartOffset();
+        epochs.writeDurably(newConfig.tiered());
         config = newConfig;
         validator = new ProduceValidator(partition, newConfig.recordRules());
     }
@@ -96,6 +99,16 @@ public final class PartitionLog {
     /** Returns the first offset that can be read. */
     public long logStartOffset() {
         return logStartOffset;
+    }
+
+    /** Returns the first offset on this disk. The records from the log start offset to it are only in remote storage. */
+    public long localStartOffset() {
+        return config.tiered() ? Math.max(logStartOffset, firstSegmentOffset()) : logStartOffset;
+    }
+
+    /** Returns the operations that tiered storage needs. */
+    public LocalTier localTier() {
+        return new LocalTier(this, epochs, durability, offset -> logEndOffset = offset);
     }
 
     /** Returns the offset that the next record will get. */
@@ -301,7 +314,8 @@ public final class PartitionLog {
             return false;
         }
         if (offset < segments.first().baseOffset()) {
-            truncateFullyAndStartAt(offset);
+            // A tiered log keeps its start offset, and is then rebuilt from remote storage.
+            truncateFullyAndStartAt(config.tiered() ? Math.min(offset, logStartOffset) : offset);
             return true;
         }
         compaction.end();

@@ -68,6 +68,41 @@ public final class ProducerSnapshots {
         disk.forceDirectory(directory);
     }
 
+    void writeDurably(long offset, byte[] content) throws IOException {
+        disk.replace(pathOf(offset), content);
+        offsets.add(offset);
+    }
+
+    /**
+     * Returns the content of the snapshot at the base offset of a segment. If a power loss has taken the file, the state is
+     * computed from the segments before it.
+     *
+     * @param scratch an empty state, which is changed
+     */
+    byte[] contentAt(long offset, ProducerStates scratch, NavigableMap<Long, LogSegment> segments) throws IOException {
+        long from = segments.firstKey();
+        for (long baseOffset : segments.headMap(offset, true).descendingKeySet()) {
+            Optional<List<ProducerState>> snapshot = offsets.contains(baseOffset)
+                    ? parse(baseOffset, disk.readAll(pathOf(baseOffset)))
+                    : Optional.empty();
+            if (snapshot.isPresent()) {
+                scratch.restore(snapshot.get());
+                from = baseOffset;
+                break;
+            }
+        }
+        for (LogSegment segment : segments.subMap(from, offset).values()) {
+            BatchScanner scanner = segment.scan(0, CHUNK_BYTES);
+            while (scanner.next()) {
+                RecordBatch header = scanner.header();
+                if (header.hasProducerId()) {
+                    scratch.append(header, header.isControl() ? markerAt(segment, scanner.position(), header) : null);
+                }
+            }
+        }
+        return ProducerSnapshot.format(scratch.all());
+    }
+
     void deleteAll() throws IOException {
         deleteAbove(-1);
     }
@@ -97,6 +132,16 @@ public final class ProducerSnapshots {
                 replay(states, segments, from);
                 return;
             }
+        }
+    }
+
+    /** Returns an empty result for a damaged snapshot. A failed read is no damage, since the file may be the only source. */
+    private Optional<List<ProducerState>> parse(long offset, byte[] content) {
+        try {
+            return Optional.of(ProducerSnapshot.parse(pathOf(offset), content));
+        } catch (IOException e) {
+            LOG.warn("Ignoring a damaged producer snapshot: {}", e.getMessage());
+            return Optional.empty();
         }
     }
 

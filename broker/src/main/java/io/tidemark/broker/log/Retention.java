@@ -17,7 +17,9 @@ record Retention(LogConfig config, long highWatermark, long nowMs) {
             return false;
         }
         boolean belowLogStart = end <= logStartOffset && segments.count() > 1;
-        return belowLogStart || (config.delete() && (isTooOld(first) || isTooMuch(segments, first)));
+        // The retention of a tiered log depends on its remote segments, so tiered storage applies it.
+        return belowLogStart
+                || (config.delete() && !config.tiered() && (isTooOld(first) || isTooMuch(segments, first)));
     }
 
     private boolean isTooOld(LogSegment segment) {

@@ -246,6 +246,7 @@ final class DirectoryMoves {
     private static void followCuts(Move move) throws IOException {
         PartitionLog log = move.partition.log();
         PartitionLog copy = move.copy;
+        copy.reconfigure(log.config());
         if (copy.logEndOffset() < log.logStartOffset()) {
             copy.truncateFullyAndStartAt(log.logStartOffset());
         }
@@ -263,6 +264,9 @@ final class DirectoryMoves {
         }
         if (copy.logEndOffset() > log.logEndOffset()) {
             copy.truncateTo(log.logEndOffset());
+        }
+        if (log.localStartOffset() > Math.max(copy.logEndOffset(), log.logStartOffset())) {
+            copy.localTier().restartLike(log);
         }
     }
 

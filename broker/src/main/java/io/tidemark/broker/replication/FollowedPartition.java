@@ -10,6 +10,7 @@ final class FollowedPartition {
     private final Backoff backoff;
     private long notBeforeMs = Long.MIN_VALUE;
     private boolean isOutOfRange;
+    private boolean isMovedToRemote;
     private boolean isBehind = true;
 
     FollowedPartition(HostedPartition partition, int leaderEpoch, long maxBackoffMs) {
@@ -72,6 +73,15 @@ final class FollowedPartition {
 
     boolean isOutOfRange() {
         return isOutOfRange;
+    }
+
+    /** Sets whether the leader has answered OFFSET_MOVED_TO_TIERED_STORAGE, and has not been asked for its tiers since. */
+    void isMovedToRemote(boolean moved) {
+        isMovedToRemote = moved;
+    }
+
+    boolean isMovedToRemote() {
+        return isMovedToRemote;
     }
 
     boolean isReady(long nowMs) {

@@ -47,6 +47,7 @@ public final class HostedPartition {
     private Role role;
     private int leadingSinceEpoch = -1;
     private boolean isOffline;
+    private @Nullable RemoteTier remote;
 
     /** @param highWatermark the last known high watermark, 0 for none */
     HostedPartition(
@@ -68,7 +69,7 @@ public final class HostedPartition {
         this.log = log;
         this.registration = registration;
         this.settings = settings;
-        long known = Math.max(log.logStartOffset(), Math.min(highWatermark, log.logEndOffset()));
+        long known = Math.max(log.localStartOffset(), Math.min(highWatermark, log.logEndOffset()));
         this.role = new Role.Following(new FollowerPartition(PartitionRegistration.NO_LEADER, -1, known));
     }
 
@@ -323,6 +324,24 @@ public final class HostedPartition {
     /** Replaces the log by its copy in another directory. */
     void moveTo(PartitionLog copy) {
         log = copy;
+        events.onChanged(this);
+    }
+
+    /** Returns the records in remote storage; null if the topic is not tiered, or its remote metadata is not read yet. */
+    public @Nullable RemoteTier remote() {
+        return remote != null && log.config().tiered() && remote.isReady() ? remote : null;
+    }
+
+    public void attach(RemoteTier tier) {
+        remote = tier;
+    }
+
+    /** Reports that tiered storage has changed the log or has loaded records. Remote records are committed. */
+    public void onTiersChanged() {
+        FollowerPartition follower = follower();
+        if (follower != null) {
+            follower.onFetched(log.localStartOffset(), log.logStartOffset(), log.logEndOffset());
+        }
         events.onChanged(this);
     }
 

@@ -401,7 +401,8 @@ public final class HostedPartitions implements MetadataListener {
         }
     }
 
-    private ConfigValues topicConfig(String topic) {
+    /** Returns the configs that are in effect for a topic. */
+    public ConfigValues topicConfig(String topic) {
         return configs.topicValues(image, topic);
     }
 

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 final class LogBoundsRequest {
     private static final long LATEST_TIMESTAMP = -1;
     private static final long EARLIEST_TIMESTAMP = -2;
+    private static final long EARLIEST_LOCAL_TIMESTAMP = -4;
+    private static final long LATEST_TIERED_TIMESTAMP = -5;
 
     private final int brokerId;
     private final FollowedPartition partition;
@@ -27,6 +29,14 @@ final class LogBoundsRequest {
         return request(LATEST_TIMESTAMP);
     }
 
+    ListOffsetsRequest ofLocalStart() {
+        return request(EARLIEST_LOCAL_TIMESTAMP);
+    }
+
+    ListOffsetsRequest ofLastTiered() {
+        return request(LATEST_TIERED_TIMESTAMP);
+    }
+
     /** Returns the offset in a response, or null if the response has an error. */
     @Nullable
     Long answer(ListOffsetsResponse response) {
@@ -37,6 +47,22 @@ final class LogBoundsRequest {
             }
         }
         return null;
+    }
+
+    /** Starts to rebuild the log from remote storage, if the leader has answered all three requests and still leads. */
+    void rebuild(ListOffsetsResponse start, ListOffsetsResponse localStart, ListOffsetsResponse lastTiered) {
+        Long startOffset = answer(start);
+        Long localStartOffset = answer(localStart);
+        Long lastTieredOffset = answer(lastTiered);
+        RemoteTier remote = partition.partition().remote();
+        if (startOffset != null
+                && localStartOffset != null
+                && lastTieredOffset != null
+                && remote != null
+                && partition.partition().leaderEpoch() == partition.leaderEpoch()) {
+            int lastEpoch = lastTiered.topics().get(0).partitions().get(0).leaderEpoch();
+            remote.rebuild(new RemoteTier.LeaderTiers(startOffset, localStartOffset, lastTieredOffset, lastEpoch));
+        }
     }
 
     private ListOffsetsRequest request(long timestamp) {

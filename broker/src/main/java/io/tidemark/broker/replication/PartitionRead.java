@@ -1,6 +1,6 @@
 package io.tidemark.broker.replication;
 
-import io.tidemark.broker.log.LogSlice;
+import io.tidemark.broker.log.BatchSlice;
 import io.tidemark.broker.log.index.AbortedTransaction;
 import io.tidemark.broker.partition.LeaderEpochEnd;
 import io.tidemark.broker.protocol.ErrorCode;
@@ -23,10 +23,10 @@ public record PartitionRead(
         long highWatermark,
         long lastStableOffset,
         long logStartOffset,
-        @Nullable LogSlice records,
+        @Nullable BatchSlice records,
         List<AbortedTransaction> abortedTransactions,
         @Nullable LeaderEpochEnd divergingEpoch) {
-    static PartitionRead failed(ErrorCode error) {
+    public static PartitionRead failed(ErrorCode error) {
         return new PartitionRead(error, -1, -1, -1, null, List.of(), null);
     }
 

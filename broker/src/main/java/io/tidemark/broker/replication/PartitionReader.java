@@ -14,7 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the records of a replica for followers and consumers, each up to the offset that it may see. Changes no state.
+ * Reads the records of a replica for followers and consumers, each up to the offset that it may see.
  */
 public final class PartitionReader {
     private static final NodeLog LOG = NodeLog.of(PartitionReader.class);
@@ -45,8 +45,12 @@ public final class PartitionReader {
             if (divergence != null && !divergence.isDefined()) {
                 return PartitionRead.failed(ErrorCode.OFFSET_OUT_OF_RANGE);
             }
-            long bound = divergence != null ? logStartOffset : endOffset(reader);
-            long start = divergence != null ? logStartOffset : item.fetchOffset();
+            if (isRemote(item)) {
+                return readRemote(reader, item, maxBytes, minOneBatch);
+            }
+            long localStartOffset = partition.log().localStartOffset();
+            long bound = divergence != null ? localStartOffset : endOffset(reader);
+            long start = divergence != null ? localStartOffset : item.fetchOffset();
             LogReader log = partition.log().reader();
             LogSlice records = log.read(start, maxBytes, bound, minOneBatch);
             boolean isReadCommitted = reader instanceof Reader.Consumer consumer && consumer.isReadCommitted();
@@ -75,6 +79,30 @@ public final class PartitionReader {
         }
     }
 
+    /** Returns whether a fetch needs records that are only in remote storage. */
+    public boolean isRemote(FetchItem item) {
+        return item.fetchOffset() < partition.log().localStartOffset() && isPrefix(item);
+    }
+
+    private PartitionRead readRemote(Reader reader, FetchItem item, int maxBytes, boolean minOneBatch) {
+        if (!(reader instanceof Reader.Consumer consumer)) {
+            return PartitionRead.failed(ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE);
+        }
+        RemoteTier remote = partition.remote();
+        // OFFSET_OUT_OF_RANGE would make the consumer reset its position (KAFKA-19599).
+        return remote == null
+                ? PartitionRead.failed(ErrorCode.REPLICA_NOT_AVAILABLE)
+                : remote.take(consumer, item.fetchOffset(), maxBytes, minOneBatch);
+    }
+
+    /** Returns whether {@link #readRemote} has records or an error. If not, the records are loaded. */
+    private boolean loadRemote(Reader reader, FetchItem item) {
+        RemoteTier remote = partition.remote();
+        return remote == null
+                || !(reader instanceof Reader.Consumer consumer)
+                || remote.load(consumer, item.fetchOffset());
+    }
+
     /** Returns a result without records, for a consumer that has to read from another replica. */
     public PartitionRead readNothing() {
         return new PartitionRead(
@@ -88,7 +116,7 @@ public final class PartitionReader {
     }
 
     /** Returns the offset up to which a reader can read, exclusive. */
-    private long endOffset(Reader reader) {
+    public long endOffset(Reader reader) {
         if (reader instanceof Reader.Consumer consumer) {
             return consumer.isReadCommitted() ? partition.lastStableOffset() : partition.highWatermark();
         }
@@ -106,6 +134,9 @@ public final class PartitionReader {
                 && item.fetchOffset() >= partition.logStartOffset()
                 && item.fetchOffset() < bound
                 && divergence(item) == null;
+        if (isBelow && isRemote(item)) {
+            return loadRemote(reader, item);
+        }
         PartitionLog log = partition.log();
         boolean mayBeHole = bound < log.logEndOffset() || log.config().compact();
         return isBelow && (!mayBeHole || read(reader, item, 1, true).sizeInBytes() > 0);
@@ -118,6 +149,9 @@ public final class PartitionReader {
     public boolean hasUpdateWithoutRecords(Reader reader, FetchItem item) {
         if (partition.check(item.currentLeaderEpoch(), reader.needsLeader()) != ErrorCode.NONE || !isWithinLog(item)) {
             return true;
+        }
+        if (isRemote(item)) {
+            return loadRemote(reader, item);
         }
         boolean isFollower = reader instanceof Reader.Follower;
         // A follower that sends its high watermark is told about a higher one at once, up to its log end (KIP-1166).

@@ -128,6 +128,9 @@ final class ReplicaFetcher {
             } else if (partition.isOutOfRange()) {
                 askBounds(partition);
                 return;
+            } else if (partition.isMovedToRemote()) {
+                askTiers(partition);
+                return;
             } else if (partition.isBehind()
                     && throttle.holdsBack(partition.partition().topicPartition(), nowMs)) {
                 earliestMs = Math.min(earliestMs, nowMs + throttle.waitMs(nowMs));
@@ -242,6 +245,10 @@ final class ReplicaFetcher {
             followedPartition.onOutOfRange();
             return;
         }
+        if (error == ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE) {
+            followedPartition.isMovedToRemote(true);
+            return;
+        }
         boolean isGood = error == ErrorCode.NONE && take(partition, data);
         if (isGood) {
             followedPartition.onSuccess();
@@ -296,6 +303,23 @@ final class ReplicaFetcher {
                 });
             }
         });
+    }
+
+    /** Has the log rebuilt from remote storage. Meanwhile, fetches are repeated as after any other error. */
+    private void askTiers(FollowedPartition partition) {
+        partition.isMovedToRemote(false);
+        partition.onError(clock.monotonicMs());
+        LogBoundsRequest question = new LogBoundsRequest(brokerId, partition);
+        exchange(
+                question.ofStart(),
+                start -> exchange(
+                        question.ofLocalStart(),
+                        localStart -> exchange(
+                                question.ofLastTiered(),
+                                lastTiered -> question.rebuild(
+                                        (ListOffsetsResponse) start,
+                                        (ListOffsetsResponse) localStart,
+                                        (ListOffsetsResponse) lastTiered))));
     }
 
     private @Nullable Long answered(FollowedPartition partition, LogBoundsRequest question, ApiMessage response) {

@@ -19,6 +19,7 @@ final class Layers {
             entry("", 7),
             entry("network", 6),
             entry("api", 6),
+            entry("tiering", 6),
             entry("replication", 5),
             entry("quorum", 5),
             entry("verification", 5),

@@ -2,6 +2,8 @@ package io.tidemark.broker.protocol;
 
 import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.protocol.metadata.MetadataRecordTypes;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and decodes the values of records in {@code __cluster_metadata}.
@@ -33,6 +35,11 @@ public final class MetadataRecordSerde {
      * @throws InvalidMessageException if they are not exactly one metadata record
      */
     public static VersionedMessage read(ByteBuf bytes) {
+        return read(bytes, MetadataRecordTypes::newRecord);
+    }
+
+    /** Reads a record of another log that has the same frame. {@code types} returns an empty record of a known type. */
+    public static VersionedMessage read(ByteBuf bytes, Function<Short, @Nullable ApiMessage> types) {
         MessageReader in = new MessageReader(bytes);
         int frameVersion = in.readUnsignedVarint("metadata frame version");
         if (frameVersion != FRAME_VERSION) {
@@ -41,7 +48,7 @@ public final class MetadataRecordSerde {
         }
         short type = readShort(in, "metadata record type");
         short version = readShort(in, "metadata record version");
-        ApiMessage message = MetadataRecordTypes.newRecord(type);
+        ApiMessage message = types.apply(type);
         if (message == null) {
             throw InvalidMessageException.unexpected("metadata record type", 1, "a known type", Short.toString(type));
         }

@@ -11,5 +11,8 @@ public final class LinkPurpose {
      */
     public static final String TRANSACTION_MARKERS = "transaction-markers";
 
+    /** Brokers read and write {@code __remote_log_metadata}. A broker has such links to its own node too. */
+    public static final String REMOTE_LOG_METADATA = "remote-log-metadata";
+
     private LinkPurpose() {}
 }

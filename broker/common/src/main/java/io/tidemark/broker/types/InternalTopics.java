@@ -11,6 +11,9 @@ public final class InternalTopics {
     /** The delivery state of share groups (KIP-932). */
     public static final String SHARE_GROUP_STATE = "__share_group_state";
 
+    /** The segments in remote storage (KIP-405). As in Kafka, clients see it as an ordinary topic. */
+    public static final String REMOTE_LOG_METADATA = "__remote_log_metadata";
+
     /** The log of the metadata quorum. It is no topic to clients: it is not in the metadata, and cannot be created. */
     public static final String CLUSTER_METADATA = "__cluster_metadata";
 

@@ -54,6 +54,11 @@ public final class TopicAutoCreation {
                 new CreatableTopic().setName(name).setNumPartitions(DEFAULT).setReplicationFactor(DEFAULT);
         config(topic, TopicConfigs.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE, "true");
         config(topic, TopicConfigs.MESSAGE_TIMESTAMP_TYPE, "CreateTime");
+        create(topic);
+    }
+
+    /** Starts to create a topic with given settings, unless that is in progress. A refusal is logged. */
+    public void create(CreatableTopic topic) {
         create(List.of(topic), TopicAutoCreation::report);
     }
 

@@ -15,11 +15,13 @@ import io.tidemark.broker.record.CorruptBatchException;
 import io.tidemark.broker.replication.HostedPartition;
 import io.tidemark.broker.replication.HostedPartitions;
 import io.tidemark.broker.replication.PartitionLookup;
+import io.tidemark.broker.replication.RemoteTier;
 import io.tidemark.broker.types.TopicPartition;
 import java.io.IOException;
 import java.util.HashSet;
-import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles ListOffsets requests: looks up the first offset, the last offset, or the offset of a timestamp.
@@ -61,6 +63,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
         ListOffsetsResponse response = new ListOffsetsResponse();
         Set<TopicPartition> twice = askedTwice(request);
         Set<TopicPartition> answered = new HashSet<>();
+        Lookups lookups = new Lookups(context, response);
         for (ListOffsetsRequest.ListOffsetsTopic topic : request.topics()) {
             ListOffsetsResponse.ListOffsetsTopicResponse answers =
                     new ListOffsetsResponse.ListOffsetsTopicResponse().setName(topic.name());
@@ -69,16 +72,19 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
                 if (!answered.add(name)) {
                     continue;
                 }
+                Consumer<Outcome> done = lookups.add(answers, asked.partitionIndex());
                 Outcome outcome = twice.contains(name)
                         ? Outcome.failed(ErrorCode.INVALID_REQUEST)
-                        : outcome(request, name, asked, context.apiVersion());
-                answers.partitions().add(outcome.toAnswer(asked.partitionIndex(), context.apiVersion()));
+                        : outcome(request, name, asked, context.apiVersion(), done);
+                if (outcome != null) {
+                    done.accept(outcome);
+                }
             }
             if (!answers.partitions().isEmpty()) {
                 response.topics().add(answers);
             }
         }
-        context.respond(response);
+        lookups.countDown();
     }
 
     private static Set<TopicPartition> askedTwice(ListOffsetsRequest request) {
@@ -95,11 +101,13 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
         return twice;
     }
 
-    private Outcome outcome(
+    /** Returns null if remote storage has to be searched. {@code later} then gets the outcome. */
+    private @Nullable Outcome outcome(
             ListOffsetsRequest request,
             TopicPartition name,
             ListOffsetsRequest.ListOffsetsPartition asked,
-            short version) {
+            short version,
+            Consumer<Outcome> later) {
         if (!isServed(asked.timestamp(), version)) {
             return Outcome.failed(ErrorCode.UNSUPPORTED_VERSION);
         }
@@ -117,6 +125,20 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
         ErrorCode notYet = version >= FIRST_VERSION_WITH_OFFSET_NOT_AVAILABLE
                 ? ErrorCode.OFFSET_NOT_AVAILABLE
                 : ErrorCode.LEADER_NOT_AVAILABLE;
+        if (asked.timestamp() >= 0 && partition.log().localStartOffset() > partition.logStartOffset()) {
+            RemoteTier remote = partition.remote();
+            if (remote == null) {
+                return Outcome.failed(ErrorCode.REPLICA_NOT_AVAILABLE);
+            }
+            remote.offsetForTimestamp(
+                    asked.timestamp(),
+                    request.timeoutMs(),
+                    (failure, found) -> later.accept(
+                            failure == ErrorCode.NONE
+                                    ? visible(partition, found.orElse(null), endOf(partition, request), notYet)
+                                    : Outcome.failed(failure)));
+            return null;
+        }
         try {
             return lookUp(partition, asked.timestamp(), endOf(partition, request), notYet);
         } catch (CorruptBatchException e) {
@@ -155,26 +177,46 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
     private static Outcome lookUp(HostedPartition partition, long timestamp, long endOffset, ErrorCode notYet)
             throws IOException {
         PartitionLog log = partition.log();
-        LeaderPartition leader = partition.leader();
-        boolean isEndKnown = leader == null || leader.isLatestOffsetAvailable();
+        boolean isEndKnown = isEndKnown(partition);
         if (timestamp == LATEST) {
             return isEndKnown ? Outcome.found(-1, endOffset, partition.leaderEpoch()) : Outcome.failed(notYet);
         }
         if (timestamp == EARLIEST || timestamp == EARLIEST_LOCAL) {
-            OptionalInt epoch = log.epochForOffset(log.logStartOffset());
-            return Outcome.found(-1, log.logStartOffset(), epoch.orElse(-1));
+            return Outcome.at(log, timestamp == EARLIEST ? log.logStartOffset() : log.localStartOffset());
         }
         if (timestamp == LATEST_TIERED || timestamp == EARLIEST_PENDING_UPLOAD) {
-            // There is no tiered storage, so nothing is ever uploaded.
-            return Outcome.NOTHING;
+            return log.config().tiered() ? tieredEnd(partition, timestamp) : Outcome.NOTHING;
         }
         TimestampedOffset found = timestamp == MAX_TIMESTAMP
                 ? log.reader().maxTimestampOffset()
                 : log.reader().offsetForTimestamp(timestamp);
+        return visible(partition, found, endOffset, notYet);
+    }
+
+    /** Looks up the last offset in remote storage (KIP-1005), or the first one that is still to be copied (KIP-1023). */
+    private static Outcome tieredEnd(HostedPartition partition, long timestamp) {
+        PartitionLog log = partition.log();
+        RemoteTier remote = partition.remote();
+        long endOffset = remote == null ? -1 : remote.endOffset();
+        if (endOffset >= 0) {
+            return Outcome.at(log, timestamp == LATEST_TIERED ? endOffset - 1 : endOffset);
+        }
+        return timestamp == EARLIEST_PENDING_UPLOAD && log.localStartOffset() == log.logStartOffset()
+                ? Outcome.at(log, log.logStartOffset())
+                : Outcome.NOTHING;
+    }
+
+    private static boolean isEndKnown(HostedPartition partition) {
+        LeaderPartition leader = partition.leader();
+        return leader == null || leader.isLatestOffsetAvailable();
+    }
+
+    private static Outcome visible(
+            HostedPartition partition, @Nullable TimestampedOffset found, long endOffset, ErrorCode notYet) {
         if (found != null && found.offset() < endOffset) {
             return Outcome.found(found.timestamp(), found.offset(), found.leaderEpoch());
         }
-        return isEndKnown ? Outcome.NOTHING : Outcome.failed(notYet);
+        return isEndKnown(partition) ? Outcome.NOTHING : Outcome.failed(notYet);
     }
 
     @Override
@@ -191,11 +233,45 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
         return response;
     }
 
+    /** Sends the response when every partition has its outcome. */
+    private static final class Lookups {
+        private final RequestContext context;
+        private final ListOffsetsResponse response;
+
+        /** The missing outcomes, and one more until all partitions are added. */
+        private int missing = 1;
+
+        Lookups(RequestContext context, ListOffsetsResponse response) {
+            this.context = context;
+            this.response = response;
+        }
+
+        Consumer<Outcome> add(ListOffsetsResponse.ListOffsetsTopicResponse topic, int partition) {
+            int place = topic.partitions().size();
+            topic.partitions().add(Outcome.NOTHING.toAnswer(partition, context.apiVersion()));
+            missing++;
+            return outcome -> {
+                topic.partitions().set(place, outcome.toAnswer(partition, context.apiVersion()));
+                countDown();
+            };
+        }
+
+        void countDown() {
+            if (--missing == 0) {
+                context.respond(response);
+            }
+        }
+    }
+
     private record Outcome(ErrorCode error, long timestamp, long offset, int leaderEpoch) {
         private static final Outcome NOTHING = new Outcome(ErrorCode.NONE, -1, -1, -1);
 
         private static Outcome failed(ErrorCode error) {
             return new Outcome(error, -1, -1, -1);
+        }
+
+        private static Outcome at(PartitionLog log, long offset) {
+            return found(-1, offset, log.epochForOffset(offset).orElse(-1));
         }
 
         private static Outcome found(long timestamp, long offset, int leaderEpoch) {

@@ -19,6 +19,7 @@ import io.tidemark.broker.share.state.ShareStateWrite;
 import io.tidemark.broker.time.Loop;
 import java.io.IOException;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -115,26 +116,41 @@ final class LedSharePartition {
             return;
         }
         try {
-            long startOffset = state.startOffset() == ShareState.NO_START_OFFSET
-                    ? InitialOffset.of(
-                            partition,
-                            settings().autoOffsetReset(),
-                            with.clock().wallTimeMs())
-                    : state.startOffset();
-            stateEpoch = state.stateEpoch();
-            SharePartition loaded = new SharePartition(startOffset, state.batches());
-            deliveries = loaded;
-            if (state.startOffset() == ShareState.NO_START_OFFSET) {
-                // Apache Kafka stores it with the first acknowledgement only. If the leader or the last session is lost
-                // before that, a group that starts at the latest offset misses records there.
-                store(loaded, loaded.startChange(), error -> {});
+            String reset = settings().autoOffsetReset();
+            long nowMs = with.clock().wallTimeMs();
+            if (state.startOffset() != ShareState.NO_START_OFFSET) {
+                begin(state, state.startOffset());
+            } else if (InitialOffset.needsRemote(partition, reset)) {
+                InitialOffset.findRemote(partition, reset, nowMs, found -> onRemoteStart(state, found));
+            } else {
+                begin(state, InitialOffset.of(partition, reset, nowMs));
             }
-            loaded.unfinishedDeadLetters(settings().deliveries()).forEach(letters -> bury(loaded, letters));
         } catch (IOException | RuntimeException e) {
             LOG.error("Cannot determine where share group [{}] starts in {}", key.groupId(), partition.id(), e);
             failure = ErrorCode.UNKNOWN_SERVER_ERROR;
         }
         wake();
+    }
+
+    private void onRemoteStart(ShareState state, OptionalLong startOffset) {
+        if (startOffset.isPresent() && isCurrent()) {
+            begin(state, startOffset.getAsLong());
+            wake();
+        } else {
+            fail(ErrorCode.UNKNOWN_SERVER_ERROR);
+        }
+    }
+
+    private void begin(ShareState state, long startOffset) {
+        stateEpoch = state.stateEpoch();
+        SharePartition loaded = new SharePartition(startOffset, state.batches());
+        deliveries = loaded;
+        if (state.startOffset() == ShareState.NO_START_OFFSET) {
+            // Apache Kafka stores it with the first acknowledgement only. If the leader or the last session is lost
+            // before that, a group that starts at the latest offset misses records there.
+            store(loaded, loaded.startChange(), error -> {});
+        }
+        loaded.unfinishedDeadLetters(settings().deliveries()).forEach(letters -> bury(loaded, letters));
     }
 
     /** Ends the use of this state. The next fetch of a member loads it again. */

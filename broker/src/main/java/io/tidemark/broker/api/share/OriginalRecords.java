@@ -22,7 +22,7 @@ final class OriginalRecords implements RecordSource {
 
     @Override
     public @Nullable LogRecord read(long offset) throws IOException {
-        if (offset >= nextBatchOffset && offset >= partition.logStartOffset()) {
+        if (offset >= nextBatchOffset && offset >= partition.log().localStartOffset()) {
             ofBatch.clear();
             for (RecordBatch batch : RecordBatches.of(partition
                     .log()

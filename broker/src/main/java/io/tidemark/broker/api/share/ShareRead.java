@@ -1,7 +1,7 @@
 package io.tidemark.broker.api.share;
 
 import io.tidemark.broker.fetch.FetchItem;
-import io.tidemark.broker.log.LogSlice;
+import io.tidemark.broker.log.BatchSlice;
 import io.tidemark.broker.log.index.AbortedTransaction;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.replication.HostedPartition;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param records the record batches with the acquired records; null if none were acquired
  * @param acquired the acquired records
  */
-record ShareRead(ErrorCode error, @Nullable LogSlice records, List<AcquiredRange> acquired) {
+record ShareRead(ErrorCode error, @Nullable BatchSlice records, List<AcquiredRange> acquired) {
     private static final ShareRead NOTHING = new ShareRead(ErrorCode.NONE, null, List.of());
 
     static ShareRead failed(ErrorCode error) {
@@ -54,8 +54,9 @@ record ShareRead(ErrorCode error, @Nullable LogSlice records, List<AcquiredRange
                 || !share.partition().reader().hasRecordsFor(reader(share), item)) {
             return 0;
         }
-        return enoughBytes == 1
-                ? 1
+        // Remote records are delivered as soon as they are loaded, and are available once.
+        return enoughBytes == 1 || share.partition().reader().isRemote(item)
+                ? enoughBytes
                 : share.partition()
                         .reader()
                         .read(reader(share), item, enoughBytes, true)
@@ -82,10 +83,13 @@ record ShareRead(ErrorCode error, @Nullable LogSlice records, List<AcquiredRange
         HostedPartition partition = share.partition();
         PartitionRead read =
                 partition.reader().read(reader(share), item(partition, offset, maxBytes), maxBytes, minOneBatch);
-        LogSlice records = read.records();
+        BatchSlice records = read.records();
         if (records == null || records.isEmpty()) {
             // The start offset can lie beyond the log end after an unclean election. Nothing can be read until then.
-            return read.error() == ErrorCode.OFFSET_OUT_OF_RANGE ? NOTHING : failed(read.error());
+            // Members do not expect the error of a broker that is still reading its remote metadata.
+            return read.error() == ErrorCode.OFFSET_OUT_OF_RANGE || read.error() == ErrorCode.REPLICA_NOT_AVAILABLE
+                    ? NOTHING
+                    : failed(read.error());
         }
         try {
             Batches batches = Batches.of(records, read.abortedTransactions());
@@ -119,7 +123,7 @@ record ShareRead(ErrorCode error, @Nullable LogSlice records, List<AcquiredRange
 
     /** The record batches of a slice, with the position after each. */
     private record Batches(List<FetchedBatch> offsets, List<Integer> endPositions) {
-        static Batches of(LogSlice records, List<AbortedTransaction> aborted) throws IOException {
+        static Batches of(BatchSlice records, List<AbortedTransaction> aborted) throws IOException {
             Batches batches = new Batches(new ArrayList<>(), new ArrayList<>());
             int[] position = {0};
             records.forEachHeader(header -> {
@@ -141,7 +145,7 @@ record ShareRead(ErrorCode error, @Nullable LogSlice records, List<AcquiredRange
         }
 
         /** Returns the part of the slice from the first to the last batch with acquired records. */
-        LogSlice with(List<AcquiredRange> acquired, LogSlice records) {
+        BatchSlice with(List<AcquiredRange> acquired, BatchSlice records) {
             long first = acquired.get(0).firstOffset();
             long last = acquired.get(acquired.size() - 1).lastOffset();
             int from = 0;

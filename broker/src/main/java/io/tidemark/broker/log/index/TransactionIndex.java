@@ -55,14 +55,31 @@ public final class TransactionIndex {
         ByteBuffer bytes = ByteBuffer.wrap(disk.readAll(path));
         while (bytes.remaining() >= ENTRY_BYTES) {
             short version = bytes.getShort();
-            AbortedTransaction entry =
-                    new AbortedTransaction(bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getLong());
+            AbortedTransaction entry = readFields(bytes);
             if (version != VERSION || !follows(entry)) {
                 return false;
             }
             entries.add(entry);
         }
         return !bytes.hasRemaining();
+    }
+
+    /** Returns the entries in the content of an index file. */
+    public static List<AbortedTransaction> parse(byte[] content) throws IOException {
+        List<AbortedTransaction> parsed = new ArrayList<>();
+        ByteBuffer bytes = ByteBuffer.wrap(content);
+        while (bytes.hasRemaining()) {
+            if (bytes.remaining() < ENTRY_BYTES || bytes.getShort() != VERSION) {
+                throw new IOException("Entry " + parsed.size() + " of a transaction index of " + content.length
+                        + " bytes is damaged; expected " + ENTRY_BYTES + " bytes of version " + VERSION);
+            }
+            parsed.add(readFields(bytes));
+        }
+        return parsed;
+    }
+
+    private static AbortedTransaction readFields(ByteBuffer bytes) {
+        return new AbortedTransaction(bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getLong());
     }
 
     private boolean follows(AbortedTransaction entry) {

@@ -94,8 +94,8 @@ final class Mutations {
                     "a high watermark from the checkpoint exceeds the log end offset",
                     "INV-2",
                     "replication/HostedPartition",
-                    "long known = Math.max(log.logStartOffset(), Math.min(highWatermark, log.logEndOffset()));",
-                    "long known = Math.max(log.logStartOffset(), highWatermark);"),
+                    "long known = Math.max(log.localStartOffset(), Math.min(highWatermark, log.logEndOffset()));",
+                    "long known = Math.max(log.localStartOffset(), highWatermark);"),
             new Mutation(
                     "a diverging follower is not truncated",
                     "INV-9",

@@ -1,0 +1,24 @@
+package io.tidemark.broker.log;
+
+import io.tidemark.broker.protocol.Records;
+import io.tidemark.broker.record.RecordBatch;
+import java.io.IOException;
+import java.util.function.Consumer;
+
+/** Consecutive batches that were read from a local or a remote segment. */
+public interface BatchSlice extends Records {
+    /** Returns true if the read found no batch below its bound. */
+    default boolean isEmpty() {
+        return sizeInBytes() == 0;
+    }
+
+    /**
+     * Passes the header of each complete batch to a visitor, in order. Only the headers are read.
+     *
+     * @param visitor receives a batch that is valid only during the call and whose records must not be read
+     */
+    void forEachHeader(Consumer<RecordBatch> visitor) throws IOException;
+
+    /** Returns a part of the slice. Both positions are in bytes from its start; {@code toPosition} is exclusive. */
+    BatchSlice part(int fromPosition, int toPosition);
+}
