@@ -14,6 +14,7 @@ import io.tidemark.broker.simulation.oracle.EndChecks;
 import io.tidemark.broker.simulation.oracle.PartitionModel;
 import io.tidemark.broker.simulation.transaction.TransactionOptions;
 import io.tidemark.broker.simulation.transaction.TransactionWorkload;
+import io.tidemark.broker.simulation.world.ClusterOptions;
 import io.tidemark.broker.simulation.world.InvariantViolation;
 import io.tidemark.broker.simulation.world.NetworkFabric;
 import io.tidemark.broker.simulation.world.SimulatedCluster;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One simulated run of a cluster. Clients work while {@link FaultInjector} injects faults; then all faults are healed,
- * and the cluster has to recover in time.
+ * and the cluster has to recover in time. Runs with negative seeds have tiered storage.
  */
 public final class ClusterSimulation implements SimulatedNode.Listener {
     static final String PASSING_TOPIC = "passing";
@@ -40,6 +41,16 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
     private static final long BOOT_US = 10 * World.SECOND;
     private static final long HEAL_US = 60 * World.SECOND;
     private static final long STEP_US = 100 * World.MS;
+
+    private static final Map<String, String> TIERED_NODES = Map.of(
+            "remote.log.storage.system.enable",
+            "true",
+            "remote.log.manager.task.interval.ms",
+            "200",
+            "rlmm.config.remote.log.metadata.topic.num.partitions",
+            "1");
+    private static final Map<String, String> TIERED_TOPICS =
+            Map.of("remote.storage.enable", "true", "internal.segment.bytes", "1200", "local.retention.bytes", "300");
 
     private final long seed;
     private final World world;
@@ -77,8 +88,9 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
                 TransactionOptions.isDrawn(seed) ? TransactionOptions.draw(seed) : null,
                 GroupOptions.isDrawn(seed) ? GroupOptions.draw(seed) : null);
         fabric = new NetworkFabric(world);
-        oracle = new ClusterOracle(world, fabric.monitor(), options.cluster().voterIds());
-        cluster = new SimulatedCluster(world, fabric, options.cluster(), seed, this);
+        ClusterOptions ofCluster = options.cluster(seed < 0 ? TIERED_NODES : Map.of());
+        oracle = new ClusterOracle(world, fabric.monitor(), ofCluster.voterIds());
+        cluster = new SimulatedCluster(world, fabric, ofCluster, seed, this);
         oracle.watch(cluster.nodes());
         admin = new SimulatedAdmin(world, oracle, cluster.newClientMachine(), options.brokers);
         for (int i = 0; i < options.producers; i++) {
@@ -173,8 +185,10 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
             world.after(world.between(0, 500) * World.MS, node.id(), "start", node::start);
         }
         admin.start();
+        Map<String, String> configs = topicConfigs(options);
+        configs.putAll(seed < 0 ? TIERED_TOPICS : Map.of());
         for (int i = 0; i < options.topics; i++) {
-            admin.create(topicName(i), options.partitions, options.replicationFactor, topicConfigs(options));
+            admin.create(topicName(i), options.partitions, options.replicationFactor, configs);
         }
         if (quorumAdmin != null) {
             quorumAdmin.start();
@@ -204,11 +218,13 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
 
     private void injectFaults() {
         faultInjector.begin();
+        world.remoteStore().faulty(true);
         world.runFor(options.faultPhaseMs * World.MS);
     }
 
     private void heal() throws IOException {
         faultInjector.heal();
+        world.remoteStore().faulty(false);
         producers.forEach(SimulatedProducer::end);
         if (transactions != null) {
             transactions.end();
@@ -236,6 +252,7 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
         if (transactions != null) {
             transactions.checkEnd();
         }
+        oracle.tiers().checkReads();
     }
 
     /**

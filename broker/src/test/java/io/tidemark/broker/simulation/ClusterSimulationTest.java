@@ -10,6 +10,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulates many clusters with faults, each from its own seed, and checks that every invariant holds. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -32,6 +34,15 @@ class ClusterSimulationTest {
                 .toList();
 
         assertThat(failures).as("runs that violated an invariant").isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {-1, -2, -3})
+    void everyRuleHoldsWithTieredStorage(long seed) {
+        ClusterSimulation.Outcome outcome = new ClusterSimulation(seed).run();
+
+        assertThat(outcome.isSound()).as(outcome.report()).isTrue();
+        assertThat(outcome.report()).containsPattern("[1-9][0-9]+ remote batches");
     }
 
     @Test

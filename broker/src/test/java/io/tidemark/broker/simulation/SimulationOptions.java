@@ -5,6 +5,7 @@ import io.tidemark.broker.simulation.transaction.TransactionOptions;
 import io.tidemark.broker.simulation.world.ClusterOptions;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,9 +102,11 @@ final class SimulationOptions {
     }
 
     /** Returns the options of the cluster itself. */
-    ClusterOptions cluster() {
+    ClusterOptions cluster(Map<String, String> moreProperties) {
+        Map<String, String> properties = new TreeMap<>(properties());
+        properties.putAll(moreProperties);
         return new ClusterOptions(
-                brokers, controllers, spareControllers, combined, autoJoin, metadataSnapshots, clockSkew, properties());
+                brokers, controllers, spareControllers, combined, autoJoin, metadataSnapshots, clockSkew, properties);
     }
 
     private Map<String, String> properties() {

@@ -197,8 +197,10 @@ public final class SimulatedConsumer extends SimulatedClient {
                     UNKNOWN_LEADER_EPOCH,
                     LEADER_NOT_AVAILABLE -> refresh();
             default -> {
+                boolean isRemote = oracle.tiers().isUsed()
+                        && (error == ErrorCode.UNKNOWN_SERVER_ERROR || error == ErrorCode.REPLICA_NOT_AVAILABLE);
                 // A broker that cannot read its disk returns this error and remains the leader.
-                if (error != ErrorCode.UNKNOWN_SERVER_ERROR || !oracle.hasAnyDiskFailed()) {
+                if (!isRemote && (error != ErrorCode.UNKNOWN_SERVER_ERROR || !oracle.hasAnyDiskFailed())) {
                     oracle.onUnexpected(machine.id(), "Fetch failed with " + error);
                 }
                 refresh();

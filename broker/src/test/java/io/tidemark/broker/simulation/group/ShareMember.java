@@ -143,7 +143,12 @@ final class ShareMember extends GroupMember {
                     LEADER_NOT_AVAILABLE,
                     FENCED_LEADER_EPOCH,
                     COORDINATOR_NOT_AVAILABLE -> refresh();
-            default -> unexpected("ShareFetch of a partition", error);
+            default -> {
+                // A remote store that fails causes this error.
+                if (error != ErrorCode.UNKNOWN_SERVER_ERROR || !oracle.tiers().isUsed()) {
+                    unexpected("ShareFetch of a partition", error);
+                }
+            }
         }
     }
 

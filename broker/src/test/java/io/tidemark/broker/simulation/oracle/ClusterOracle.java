@@ -46,6 +46,7 @@ public final class ClusterOracle {
     private final Map<Integer, Long> appliedOffsets = new HashMap<>();
     private final QuorumOracle quorum;
     private final ReplicaOracle replicas;
+    private final TierOracle tiers;
     private @Nullable BrokerCheck furtherCheck;
     private long acknowledgedCount;
     private long shownCount;
@@ -65,6 +66,7 @@ public final class ClusterOracle {
         });
         this.quorum = new QuorumOracle(
                 world, new VoterOracle(monitor, voters), new ControllerOracle(world, models)::onDecided);
+        this.tiers = new TierOracle(world, this);
         this.replicas = new ReplicaOracle(world, models);
     }
 
@@ -143,7 +145,7 @@ public final class ClusterOracle {
         node.machine().diskFaults().suspendFaults(true);
         try {
             long from = Math.max(replica.logStartOffset(), replica.logEndOffset() - LOOK_BACK);
-            List<String> there = PartitionModel.values(replica, from, replica.logEndOffset());
+            List<String> there = model.values(replica, from, replica.logEndOffset());
             if (values.stream().anyMatch(there::contains)) {
                 throw new InvariantViolation("[INV-37] Broker " + leader + " rejected " + values + " of " + model
                         + " for too few replicas, but has appended them; its log ends at " + replica.logEndOffset());
@@ -259,6 +261,9 @@ public final class ClusterOracle {
             node.onLogsOpen(!hosted.partitions().isEmpty());
         }
         for (HostedPartition replica : hosted.partitions()) {
+            if (replica.log().config().tiered()) {
+                tiers.look(node, models.model(replica.id().topicId(), replica.topicPartition()), replica);
+            }
             replicas.look(node, replica, fetchAskedUs);
         }
         if (furtherCheck != null) {
@@ -286,6 +291,10 @@ public final class ClusterOracle {
         return quorum.decided();
     }
 
+    public TierOracle tiers() {
+        return tiers;
+    }
+
     public QuorumOracle quorum() {
         return quorum;
     }
@@ -304,7 +313,7 @@ public final class ClusterOracle {
     public String summary() {
         return acknowledgedCount + " acknowledgements, " + quorum.electionCount() + " controllers, "
                 + quorum.voters().changeCount() + " changes of the voters, " + shownCount
-                + " records read, " + replicas.excusedCount() + " allowed losses";
+                + " records read, " + replicas.excusedCount() + " allowed losses" + tiers.summary();
     }
 
     public long acknowledgedCount() {

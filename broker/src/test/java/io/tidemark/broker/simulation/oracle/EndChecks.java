@@ -32,7 +32,7 @@ public final class EndChecks {
             }
             checkReplicas(model);
             HostedPartition leader = oracle.replica(model.decided.leader(), model);
-            List<String> values = PartitionModel.values(leader, 0, leader.logEndOffset());
+            List<String> values = model.values(leader, 0, leader.logEndOffset());
             checkAcknowledged(model, values);
             checkOnce(model, values);
             checkRefused(model, values);
@@ -55,7 +55,7 @@ public final class EndChecks {
         int first = -1;
         for (int broker : model.decided.replicas()) {
             HostedPartition replica = oracle.replica(broker, model);
-            ByteBuf bytes = whole(replica);
+            ByteBuf bytes = whole(model, replica);
             ProducerStateCheck.check(cluster.broker(broker), model, replica);
             if (expected == null) {
                 expected = bytes;
@@ -67,14 +67,11 @@ public final class EndChecks {
         }
     }
 
-    private static ByteBuf whole(HostedPartition replica) throws IOException {
+    static ByteBuf whole(PartitionModel model, HostedPartition replica) throws IOException {
         ByteBuf all = io.netty.buffer.Unpooled.buffer();
         long next = 0;
         while (next < replica.highWatermark()) {
-            ByteBuf bytes = replica.log()
-                    .reader()
-                    .read(next, 1 << 20, replica.highWatermark(), true)
-                    .toByteBuf();
+            ByteBuf bytes = model.archive.read(replica, next, replica.highWatermark());
             long before = next;
             for (io.tidemark.broker.record.RecordBatch batch : io.tidemark.broker.record.RecordBatches.of(bytes)) {
                 next = Math.max(next, batch.nextOffset());

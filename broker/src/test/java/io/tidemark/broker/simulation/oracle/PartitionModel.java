@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
  * leader of each epoch, and the brokers that may have lost records since they were in sync.
  */
 public final class PartitionModel {
-    private static final int READ_BYTES = 1 << 20;
 
     public final TopicPartition name;
     final Uuid topicId;
+    final BatchArchive archive = new BatchArchive();
 
     /** The value at each offset below the highest high watermark that any leader ever had. */
     final List<String> committed = new ArrayList<>();
@@ -138,15 +138,12 @@ public final class PartitionModel {
     }
 
     /** Returns the values of a replica's log in a range of offsets, {@code to} exclusive; fewer if it ends before. */
-    static List<String> values(HostedPartition replica, long from, long to) throws IOException {
+    List<String> values(HostedPartition replica, long from, long to) throws IOException {
         List<String> values = new ArrayList<>();
         long next = from;
         while (next < to) {
             // After a loss of records, a high watermark may lie within a batch.
-            ByteBuf bytes = replica.log()
-                    .reader()
-                    .read(next, READ_BYTES, replica.logEndOffset(), true)
-                    .toByteBuf();
+            ByteBuf bytes = archive.read(replica, next, replica.logEndOffset());
             long before = next;
             for (RecordBatch batch : RecordBatches.of(bytes)) {
                 for (LogRecord record : batch.records()) {

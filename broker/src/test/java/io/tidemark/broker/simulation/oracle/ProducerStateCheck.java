@@ -14,7 +14,6 @@ import java.util.TreeMap;
 
 /** Checks that the producer state of a replica matches its log (INV-22). */
 final class ProducerStateCheck {
-    private static final int READ_BYTES = 1 << 20;
     private static final long NOTHING_OPEN = -1;
     private static final Last NONE = new Last((short) -1, RecordBatch.NO_SEQUENCE, -1, NOTHING_OPEN);
 
@@ -48,22 +47,19 @@ final class ProducerStateCheck {
                             producer.coordinatorEpoch(),
                             producer.openTransactionOffset()));
         }
-        Map<Long, Last> told = told(replica);
+        Map<Long, Last> told = told(model, replica);
         if (!remembered.equals(told)) {
             throw new InvariantViolation("[INV-22] Broker " + node.id() + " has the producer state of " + model + " as "
                     + remembered + ", but its log, which ends at " + replica.logEndOffset() + ", gives " + told);
         }
     }
 
-    private static Map<Long, Last> told(HostedPartition replica) throws IOException {
+    private static Map<Long, Last> told(PartitionModel model, HostedPartition replica) throws IOException {
         Map<Long, Last> told = new TreeMap<>();
         long next = replica.logStartOffset();
         while (next < replica.logEndOffset()) {
             long before = next;
-            ByteBuf bytes = replica.log()
-                    .reader()
-                    .read(next, READ_BYTES, replica.logEndOffset(), true)
-                    .toByteBuf();
+            ByteBuf bytes = model.archive.read(replica, next, replica.logEndOffset());
             for (RecordBatch batch : RecordBatches.of(bytes)) {
                 if (batch.hasProducerId() && batch.baseOffset() >= next) {
                     told.merge(batch.producerId(), NONE.after(batch), (last, first) -> last.after(batch));

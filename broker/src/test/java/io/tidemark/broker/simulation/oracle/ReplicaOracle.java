@@ -158,7 +158,7 @@ final class ReplicaOracle {
         }
         ProducerStateCheck.check(node, model, replica);
         int due = model.committedBefore(leaderEpoch).size();
-        int kept = agreeing(model, PartitionModel.values(replica, 0, model.committed.size()));
+        int kept = agreeing(model, model.values(replica, 0, model.committed.size()));
         String excuse = excuse(model, leaderEpoch);
         if (kept >= due) {
             if (excuse != null) {
@@ -227,7 +227,7 @@ final class ReplicaOracle {
             SimulatedNode node, PartitionModel model, HostedPartition replica, long from, boolean isLeading)
             throws IOException {
         long highWatermark = replica.highWatermark();
-        List<String> values = PartitionModel.values(replica, from, highWatermark);
+        List<String> values = model.values(replica, from, highWatermark);
         if (values.size() != highWatermark - from && isCompacted(model) && model.lostPower.contains(node.id())) {
             model.hasGap = true;
             model.lineageEpoch = Math.max(model.lineageEpoch, replica.leaderEpoch());

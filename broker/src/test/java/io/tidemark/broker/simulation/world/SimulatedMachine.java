@@ -2,6 +2,7 @@ package io.tidemark.broker.simulation.world;
 
 import io.tidemark.broker.BrokerEnvironment;
 import io.tidemark.broker.disk.Disk;
+import io.tidemark.broker.disk.RemoteAccess;
 import io.tidemark.broker.faults.disk.DiskFaults;
 import io.tidemark.broker.faults.disk.FaultyDisk;
 import io.tidemark.broker.faults.disk.SimulatedDisk;
@@ -61,6 +62,16 @@ public final class SimulatedMachine implements BrokerEnvironment {
     @Override
     public Disk disk(int nodeId) {
         return faultyDisk;
+    }
+
+    @Override
+    public Disk remoteDisk(int nodeId) {
+        return world.remoteStore().disk();
+    }
+
+    @Override
+    public RemoteAccess remoteAccess(int nodeId) {
+        return world.remoteStore();
     }
 
     SimulatedDisk disk() {

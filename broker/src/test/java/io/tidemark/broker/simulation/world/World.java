@@ -23,12 +23,18 @@ public final class World {
     private int cancelled;
     private Consumer<Event> observer = event -> {};
 
+    private final SimulatedRemoteStore remoteStore = new SimulatedRemoteStore(this);
+
     public World(long seed) {
         random = new SplittableRandom(seed);
     }
 
     public SplittableRandom random() {
         return random;
+    }
+
+    public SimulatedRemoteStore remoteStore() {
+        return remoteStore;
     }
 
     public EventTrace trace() {
