@@ -1,5 +1,6 @@
 package io.tidemark;
 
+import io.tidemark.broker.config.TieringConfigs;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.errors.Closing;
 import io.tidemark.state.ReplicaRecord;
@@ -102,6 +103,9 @@ public final class ClusterServices {
     /** Starts the services of a new cluster. If one of them fails, the cluster is closed. */
     Cluster startDeclared(List<ServiceSpec<?>> specs) {
         try {
+            if (Boolean.parseBoolean(cluster.running().spec().config().get(TieringConfigs.ENABLE))) {
+                start(TieredStorage.spec());
+            }
             for (ServiceSpec<?> spec : specs) {
                 start(spec);
             }

@@ -127,7 +127,8 @@ public final class PartitionHandle {
 
     /**
      * Returns all records in the log of one broker, committed or not, without transaction markers. They are read from
-     * the broker's files, so the broker may be down or cut off. Empty if the broker has no replica.
+     * the broker's files, so the broker may be down or cut off. Empty if the broker has no replica. A running
+     * broker with tiered storage adds its remote records.
      *
      * @throws IllegalArgumentException if the broker does not exist
      */
@@ -191,6 +192,16 @@ public final class PartitionHandle {
      */
     public ReplicaSegments segments(int brokerId) {
         return new ReplicaSegments(brokerId, this, inspection.folderOn(brokerId));
+    }
+
+    /**
+     * Returns the places of the partition's records in tiered storage.
+     *
+     * @throws IllegalStateException if the cluster has no {@linkplain TieredStorage tiered storage}
+     */
+    public PartitionTiers tiers() {
+        TieredStorage.require(cluster);
+        return new PartitionTiers(this);
     }
 
     /**

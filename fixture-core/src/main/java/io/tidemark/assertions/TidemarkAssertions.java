@@ -4,6 +4,7 @@ import io.tidemark.Cluster;
 import io.tidemark.ClusterMetrics;
 import io.tidemark.GroupHandle;
 import io.tidemark.PartitionHandle;
+import io.tidemark.PartitionTiers;
 import io.tidemark.ReplicaSegments;
 import io.tidemark.TopicHandle;
 import io.tidemark.TransactionHandle;
@@ -43,6 +44,11 @@ public final class TidemarkAssertions {
     /** Creates assertions on the leader, ISR, offsets, replicas, producers and open transactions of a partition. */
     public static PartitionAssert assertThat(PartitionHandle partition) {
         return new PartitionAssert(partition, null);
+    }
+
+    /** Creates assertions on the places of records in tiered storage. */
+    public static TiersAssert assertThat(PartitionTiers tiers) {
+        return new TiersAssert(tiers, null);
     }
 
     /** Creates assertions on the segment files, sizes and compaction of a replica. */

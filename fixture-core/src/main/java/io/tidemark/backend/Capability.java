@@ -49,5 +49,8 @@ public enum Capability {
      */
     REPLACE_CONTROLLERS,
     /** Save the history of the cluster, to open any instant of it later. */
-    RECORD
+    RECORD,
+
+    /** See and move the segments of tiered storage, and cause faults of its store. */
+    TIERED_STORAGE
 }

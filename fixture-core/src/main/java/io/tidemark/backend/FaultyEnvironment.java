@@ -3,6 +3,8 @@ package io.tidemark.backend;
 import io.tidemark.broker.BrokerEnvironment;
 import io.tidemark.broker.SystemEnvironment;
 import io.tidemark.broker.disk.Disk;
+import io.tidemark.broker.disk.FileSystemDisk;
+import io.tidemark.broker.disk.RemoteAccess;
 import io.tidemark.broker.faults.control.NodeFaults;
 import io.tidemark.broker.faults.event.NodeEvent.MetricsPushed;
 import io.tidemark.broker.faults.event.NodeEvent.ReplicaChanged;
@@ -57,5 +59,16 @@ record FaultyEnvironment(
     @Override
     public Disk disk(int id) {
         return ownDisk;
+    }
+
+    /** The faults and power losses of a node's own disk do not reach the remote store. */
+    @Override
+    public Disk remoteDisk(int id) {
+        return FileSystemDisk.withoutForces();
+    }
+
+    @Override
+    public RemoteAccess remoteAccess(int id) {
+        return faults::decideRemote;
     }
 }

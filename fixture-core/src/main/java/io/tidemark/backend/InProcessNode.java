@@ -18,10 +18,12 @@ import io.tidemark.broker.faults.time.NodeStalls;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.types.Metric;
 import io.tidemark.broker.types.ShareDeliveries;
+import io.tidemark.broker.types.TierSnapshot;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.broker.types.Uuid;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -142,5 +144,16 @@ final class InProcessNode implements BackendNode, ControlledNode {
     @Override
     public void onPeerCrash(int nodeId) {
         broker.onPeerCrash(nodeId);
+    }
+
+    @Override
+    public CompletableFuture<Optional<TierSnapshot>> moveTiers(
+            TopicPartition partition, long copyBelow, long evictBelow) {
+        return broker.moveTiers(partition, copyBelow, evictBelow);
+    }
+
+    @Override
+    public CompletableFuture<ByteBuffer> readRemote(TopicPartition partition, long offset) {
+        return broker.readRemote(partition, offset);
     }
 }

@@ -12,6 +12,7 @@ import io.tidemark.broker.faults.event.NodeEvent.Journaled;
 import io.tidemark.broker.faults.event.NodeEvent.LinkFaultTriggered;
 import io.tidemark.broker.faults.event.NodeEvent.MessageObserved;
 import io.tidemark.broker.faults.event.NodeEvent.NodeFailed;
+import io.tidemark.broker.faults.event.NodeEvent.RemoteFaultTriggered;
 import io.tidemark.broker.faults.event.NodeEvent.RequestFaultTriggered;
 import io.tidemark.broker.faults.event.NodeListener;
 import io.tidemark.broker.faults.event.TriggerQuestion;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Controls the nodes of one cluster through its {@link Backend}: creates them, injects faults, and receives what they
@@ -47,6 +49,8 @@ public final class ClusterControl {
     private final Map<Integer, DiskControl> disks = new ConcurrentHashMap<>();
     /** Reachable from every running node, because its listener references this object. */
     private final List<Object> keptReachable = new CopyOnWriteArrayList<>();
+
+    private @Nullable RemoteFaultControl remoteFaults;
 
     public ClusterControl(Backend backend) {
         this.backend = backend;
@@ -120,6 +124,15 @@ public final class ClusterControl {
         return disks.computeIfAbsent(nodeId, id -> new DiskControl(id, commands));
     }
 
+    /** Returns the faults of the remote store. Requires {@link Capability#TIERED_STORAGE}. */
+    public synchronized RemoteFaultControl remoteFaults() {
+        require(Capability.TIERED_STORAGE);
+        if (remoteFaults == null) {
+            remoteFaults = new RemoteFaultControl(commands);
+        }
+        return remoteFaults;
+    }
+
     /** Returns the journal of the nodes, with everything that they have reported so far. */
     public ClusterJournal journal() {
         commands.awaitEvents();
@@ -184,6 +197,8 @@ public final class ClusterControl {
                 disk(nodeId).onTriggered(triggered);
             } else if (event instanceof NodeFailed) {
                 reportCrash(nodeId);
+            } else if (event instanceof RemoteFaultTriggered triggered) {
+                remoteFaults().onTriggered(triggered.faultId());
             }
         }
 

@@ -1,5 +1,6 @@
 package io.tidemark.files;
 
+import io.tidemark.broker.config.TieringConfigs;
 import io.tidemark.errors.ClusterException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -65,6 +66,7 @@ public record ClusterFolder(Path root) {
             for (String name : present) {
                 copy(root.resolve(name), files.ofNode(name));
             }
+            copy(root.resolve(TieringConfigs.DEFAULT_FOLDER), files.root().resolve(TieringConfigs.DEFAULT_FOLDER));
         } catch (IOException e) {
             throw new ClusterException(
                     "Could not copy the cluster out of [" + root + "]: " + e + "; is there space for it?", e);

@@ -44,9 +44,14 @@ public final class ReplicaFiles {
      * @param folder the partition's folder
      */
     public static List<ReplicaRecord> records(Path folder) {
+        return records(take -> forEachBatch(folder, take));
+    }
+
+    /** Returns the records like {@link #records(Path)}, from a source that passes all its batches to its argument. */
+    public static List<ReplicaRecord> records(Consumer<Consumer<RecordBatch>> batches) {
         List<ReplicaRecord> records = new ArrayList<>();
         Map<Long, List<Integer>> undecided = new HashMap<>();
-        forEachBatch(folder, batch -> {
+        batches.accept(batch -> {
             EndTransactionMarker marker = EndTransactionMarker.of(batch);
             if (marker != null) {
                 TransactionOutcome outcome =
@@ -68,8 +73,8 @@ public final class ReplicaFiles {
     }
 
     /** Returns the records that a read_committed consumer can read, given the last stable offset. */
-    public static List<ReplicaRecord> readCommitted(Path folder, long lastStableOffset) {
-        return records(folder).stream()
+    public static List<ReplicaRecord> readCommitted(List<ReplicaRecord> records, long lastStableOffset) {
+        return records.stream()
                 .filter(record -> record.offset() < lastStableOffset)
                 .filter(record -> record.transactionOutcome() == TransactionOutcome.PLAIN
                         || record.transactionOutcome() == TransactionOutcome.COMMITTED)

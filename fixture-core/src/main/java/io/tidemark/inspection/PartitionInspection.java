@@ -1,8 +1,11 @@
 package io.tidemark.inspection;
 
+import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.files.ReplicaFiles;
 import io.tidemark.node.ClusterNodes;
+import io.tidemark.node.Node;
+import io.tidemark.state.NodeState;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ProducerState;
 import io.tidemark.state.ReplicaRecord;
@@ -61,7 +64,10 @@ public record PartitionInspection(ClusterNodes nodes, TopicPartition partition) 
 
     /** Returns all records in the log of one broker, committed or not, without transaction markers. */
     public List<ReplicaRecord> recordsOn(int brokerId) {
-        return ReplicaFiles.records(nodes.broker(brokerId).recordsOf(partition));
+        Node broker = nodes.broker(brokerId);
+        return broker.hasTiers() && broker.state() == NodeState.RUNNING && !InternalTopics.contains(partition.topic())
+                ? new TierInspection(broker, partition).records()
+                : ReplicaFiles.records(broker.recordsOf(partition));
     }
 
     /** Returns the records below the high watermark. */
@@ -79,7 +85,7 @@ public record PartitionInspection(ClusterNodes nodes, TopicPartition partition) 
         PartitionState state = state();
         long lastStableOffset = lastStableOffset(state);
         long logStartOffset = state.logStartOffset().orElse(0);
-        Path records = nodes.broker(state.leader().orElseThrow()).recordsOf(partition);
+        List<ReplicaRecord> records = recordsOn(state.leader().orElseThrow());
         return ReplicaFiles.readCommitted(records, lastStableOffset).stream()
                 .filter(record -> record.offset() >= logStartOffset)
                 .toList();

@@ -13,6 +13,7 @@ import io.tidemark.broker.protocol.message.IncrementalAlterConfigsRequest.AlterC
 import io.tidemark.broker.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.tidemark.broker.protocol.message.IncrementalAlterConfigsResponse;
 import io.tidemark.broker.protocol.message.IncrementalAlterConfigsResponse.AlterConfigsResourceResponse;
+import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.node.ClusterNodes;
 import io.tidemark.node.ClusterView;
@@ -57,7 +58,17 @@ final class ClusterReset {
             restoreConfigs(metadata.configs(), firstConfigs);
             new QuotaChanges(nodes).removeAll();
         }
-        Readiness.awaitNothing(() -> remains(nodes.view(), brokerIds), "The cluster is not empty", timeoutMs);
+        Readiness.awaitNothing(
+                () -> remains(withoutRemoteMetadata(nodes.view()), brokerIds), "The cluster is not empty", timeoutMs);
+    }
+
+    /** Deletes {@code __remote_log_metadata} if a broker has just created it for a topic that is gone now. */
+    private ClusterView withoutRemoteMetadata(ClusterView view) {
+        MetadataReport metadata = view.metadata();
+        if (metadata != null && metadata.topic(InternalTopics.REMOTE_LOG_METADATA) != null) {
+            deleteTopics(metadata);
+        }
+        return view;
     }
 
     private void deleteTopics(MetadataReport metadata) {

@@ -3,6 +3,8 @@ package io.tidemark.lifecycle;
 import io.tidemark.backend.Backend;
 import io.tidemark.backend.Capability;
 import io.tidemark.backend.ExistingCluster;
+import io.tidemark.broker.config.PluginConfigs;
+import io.tidemark.broker.config.TieringConfigs;
 import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.MetadataReport.Resource;
 import io.tidemark.broker.faults.control.NodeReport;
@@ -33,6 +35,7 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,6 +114,11 @@ public final class RunningCluster {
 
     private void bringUp() {
         long deadline = System.nanoTime() + spec.startTimeout().toNanos();
+        if (Boolean.parseBoolean(spec.config().get(TieringConfigs.ENABLE))
+                && !spec.config().containsKey(PluginConfigs.REMOTE_STORE)) {
+            // Apache Kafka has no default store.
+            control.require(Capability.TIERED_STORAGE);
+        }
         if (spec.source() != null) {
             ClusterFolder source = new ClusterFolder(spec.source());
             source.copyTo(layout.folders(), files);
@@ -345,7 +353,10 @@ public final class RunningCluster {
     public void saveTo(Path folder) {
         requireOpen();
         nodes.whilePaused(() -> new ClusterFolder(folder)
-                .copyFrom(nodes.all().stream().map(Node::directory).toList()));
+                .copyFrom(Stream.concat(
+                                nodes.all().stream().map(Node::directory),
+                                Stream.of(directory().resolve(TieringConfigs.DEFAULT_FOLDER)))
+                        .toList()));
     }
 
     public boolean isClosed() {

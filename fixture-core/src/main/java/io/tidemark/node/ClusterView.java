@@ -165,7 +165,7 @@ public record ClusterView(
     /** Returns the names of all topics except internal ones, in alphabetical order. */
     public List<String> topics() {
         return requiredMetadata().topics().keySet().stream()
-                .filter(name -> !InternalTopics.contains(name))
+                .filter(name -> !InternalTopics.contains(name) && !name.equals(InternalTopics.REMOTE_LOG_METADATA))
                 .sorted()
                 .toList();
     }

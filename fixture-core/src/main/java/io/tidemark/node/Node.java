@@ -4,6 +4,7 @@ import io.tidemark.backend.BackendNode;
 import io.tidemark.backend.Capability;
 import io.tidemark.backend.NodeSpec;
 import io.tidemark.broker.PageCacheReport;
+import io.tidemark.broker.config.TieringConfigs;
 import io.tidemark.broker.disk.PageCacheAction;
 import io.tidemark.broker.faults.control.BrokerCommand.AppendUnverified;
 import io.tidemark.broker.faults.control.BrokerCommand.CallApi;
@@ -44,6 +45,7 @@ public final class Node {
     private final Supplier<NodeSpec> specs;
 
     private final boolean broker;
+    private final boolean isTiered;
     private final ClusterListeners listeners;
 
     private final Path directory;
@@ -79,6 +81,7 @@ public final class Node {
         this.timeout = timeout;
         NodeSpec first = specs.get();
         this.id = first.nodeId();
+        this.isTiered = Boolean.parseBoolean(first.properties().get(TieringConfigs.ENABLE));
         this.current = control.create(first);
     }
 
@@ -192,6 +195,11 @@ public final class Node {
     /** Returns true if the files of the node can be read, and not only copies of its records. */
     public boolean hasFiles() {
         return control.capabilities().contains(Capability.FILES);
+    }
+
+    /** Returns true if the node has tiered storage, and the backend can inspect it. */
+    public boolean hasTiers() {
+        return isTiered && control.capabilities().contains(Capability.TIERED_STORAGE);
     }
 
     /** Returns how long a start, a shutdown or an answer of the node may take. */

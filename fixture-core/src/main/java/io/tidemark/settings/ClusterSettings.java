@@ -9,6 +9,7 @@ import io.tidemark.broker.acl.Permission;
 import io.tidemark.broker.acl.ResourceType;
 import io.tidemark.broker.acl.StandardAuthorizer;
 import io.tidemark.broker.config.BrokerConfigs;
+import io.tidemark.broker.config.TieringConfigs;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.security.Security;
 import io.tidemark.security.SecuritySpec;
@@ -424,6 +425,9 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
                             + settingsOfNodes() + ": run it on another backend");
         }
         SortedMap<String, String> all = FixtureDefaults.forBrokers(brokers);
+        if (Boolean.parseBoolean(config.get(TieringConfigs.ENABLE))) {
+            all.putAll(FixtureDefaults.forTieredStorage(brokers));
+        }
         all.putAll(backend.defaults());
         all.putAll(config);
         if (!features.isEmpty()) {

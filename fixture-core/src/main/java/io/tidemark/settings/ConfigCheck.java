@@ -44,7 +44,7 @@ final class ConfigCheck {
                     + "] is set by the fixture; use brokers(), controllers(), combined(), listeners() or"
                     + " directory() instead");
         }
-        if (name.startsWith(PluginConfigs.SETTING_PREFIX)) {
+        if (PluginConfigs.isSetting(name)) {
             return;
         }
         Matcher ofListener = OF_LISTENER.matcher(name);

@@ -1,6 +1,8 @@
 package io.tidemark.settings;
 
 import io.tidemark.Cluster;
+import io.tidemark.broker.config.TieringConfigs;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -69,5 +71,20 @@ public final class FixtureDefaults {
         // The answer to a fetch is sent in fewer pieces.
         values.put("socket.send.buffer.bytes", "1048576");
         return values;
+    }
+
+    /** Returns the further default values for a cluster with tiered storage. */
+    static Map<String, String> forTieredStorage(int brokers) {
+        String topic = "rlmm.config.remote.log.metadata.topic.";
+        return Map.of(
+                TieringConfigs.TASK_INTERVAL_MS,
+                "100",
+                topic + "num.partitions",
+                "1",
+                topic + "replication.factor",
+                Integer.toString(Math.min(3, brokers)),
+                // With two brokers, segments are still copied while one of them is down.
+                topic + "min.isr",
+                brokers < 3 ? "1" : "2");
     }
 }

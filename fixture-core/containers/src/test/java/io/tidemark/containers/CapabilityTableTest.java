@@ -83,6 +83,7 @@ class CapabilityTableTest {
             case ADVANCE_CLOCK -> "advance the clock";
             case SKEW_CLOCK -> "make the clock of one node wrong";
             case RECORD -> "save a recording of the cluster";
+            case TIERED_STORAGE -> "see and move tiered segments, cause faults of the remote store";
             case REPLACE_CONTROLLERS -> "remove the last of the first controllers";
         };
     }

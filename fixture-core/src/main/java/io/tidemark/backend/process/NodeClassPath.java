@@ -47,7 +47,9 @@ final class NodeClassPath {
 
     /** A class of each jar with Kafka's interfaces for plugins. */
     static final List<String> PLUGIN_INTERFACES = List.of(
-            "org.apache.kafka.common.Configurable", "org.apache.kafka.coordinator.group.api.assignor.GroupSpec");
+            "org.apache.kafka.common.Configurable",
+            "org.apache.kafka.coordinator.group.api.assignor.GroupSpec",
+            "org.apache.kafka.server.log.remote.storage.RemoteStorageManager");
 
     private NodeClassPath() {}
 

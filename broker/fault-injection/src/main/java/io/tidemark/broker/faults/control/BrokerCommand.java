@@ -6,9 +6,11 @@ import io.tidemark.broker.faults.network.ClientActivity;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.types.Metric;
 import io.tidemark.broker.types.ShareDeliveries;
+import io.tidemark.broker.types.TierSnapshot;
 import io.tidemark.broker.types.TopicPartition;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
@@ -92,6 +94,23 @@ public sealed interface BrokerCommand<R> extends NodeCommand<R> {
             CompletableFuture<Void> done = new CompletableFuture<>();
             done.complete(null);
             return done;
+        }
+    }
+
+    /** Moves records of a tiered replica, and replies where they are; see {@link ControlledNode#moveTiers}. */
+    record MoveTiers(TopicPartition partition, long copyBelow, long evictBelow)
+            implements BrokerCommand<Optional<TierSnapshot>> {
+        @Override
+        public CompletableFuture<Optional<TierSnapshot>> runOn(ControlledNode node) {
+            return node.moveTiers(partition, copyBelow, evictBelow);
+        }
+    }
+
+    /** Reads batches from remote storage, beginning with the one that has an offset. Faults do not apply. */
+    record ReadRemote(TopicPartition partition, long offset) implements BrokerCommand<ByteBuffer> {
+        @Override
+        public CompletableFuture<ByteBuffer> runOn(ControlledNode node) {
+            return node.readRemote(partition, offset);
         }
     }
 }

@@ -5,9 +5,11 @@ import io.tidemark.broker.disk.PageResidency;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.types.Metric;
 import io.tidemark.broker.types.ShareDeliveries;
+import io.tidemark.broker.types.TierSnapshot;
 import io.tidemark.broker.types.TopicPartition;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
@@ -51,4 +53,22 @@ public interface ControlledNode {
 
     /** Informs the node that another node has crashed, so that it need not wait for a timeout. */
     void onPeerCrash(int nodeId);
+
+    /**
+     * Moves records of a tiered replica as far as that is possible now. Only Tidemark's own brokers can.
+     *
+     * @param copyBelow the records below this offset are to be copied; 0 for none
+     * @param evictBelow the copied records below this offset are to leave the local disk; 0 for none
+     * @return where the records are; empty if the node has no such replica, or its topic is not tiered
+     */
+    default CompletableFuture<Optional<TierSnapshot>> moveTiers(
+            TopicPartition partition, long copyBelow, long evictBelow) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("This node cannot move segments"));
+    }
+
+    /** Returns remote batches from the one with an offset on. Only Tidemark's own brokers can. */
+    default CompletableFuture<ByteBuffer> readRemote(TopicPartition partition, long offset) {
+        return CompletableFuture.failedFuture(
+                new UnsupportedOperationException("This node cannot show remote segments"));
+    }
 }

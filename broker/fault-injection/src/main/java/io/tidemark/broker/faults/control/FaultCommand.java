@@ -1,6 +1,7 @@
 package io.tidemark.broker.faults.control;
 
 import io.tidemark.broker.faults.disk.DiskFault;
+import io.tidemark.broker.faults.disk.RemoteFault;
 import io.tidemark.broker.faults.network.LinkScope;
 import io.tidemark.broker.faults.request.RequestFaultSpec;
 import java.util.Set;
@@ -146,6 +147,24 @@ public sealed interface FaultCommand extends NodeCommand<Void> {
         @Override
         public CompletableFuture<Void> applyTo(NodeFaults faults) {
             faults.setClock(wallOffsetMs, pushedMs);
+            return done();
+        }
+    }
+
+    /** Applies a fault to the node's calls to the remote store. */
+    record InjectRemoteFault(long faultId, RemoteFault fault) implements FaultCommand {
+        @Override
+        public CompletableFuture<Void> applyTo(NodeFaults faults) {
+            faults.remote().put(faultId, fault);
+            return done();
+        }
+    }
+
+    /** Ends a fault of the remote store. The calls that it holds continue. */
+    record HealRemoteFault(long faultId) implements FaultCommand {
+        @Override
+        public CompletableFuture<Void> applyTo(NodeFaults faults) {
+            faults.remote().remove(faultId);
             return done();
         }
     }

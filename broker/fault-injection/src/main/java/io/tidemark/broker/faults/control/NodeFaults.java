@@ -1,6 +1,9 @@
 package io.tidemark.broker.faults.control;
 
+import io.tidemark.broker.disk.RemoteAccess;
 import io.tidemark.broker.faults.disk.DiskFaults;
+import io.tidemark.broker.faults.disk.RemoteFault;
+import io.tidemark.broker.faults.event.NodeEvent;
 import io.tidemark.broker.faults.event.NodeEvent.ClientRefused;
 import io.tidemark.broker.faults.event.NodeEvent.DiskFaultTriggered;
 import io.tidemark.broker.faults.event.NodeEvent.LineLogged;
@@ -22,6 +25,7 @@ import io.tidemark.broker.types.Uuid;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +42,7 @@ public final class NodeFaults {
     private final DiskFaults disk;
     private final LinkFaults links = new LinkFaults();
     private final Map<Long, LinkFaults.Hold> holds = new ConcurrentHashMap<>();
+    private final Map<Long, RemoteFault> remote = new ConcurrentSkipListMap<>();
     private final NodeRequestFaults requests;
     private final NodeListener listener;
 
@@ -106,6 +111,25 @@ public final class NodeFaults {
      */
     public Network linksFrom(int otherId, NodeHost real, int connectTimeoutMs) {
         return links.on(otherId, real, connectTimeoutMs).network();
+    }
+
+    /** Applies the faults of the remote store to a call, in the order of their ids; see {@link RemoteAccess#decide}. */
+    public RemoteAccess.Decision decideRemote(RemoteAccess.Call call, long waitedMs) {
+        for (Map.Entry<Long, RemoteFault> fault : remote.entrySet()) {
+            RemoteAccess.Decision decision = fault.getValue().decide(call, waitedMs);
+            if (decision != RemoteAccess.Decision.PASS) {
+                if (waitedMs == 0 || decision != RemoteAccess.Decision.HOLD) {
+                    listener.onEvent(new NodeEvent.RemoteFaultTriggered(fault.getKey()));
+                }
+                return decision;
+            }
+        }
+        return RemoteAccess.Decision.PASS;
+    }
+
+    /** Returns the faults of the remote store by their ids. */
+    Map<Long, RemoteFault> remote() {
+        return remote;
     }
 
     NodeRequestFaults requests() {

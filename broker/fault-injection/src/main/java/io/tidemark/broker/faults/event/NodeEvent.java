@@ -110,4 +110,7 @@ public sealed interface NodeEvent {
             boolean isRequest,
             ByteBuffer body)
             implements NodeEvent {}
+
+    /** A call to the remote store has failed or was delayed because of the fault with this id. */
+    record RemoteFaultTriggered(long faultId) implements NodeEvent {}
 }

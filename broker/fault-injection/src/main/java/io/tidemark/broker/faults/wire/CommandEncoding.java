@@ -15,16 +15,20 @@ import io.tidemark.broker.faults.control.BrokerCommand.AppendUnverified;
 import io.tidemark.broker.faults.control.BrokerCommand.CallApi;
 import io.tidemark.broker.faults.control.BrokerCommand.ControlPageCache;
 import io.tidemark.broker.faults.control.BrokerCommand.InspectShareGroup;
+import io.tidemark.broker.faults.control.BrokerCommand.MoveTiers;
 import io.tidemark.broker.faults.control.BrokerCommand.NoticeCrash;
 import io.tidemark.broker.faults.control.BrokerCommand.ReadMetrics;
+import io.tidemark.broker.faults.control.BrokerCommand.ReadRemote;
 import io.tidemark.broker.faults.control.BrokerCommand.TakeSnapshot;
 import io.tidemark.broker.faults.control.BrokerCommand.WatchClients;
 import io.tidemark.broker.faults.control.CallVersions;
 import io.tidemark.broker.faults.control.FaultCommand.DeclareRequestFault;
 import io.tidemark.broker.faults.control.FaultCommand.HealDisk;
+import io.tidemark.broker.faults.control.FaultCommand.HealRemoteFault;
 import io.tidemark.broker.faults.control.FaultCommand.HealRequestFault;
 import io.tidemark.broker.faults.control.FaultCommand.HoldLinks;
 import io.tidemark.broker.faults.control.FaultCommand.InjectDiskFault;
+import io.tidemark.broker.faults.control.FaultCommand.InjectRemoteFault;
 import io.tidemark.broker.faults.control.FaultCommand.IntroduceNode;
 import io.tidemark.broker.faults.control.FaultCommand.RefuseConnections;
 import io.tidemark.broker.faults.control.FaultCommand.ReleaseLinks;
@@ -174,6 +178,32 @@ public final class CommandEncoding {
                             in -> new InjectDiskFault(LONG.read(in), DISK_FAULT.read(in))),
                     variant(new HealDisk(), HealDisk.class),
                     variant(
+                            MoveTiers.class,
+                            (out, move) -> {
+                                TOPIC_PARTITION.write(out, move.partition());
+                                out.writeLong(move.copyBelow());
+                                out.writeLong(move.evictBelow());
+                            },
+                            in -> new MoveTiers(TOPIC_PARTITION.read(in), LONG.read(in), LONG.read(in))),
+                    variant(
+                            ReadRemote.class,
+                            (out, read) -> {
+                                TOPIC_PARTITION.write(out, read.partition());
+                                out.writeLong(read.offset());
+                            },
+                            in -> new ReadRemote(TOPIC_PARTITION.read(in), LONG.read(in))),
+                    variant(
+                            InjectRemoteFault.class,
+                            (out, inject) -> {
+                                out.writeLong(inject.faultId());
+                                TieringEncoding.FAULT.write(out, inject.fault());
+                            },
+                            in -> new InjectRemoteFault(LONG.read(in), TieringEncoding.FAULT.read(in))),
+                    variant(
+                            HealRemoteFault.class,
+                            (out, heal) -> out.writeLong(heal.faultId()),
+                            in -> new HealRemoteFault(LONG.read(in))),
+                    variant(
                             SkewClock.class,
                             (out, skew) -> out.writeLong(skew.aheadMs()),
                             in -> new SkewClock(LONG.read(in))),
@@ -207,7 +237,11 @@ public final class CommandEncoding {
             AppendUnverified.class,
             LONG,
             InspectShareGroup.class,
-            ReportEncoding.SHARE_DELIVERIES);
+            ReportEncoding.SHARE_DELIVERIES,
+            MoveTiers.class,
+            TieringEncoding.SNAPSHOT,
+            ReadRemote.class,
+            BYTES);
 
     /** The reply of a command that is only confirmed. */
     public static final Encoding<Void> CONFIRMATION = Encoding.of((out, nothing) -> {}, in -> null);

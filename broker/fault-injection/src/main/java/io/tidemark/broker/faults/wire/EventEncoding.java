@@ -18,6 +18,7 @@ import io.tidemark.broker.faults.event.NodeEvent.LinkFaultTriggered;
 import io.tidemark.broker.faults.event.NodeEvent.MessageObserved;
 import io.tidemark.broker.faults.event.NodeEvent.MetricsPushed;
 import io.tidemark.broker.faults.event.NodeEvent.NodeFailed;
+import io.tidemark.broker.faults.event.NodeEvent.RemoteFaultTriggered;
 import io.tidemark.broker.faults.event.NodeEvent.ReplicaChanged;
 import io.tidemark.broker.faults.event.NodeEvent.RequestFaultTriggered;
 import io.tidemark.broker.protocol.ApiKey;
@@ -104,6 +105,10 @@ public final class EventEncoding {
                                 TEXT.write(out, triggered.purpose());
                             },
                             in -> new LinkFaultTriggered(LONG.read(in), INT.read(in), INT.read(in), TEXT.read(in))),
+                    variant(
+                            RemoteFaultTriggered.class,
+                            (out, triggered) -> out.writeLong(triggered.faultId()),
+                            in -> new RemoteFaultTriggered(LONG.read(in))),
                     variant(
                             DiskFaultTriggered.class,
                             (out, triggered) -> {

@@ -6,20 +6,26 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.buffer.Unpooled;
 import io.tidemark.broker.disk.PageCacheAction;
 import io.tidemark.broker.disk.PageResidency;
+import io.tidemark.broker.disk.RemoteAccess;
 import io.tidemark.broker.faults.control.BrokerCommand;
 import io.tidemark.broker.faults.control.BrokerCommand.AppendUnverified;
 import io.tidemark.broker.faults.control.BrokerCommand.CallApi;
 import io.tidemark.broker.faults.control.BrokerCommand.ControlPageCache;
 import io.tidemark.broker.faults.control.BrokerCommand.InspectShareGroup;
+import io.tidemark.broker.faults.control.BrokerCommand.MoveTiers;
 import io.tidemark.broker.faults.control.BrokerCommand.NoticeCrash;
 import io.tidemark.broker.faults.control.BrokerCommand.ReadMetrics;
+import io.tidemark.broker.faults.control.BrokerCommand.ReadRemote;
 import io.tidemark.broker.faults.control.BrokerCommand.TakeSnapshot;
 import io.tidemark.broker.faults.control.BrokerCommand.WatchClients;
 import io.tidemark.broker.faults.control.FaultCommand;
+import io.tidemark.broker.faults.control.FaultCommand.HealRemoteFault;
+import io.tidemark.broker.faults.control.FaultCommand.InjectRemoteFault;
 import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.NodeCommand;
 import io.tidemark.broker.faults.control.NodeReport;
 import io.tidemark.broker.faults.disk.DiskFault;
+import io.tidemark.broker.faults.disk.RemoteFault;
 import io.tidemark.broker.faults.event.NodeEvent;
 import io.tidemark.broker.faults.network.ClientActivity;
 import io.tidemark.broker.faults.network.ClientActivity.Fetched;
@@ -110,6 +116,12 @@ class WireEncodingTest {
                 new ControlPageCache(ORDERS, PageCacheAction.DROP),
                 new AppendUnverified(ORDERS, ByteBuffer.wrap(new byte[] {1, 2, 3})),
                 new InspectShareGroup("workers", true),
+                new MoveTiers(new TopicPartition("orders", 1), 7, 5),
+                new ReadRemote(new TopicPartition("orders", 1), 3),
+                new InjectRemoteFault(1, new RemoteFault.Failing(Set.of(RemoteAccess.Operation.COPY))),
+                new InjectRemoteFault(2, new RemoteFault.Slow(50)),
+                new InjectRemoteFault(3, new RemoteFault.LostCopy(new TopicPartition("orders", 1), 4)),
+                new HealRemoteFault(3),
                 new NoticeCrash(2),
                 new FaultCommand.HealRequestFault(8),
                 new FaultCommand.ReleaseRequest(8, 9),
@@ -145,6 +157,7 @@ class WireEncodingTest {
                 new NodeEvent.MetricsPushed("shop", ByteBuffer.wrap(new byte[] {1, 2, 3})),
                 new NodeEvent.RequestFaultTriggered(6, 1, "PRODUCE", (short) 13, "shop", "topic orders"),
                 new NodeEvent.LinkFaultTriggered(4, 1, -1, "fetch"),
+                new NodeEvent.RemoteFaultTriggered(3),
                 new NodeEvent.DiskFaultTriggered("full", "WRITE of orders-0/0.log"),
                 new NodeEvent.NodeFailed());
     }
