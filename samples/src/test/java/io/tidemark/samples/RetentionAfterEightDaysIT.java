@@ -57,7 +57,7 @@ class RetentionAfterEightDaysIT {
         story.tell("The contracts are still there.").end();
     }
 
-    private static String firstRead(Consumer<String, String> consumer) {
+    static String firstRead(Consumer<String, String> consumer) {
         long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
         while (System.nanoTime() < deadline) {
             for (var read : consumer.poll(Duration.ofMillis(100))) {
