@@ -90,6 +90,9 @@ class UnusedFeaturesTest {
     @ValueSource(
             strings = {
                 "io.tidemark.ClusterHabits",
+                "io.tidemark.TieredStorage",
+                "io.tidemark.broker.log.remote",
+                "io.tidemark.broker.tiering",
                 "io.tidemark.chaos.exactlyonce",
                 "io.tidemark.chaos.gateway",
                 "io.tidemark.clients.time",

@@ -58,7 +58,6 @@ public record RemoteSegment(
      *
      * @param customMetadata the bytes that the store has returned for the copy, or null
      */
-    @SuppressWarnings("ArrayRecordComponent") // the bytes are only passed on
     public record Status(State state, int brokerId, long timestampMs, byte @Nullable [] customMetadata) {}
 
     public State state() {
