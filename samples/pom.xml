@@ -53,6 +53,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- UnusedFeaturesTest shows that it costs a plain test nothing. -->
+      <groupId>io.tidemark</groupId>
+      <artifactId>tidemark-connect</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.tidemark</groupId>
       <artifactId>tidemark-chaos</artifactId>
       <scope>test</scope>

@@ -96,10 +96,13 @@ class UnusedFeaturesTest {
                 "io.tidemark.chaos.exactlyonce",
                 "io.tidemark.chaos.gateway",
                 "io.tidemark.clients.time",
+                "io.tidemark.connect",
                 "io.tidemark.junit5.repeat",
                 "io.tidemark.nearmiss",
                 "io.tidemark.quiet",
                 "io.tidemark.recording",
+                "io.tidemark.registry",
+                "org.apache.avro",
                 "org.objectweb.asm"
             })
     void noClassOfAFeatureIsLoadedExceptTheProviderOfItsParameters(String prefix) {
