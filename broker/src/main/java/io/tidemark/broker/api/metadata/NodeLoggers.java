@@ -47,6 +47,7 @@ public final class NodeLoggers {
             BROKER + ".record",
             BROKER + ".replication",
             BROKER + ".share.deadletter",
+            BROKER + ".tiering",
             BROKER + ".transaction.markers");
 
     private static final byte SOURCE = 6;
