@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulates many clusters with faults, each from its own seed, and checks that every invariant holds. */
@@ -43,6 +44,17 @@ class ClusterSimulationTest {
 
         assertThat(outcome.isSound()).as(outcome.report()).isTrue();
         assertThat(outcome.report()).containsPattern("[1-9][0-9]+ remote batches");
+    }
+
+    @ParameterizedTest(name = "{1}")
+    @CsvSource({
+        "-334, a late commit for a revoked partition",
+        "-414, a lost answer with the assignment of a share member"
+    })
+    void whatKafkaAllowsIsNoViolation(long seed, String what) {
+        ClusterSimulation.Outcome outcome = new ClusterSimulation(seed).run();
+
+        assertThat(outcome.isSound()).as("%s: %s", what, outcome.report()).isTrue();
     }
 
     @Test

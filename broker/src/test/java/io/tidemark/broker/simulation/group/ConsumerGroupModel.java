@@ -7,8 +7,10 @@ import io.tidemark.broker.protocol.group.StreamsGroupCurrentMemberAssignmentValu
 import io.tidemark.broker.protocol.group.StreamsGroupCurrentMemberAssignmentValue.TaskIds;
 import io.tidemark.broker.simulation.world.InvariantViolation;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,7 @@ final class ConsumerGroupModel {
     private static final int FIRST_TARGET_EPOCH = 1;
 
     private final String id;
+    private final Set<Ownership> everOwned = new HashSet<>();
     private final Map<String, Member> members = new TreeMap<>();
     private int epoch = -1;
     private int targetEpoch = -1;
@@ -136,6 +139,8 @@ final class ConsumerGroupModel {
         return wasEmpty;
     }
 
+    private record Ownership(String memberId, int memberEpoch, Slot slot) {}
+
     /** Checks the group after all records of a batch. */
     void check() {
         wasEmpty = members.isEmpty();
@@ -147,6 +152,7 @@ final class ConsumerGroupModel {
                     "member " + memberId + " has epoch " + member.epoch + " of assignment " + targetEpoch);
             for (Map<Slot, Integer> slots : List.of(member.assigned, member.revoking)) {
                 for (Slot slot : slots.keySet()) {
+                    everOwned.add(new Ownership(memberId, member.epoch, slot));
                     String other = owners.put(slot, memberId);
                     require(other == null, "INV-69", slot + " belongs to " + other + " and to " + memberId);
                 }
@@ -166,8 +172,14 @@ final class ConsumerGroupModel {
             since = member.ownedSince(new Slot(topic.name(), partition));
         }
         boolean mayCommit = member != null && since != null && since <= memberEpoch && memberEpoch <= member.epoch;
+        // Kafka does not look at the partitions of a commit in the member's current epoch. A member that revokes
+        // partitions in two steps keeps its epoch, so a late commit for those of the first step is accepted.
+        boolean isLate = member != null
+                && memberEpoch == member.epoch
+                && (everOwned.contains(new Ownership(memberId, memberEpoch, slot))
+                        || everOwned.contains(new Ownership(memberId, memberEpoch, new Slot(topic.name(), partition))));
         require(
-                mayCommit,
+                mayCommit || isLate,
                 "INV-57",
                 "offsets of " + slot + " were committed by " + memberId + " in epoch " + memberEpoch + ", which is now "
                         + member);

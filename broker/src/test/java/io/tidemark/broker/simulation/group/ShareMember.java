@@ -30,6 +30,9 @@ final class ShareMember extends GroupMember {
     private final Map<Integer, ShareReader> readers = new TreeMap<>();
     private int epoch;
 
+    /** A real consumer sends its subscription again after a failed heartbeat, and so gets an assignment that it missed. */
+    private boolean isAnswerMissing;
+
     ShareMember(Terms terms, SimulatedMachine machine) {
         super(terms, machine, null);
     }
@@ -55,11 +58,13 @@ final class ShareMember extends GroupMember {
     }
 
     private ShareGroupHeartbeatRequest request(int memberEpoch) {
+        boolean isWhole = memberEpoch == JOIN || (isAnswerMissing && memberEpoch != LEAVE);
+        isAnswerMissing = true;
         return new ShareGroupHeartbeatRequest()
                 .setGroupId(groupId)
                 .setMemberId(memberId)
                 .setMemberEpoch(memberEpoch)
-                .setSubscribedTopicNames(memberEpoch == JOIN ? new ArrayList<>(topics) : null);
+                .setSubscribedTopicNames(isWhole ? new ArrayList<>(topics) : null);
     }
 
     private static ErrorCode errorOf(ApiMessage response) {
@@ -91,6 +96,7 @@ final class ShareMember extends GroupMember {
             groupOracle.onUnexpected(
                     machine.id(), "[INV-56] The epoch of " + this + " goes back to " + response.memberEpoch());
         }
+        isAnswerMissing = false;
         epoch = response.memberEpoch();
         ShareGroupHeartbeatResponse.Assignment assignment = response.assignment();
         if (assignment != null) {
