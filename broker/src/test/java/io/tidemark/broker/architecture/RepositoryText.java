@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
 /** Rules on the text of the repository's files, for what their bytecode does not show. */
 final class RepositoryText {
     /** Folders that builds, Git and editors write. */
-    private static final Set<String> SKIPPED_FOLDERS = Set.of("target", ".git", ".idea", ".vscode", ".settings");
+    private static final Set<String> SKIPPED_FOLDERS =
+            Set.of("target", "node_modules", ".git", ".idea", ".vscode", ".settings");
 
     /** A pattern that no line of the given files may match, with the reason. */
     record TextBan(String name, Pattern pattern, String reason, Predicate<Path> files) {
