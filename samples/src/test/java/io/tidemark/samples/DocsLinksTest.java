@@ -13,12 +13,41 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every relative link of the documents leads to a file that exists and, after a {@code #}, to a heading in it. */
+/**
+ * Every relative link of the documents leads to a file that exists and, after a {@code #}, to a heading in it. The list
+ * of pages, from which the site and {@code llms.txt} are derived, links to every page.
+ */
 class DocsLinksTest {
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^```.*?^```$");
     private static final Pattern CODE = Pattern.compile("`[^`]*`");
     private static final Pattern LINK = Pattern.compile("\\[[^]]*]\\(([^)\\s]+)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#{1,6} (.+)$");
+    private static final Pattern ENTRY = Pattern.compile("(?m)^- \\[.+?]\\((\\S+\\.md)\\): .+$");
+    private static final Path LIST = Path.of("docs", "README.md");
+
+    @Test
+    void theListHasEveryPageOnce() throws IOException {
+        List<Path> pages = new ArrayList<>(DocsTest.pages());
+        pages.removeAll(List.of(LIST, DocsTest.ROOT.resolve("README.md")));
+
+        assertThat(ENTRY.matcher(Files.readString(LIST)).results().map(entry -> LIST.resolveSibling(entry.group(1))))
+                .as("the pages in %s; add a line \"- [Title](page.md): content\" there", LIST)
+                .containsOnlyOnceElementsOf(pages);
+    }
+
+    @Test
+    void llmsTxtIsTheListWithLinksFromTheRoot() throws IOException {
+        Path file = DocsTest.ROOT.resolve("llms.txt");
+        String expected =
+                Files.readString(LIST).replace("](", "](samples/docs/").replace("samples/docs/../../", "");
+        if (Boolean.getBoolean("tidemark.golden.write")) {
+            Files.writeString(file, expected);
+        }
+
+        assertThat(file)
+                .as("run this test with -Dtidemark.golden.write=true to derive it from %s", LIST)
+                .hasContent(expected);
+    }
 
     @Test
     void everyRelativeLinkLeadsToAFileAndAHeading() throws IOException {
