@@ -9,7 +9,7 @@
  *       time. {@code @KillEverywhere} does this for a test method.
  * </ul>
  *
- * <p>Both reach the cluster through {@link io.tidemark.chaos.gateway gateways}, which cut the connections of an instance
+ * <p>Both reach the cluster through gateways, which cut the connections of an instance
  * at one of its requests, so that nothing which it does while it closes reaches a broker.
  *
  * <p>{@link io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict} is computed at the end from the output at both isolation

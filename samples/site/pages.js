@@ -1,0 +1,68 @@
+// The pages of the site: the README, the list in samples/docs/README.md, and every file that these link to.
+// A file is named by its path from the root of the repository.
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+export const LIST = 'samples/docs/README.md';
+
+export const read = (file) => readFileSync(join(ROOT, file), 'utf8');
+export const isCopied = (file) => /\.(png|svg|gif|jpg)$|^llms\.txt$/.test(file);
+const isFolder = (file) => statSync(join(ROOT, file)).isDirectory();
+
+/** The groups of the list, each with its title and its pages. */
+export const groups = read(LIST).split(/^## /m).slice(1).map((text) => ({
+  title: text.split('\n')[0],
+  pages: [...text.matchAll(/^- \[(.+?)]\((\S+)\):/gm)].map(([, title, link]) => ({ title, file: linkedFile(LIST, link) })),
+}));
+
+/** Returns the file that a link leads to, or null if it stays on the page or leaves the site. */
+export function linkedFile(from, link) {
+  if (/^(#|[a-z]+:)/.test(link)) return null;
+  const file = posix.join(posix.dirname(from), link.split('#')[0]).replace(/\/$/, '');
+  if (file.startsWith('..') || !existsSync(join(ROOT, file))) {
+    throw new Error(`${from} links to [${link}], which is not in the repository. Correct the link.`);
+  }
+  return file;
+}
+
+/** Returns the path of a file in the site. No name begins with a dot, because many servers hide such files. */
+export function address(file) {
+  if (isCopied(file)) return file;
+  const path = file.endsWith('.md') ? file.replace(/README\.md$/, 'index.md').replace(/md$/, 'html') : `source/${file}.html`;
+  return path.replace(/(^|\/)\./g, '$1dot-');
+}
+
+/** Returns a file as Markdown: a page as it is, source code in a block, and a folder as a list of its files. */
+export function markdown(file) {
+  if (file.endsWith('.md')) return read(file);
+  const name = posix.basename(file);
+  const head = `# ${name}\n\nThis is \`${file}\` in the repository.\n\n`;
+  if (isFolder(file)) return head + filesIn(file).map((path) => `- [${path}](${name}/${path})\n`).join('');
+  const language = /\.(java|js|json|xml|yml|kts?)$/.exec(file)?.[1] ?? 'text';
+  return `${head}~~~~~~${language}\n${read(file).trimEnd()}\n~~~~~~\n`;
+}
+
+function filesIn(folder) {
+  return readdirSync(join(ROOT, folder))
+    .filter((name) => !/^(\..*|target|build|node_modules|package-lock\.json|package-info\.java)$/.test(name))
+    .flatMap((name) => (isFolder(`${folder}/${name}`) ? filesIn(`${folder}/${name}`).map((path) => `${name}/${path}`) : name));
+}
+
+/** Returns the tokens of markdown-it that are links or pictures, each with the attribute that has its target. */
+export function links(tokens) {
+  return tokens.flatMap((token) => token.children ?? [])
+    .flatMap((token) => ['href', 'src'].filter((name) => token.attrGet(name)).map((name) => [token, name]));
+}
+
+/** Returns all files that can be reached from the README. */
+export function reachableFiles(parser) {
+  const files = new Set(['README.md', LIST]);
+  for (const file of files) {
+    for (const [token, name] of isCopied(file) ? [] : links(parser.parse(markdown(file), {}))) {
+      files.add(linkedFile(file, token.attrGet(name)) ?? file);
+    }
+  }
+  return [...files];
+}
