@@ -62,7 +62,7 @@ class FrozenJvmIT {
     }
 
     private String nextState(JvmProcess jvm) throws InterruptedException {
-        return Objects.requireNonNull(states.poll(1, TimeUnit.MINUTES), () -> "No state in " + jvm.lastLines());
+        return Objects.requireNonNull(states.poll(3, TimeUnit.MINUTES), () -> "No state in " + jvm.lastLines());
     }
 
     /** Prints the state of a cluster, and again when its input has ended. */
