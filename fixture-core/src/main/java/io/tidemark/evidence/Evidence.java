@@ -50,7 +50,7 @@ public record Evidence(
         List<ReplicaHistory> histories,
         SortedSet<String> clients,
         String failure) {
-    private static final int MOST_RECORDS = 2_000;
+    static final int MOST_RECORDS = 2_000;
     private static final int LAST_EVENTS = 8;
 
     private static final Set<Kind> TELLING = Collections.unmodifiableSet(EnumSet.of(

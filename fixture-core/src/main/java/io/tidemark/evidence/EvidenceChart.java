@@ -1,31 +1,36 @@
 package io.tidemark.evidence;
 
+import io.tidemark.html.Html;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaHistory.Moment;
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TimelineEvent.Kind;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Draws the chart of an evidence page. Faults and rebalances are vertical marks across the whole chart. Below their
  * labels there is one row for each transactional id, one for triggered faults, one for client connections and one for
- * warnings of the nodes. Then follows a {@link Lane} for each partition, starting with those that have problems.
+ * warnings of the nodes. Then follows a {@link Lane} for each partition.
  */
 final class EvidenceChart {
-    private static final int LEFT = 130;
-    private static final int WIDTH = 800;
-    private static final int RIGHT = 260;
+    private static final int LEFT = 90;
+    private static final int WIDTH = 540;
+    private static final int RIGHT = 230;
     private static final int ROWS = 7;
     private static final int TICKS = 16;
     private static final double LETTER = 6.4;
     private static final int MOST_LANES = 20;
     private static final int MOST_IDS = 6;
-    private static final int LONGEST_ID = 20;
+    private static final int LONGEST_ID = 13;
+    private static final int LONGEST_LABEL = 60;
 
     private final Evidence evidence;
     private final long startMs;
@@ -44,25 +49,26 @@ final class EvidenceChart {
         this.scale = new TimeScale(moments);
     }
 
-    static String of(Evidence evidence) {
-        return new EvidenceChart(evidence).draw();
+    /** Returns the chart with a lane for each of the first partitions. */
+    static String of(Evidence evidence, List<PartitionState> partitions) {
+        return new EvidenceChart(evidence)
+                        .draw(partitions.stream().limit(MOST_LANES).toList())
+                + (partitions.size() > MOST_LANES
+                        ? Html.element("p", "note", "The chart shows the first " + MOST_LANES + " partitions.")
+                        : "");
     }
 
-    private String draw() {
-        List<PartitionState> lanes = evidence.partitions().stream()
-                .filter(partition -> !partition.topic().startsWith("__"))
-                .sorted(Comparator.comparing(EvidenceChart::isFine))
-                .limit(MOST_LANES)
-                .toList();
+    private String draw(List<PartitionState> lanes) {
         List<Mark> marks = marks();
-        int y = 13 * marks.stream().mapToInt(mark -> mark.row() + 1).max().orElse(0) + 6;
-        y = transactions(y);
+        int labelsBottom =
+                13 * marks.stream().mapToInt(mark -> mark.row() + 1).max().orElse(0);
+        int y = transactions(labelsBottom + 6);
         y = ticks("triggered", Kind.TRIGGERED, y);
         y = ticks("refused", Kind.REFUSAL, y);
         y = ticks("clients", Kind.CONNECTION, y);
         y = ticks("warnings", Kind.LOG, y) + 6;
         int bottom = y + lanes.size() * Lane.HEIGHT;
-        marks.forEach(mark -> draw(mark, bottom));
+        marks.forEach(mark -> draw(mark, labelsBottom, bottom));
         for (PartitionState partition : lanes) {
             new Lane(evidence, partition, svg, this::x, LEFT, LEFT + WIDTH).draw(y);
             y += Lane.HEIGHT;
@@ -71,19 +77,14 @@ final class EvidenceChart {
         return svg.framed(LEFT + WIDTH + RIGHT, bottom + 24);
     }
 
-    private static boolean isFine(PartitionState partition) {
-        return partition.leader().isPresent()
-                && partition.isr().size() == partition.replicas().size()
-                && partition.highWatermark().equals(partition.lastStableOffset())
-                && partition
-                        .highWatermark()
-                        .equals(partition.logEndOffset(partition.leader().getAsInt()));
-    }
-
     /** A fault or a rebalance, with the row in which its label has enough space. */
     private record Mark(TimelineEvent event, double x, int row) {
         String label() {
-            return event.subject() + " " + event.text();
+            return Html.shortened(event.subject() + " " + event.text(), LONGEST_LABEL);
+        }
+
+        double labelX() {
+            return Math.min(x + 3, LEFT + WIDTH + RIGHT - length());
         }
 
         String colour() {
@@ -95,25 +96,43 @@ final class EvidenceChart {
         }
     }
 
+    /** Places the newest labels first. A mark whose label fits in no row has the row -1. */
     private List<Mark> marks() {
-        double[] taken = new double[ROWS];
+        double[] takenFrom = new double[ROWS];
+        Arrays.fill(takenFrom, Double.MAX_VALUE);
         List<Mark> marks = new ArrayList<>();
-        for (TimelineEvent event : evidence.events()) {
+        for (int i = evidence.events().size() - 1; i >= 0; i--) {
+            TimelineEvent event = evidence.events().get(i);
             if (event.kind() == Kind.FAULT || event.kind() == Kind.GROUP) {
-                double x = x(event.timestampMs());
-                Mark mark = new Mark(event, x, freeRow(taken, x));
-                taken[mark.row()] = x + mark.length();
-                marks.add(mark);
+                Mark mark = new Mark(event, x(event.timestampMs()), -1);
+                int row = IntStream.range(0, ROWS)
+                        .filter(free -> mark.labelX() + mark.length() <= takenFrom[free])
+                        .findFirst()
+                        .orElse(-1);
+                if (row >= 0) {
+                    takenFrom[row] = mark.labelX();
+                }
+                marks.add(new Mark(event, mark.x(), row));
             }
         }
+        Collections.reverse(marks);
         return marks;
     }
 
-    private void draw(Mark mark, int bottom) {
-        int y = 12 + 13 * mark.row();
-        String style = "stroke=\"" + mark.colour() + "\" stroke-dasharray=\"4 3\"";
-        svg.line(mark.x(), y, mark.x(), bottom, style, evidence.line(mark.event()));
-        svg.text(Math.min(mark.x() + 3, LEFT + WIDTH + RIGHT - mark.length()), y, mark.colour(), mark.label());
+    /** Rows count upwards, so that the line of a mark passes to the left of the newer labels. */
+    private void draw(Mark mark, int labelsBottom, int bottom) {
+        int y = labelsBottom - 13 * mark.row();
+        String style = "stroke=\"" + mark.colour() + "\" stroke-dasharray=\"4 3\" opacity=\"0.7\"";
+        svg.line(
+                mark.x(),
+                mark.labelX() < mark.x() ? y + 2 : y - 9,
+                mark.x(),
+                bottom,
+                style,
+                evidence.line(mark.event()));
+        if (mark.row() >= 0) {
+            svg.text(mark.labelX(), y, mark.colour(), mark.label());
+        }
     }
 
     /**
@@ -130,7 +149,7 @@ final class EvidenceChart {
         int y = top;
         for (List<Span> row : rows) {
             String id = row.get(0).transactionalId();
-            svg.text(0, y + 10, Svg.ORANGE, id.length() > LONGEST_ID ? id.substring(0, LONGEST_ID - 1) + "\u2026" : id);
+            svg.text(0, y + 10, Svg.ORANGE, Html.shortened(id, LONGEST_ID));
             for (Span span : row) {
                 double from = x(span.from().timestampMs());
                 double to = span.end() == null ? LEFT + WIDTH : x(span.end().timestampMs());
@@ -139,7 +158,7 @@ final class EvidenceChart {
                         y + 1,
                         Math.max(2, to - from),
                         TICKS - 6,
-                        span.isOpen() ? Svg.ORANGE : "#f0883e88",
+                        span.isOpen() ? Svg.ORANGE : Svg.HELD,
                         evidence.line(span.last()));
             }
             if (row.get(row.size() - 1).isOpen()) {
@@ -157,7 +176,7 @@ final class EvidenceChart {
     /** Draws a row with a tick for each event of a kind, and returns the y position below it. */
     private int ticks(String name, Kind kind, int top) {
         List<TimelineEvent> events = evidence.events().stream()
-                .filter(event -> event.kind() == kind && (kind != Kind.LOG || EvidencePage.isLoud(event)))
+                .filter(event -> event.kind() == kind && (kind != Kind.LOG || EvidenceViews.isLoud(event)))
                 .toList();
         if (events.isEmpty()) {
             return top;
@@ -166,39 +185,30 @@ final class EvidenceChart {
         for (TimelineEvent event : events) {
             boolean isBad = kind == Kind.TRIGGERED
                     || kind == Kind.REFUSAL
-                    || EvidencePage.isLoud(event)
+                    || EvidenceViews.isLoud(event)
                     || event.text().contains(" is lost");
             svg.box(
                     x(event.timestampMs()) - 1,
                     top + 1,
                     2,
                     TICKS - 6,
-                    isBad ? Svg.RED : "#8c959f",
+                    isBad ? Svg.RED : Svg.PALE,
                     evidence.line(event));
         }
         return top + TICKS;
     }
 
-    /** Returns the first row whose labels end before {@code x}, or the row whose labels end first. */
-    private static int freeRow(double[] taken, double x) {
-        int best = 0;
-        for (int row = 0; row < taken.length; row++) {
-            if (taken[row] <= x) {
-                return row;
-            }
-            if (taken[row] < taken[best]) {
-                best = row;
-            }
-        }
-        return best;
-    }
-
     private void axis(int y) {
+        double free = 0;
         for (int tick = 0; tick <= 4; tick++) {
             long moment = scale.momentAt(tick / 4.0);
-            svg.text(LEFT + WIDTH * tick / 4.0, y, Svg.PALE, "+" + (moment - startMs) + " ms");
+            String label = "+" + (moment - startMs) + " ms";
+            if (x(moment) >= free) {
+                svg.text(x(moment), y, Svg.PALE, label);
+                free = x(moment) + LETTER * (label.length() + 4);
+            }
         }
-        svg.text(LEFT + WIDTH + 70, y, Svg.PALE, "(waits are cut short)");
+        svg.text(LEFT + WIDTH + 105, y, Svg.PALE, "(waits are cut short)");
     }
 
     private double x(long timestampMs) {

@@ -1,7 +1,5 @@
 package io.tidemark.evidence;
 
-import io.tidemark.state.PartitionState;
-import io.tidemark.state.ReplicaState;
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TimelineEvent.Kind;
 import java.util.ArrayList;
@@ -10,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Findings {
     private static final int MOST_REFUSALS = 5;
-
-    private static final String MIN_ISR = "min.insync.replicas=";
 
     /** A copy of the constant in {@code Clients}, because that class cannot be loaded without kafka-clients. */
     private static final String FIXTURE_CLIENTS = "tidemark-";
@@ -37,14 +32,8 @@ final class Findings {
     static List<String> of(Evidence evidence) {
         Findings findings = new Findings(evidence);
         findings.warnings();
-        for (PartitionState partition : evidence.partitions()) {
-            if (!partition.topic().startsWith("__")) {
-                findings.leader(partition);
-                findings.inSync(partition);
-                findings.notCommitted(partition);
-                findings.heldUp(partition);
-            }
-        }
+        findings.found.addAll(MissingOutput.of(evidence));
+        findings.found.addAll(PartitionFindings.of(evidence));
         findings.refusals();
         findings.groups();
         findings.clients();
@@ -84,73 +73,6 @@ final class Findings {
                     + ". If the test has an application, it does not run or uses another address: check its"
                     + " bootstrap.servers");
         }
-    }
-
-    private void leader(PartitionState partition) {
-        if (partition.leader().isEmpty()) {
-            found.add(partition.name() + " has no leader" + since(lastOf(Kind.LEADER, partition.name()))
-                    + ": no client can write to it or read from it. Its ISR is " + partition.isr());
-        }
-    }
-
-    private void inSync(PartitionState partition) {
-        List<Integer> missing = partition.replicaIds().stream()
-                .filter(id -> !partition.isr().contains(id))
-                .toList();
-        if (missing.isEmpty()) {
-            return;
-        }
-        int minIsr = minIsr(partition.topic());
-        String who = missing.stream()
-                .map(id -> "broker " + id + stateOf(partition, id))
-                .collect(Collectors.joining(" and "));
-        if (partition.isr().size() < minIsr) {
-            found.add(partition.name() + " refuses writes with acks=all"
-                    + since(lastOf(Kind.ISR, Kind.LEADER, partition.name())) + ": its ISR " + partition.isr()
-                    + " is smaller than min.insync.replicas " + minIsr + "; out of sync: " + who);
-        } else {
-            found.add(partition.name() + " is under-replicated: " + who + " out of sync, ISR " + partition.isr());
-        }
-    }
-
-    private static String stateOf(PartitionState partition, int brokerId) {
-        ReplicaState replica = partition.replica(brokerId);
-        return replica == null || replica.log() != null ? "" : " (" + replica.nodeState() + ")";
-    }
-
-    private void notCommitted(PartitionState partition) {
-        OptionalLong end = partition.leader().isPresent()
-                ? partition.logEndOffset(partition.leader().getAsInt())
-                : OptionalLong.empty();
-        OptionalLong committed = partition.highWatermark();
-        if (end.isEmpty() || committed.isEmpty() || end.getAsLong() <= committed.getAsLong()) {
-            return;
-        }
-        String behind = partition.isr().stream()
-                .filter(id -> partition.logEndOffset(id).orElse(-1) < end.getAsLong())
-                .map(id -> "broker " + id + stateOf(partition, id))
-                .collect(Collectors.joining(" and "));
-        long first = committed.getAsLong();
-        long last = end.getAsLong() - 1;
-        found.add(partition.name() + ": "
-                + (first == last ? "record " + first + " is" : "records " + first + " to " + last + " are")
-                + " in the leader's log and not committed"
-                + (behind.isEmpty() ? "" : "; in the ISR and behind: " + behind));
-    }
-
-    private void heldUp(PartitionState partition) {
-        OptionalLong stable = partition.lastStableOffset();
-        OptionalLong committed = partition.highWatermark();
-        if (stable.isEmpty() || committed.isEmpty() || stable.getAsLong() >= committed.getAsLong()) {
-            return;
-        }
-        String who = Span.in(evidence.events()).stream()
-                .filter(span -> span.isOpen() && span.partitions().contains(partition.name()))
-                .map(span -> "transaction " + span.transactionalId() + ", " + span.state() + since(span.from()))
-                .collect(Collectors.joining(" and "));
-        found.add(partition.name() + ": read_committed consumers stop at offset " + stable.getAsLong() + " of "
-                + committed.getAsLong() + ", held up by "
-                + (who.isEmpty() ? "records of a transaction that no coordinator has open" : who));
     }
 
     /**
@@ -217,47 +139,6 @@ final class Findings {
         return events.subList(Math.max(0, events.size() - 4), events.size()).stream()
                 .map(event -> event.subject() + " " + event.text() + at(event))
                 .collect(Collectors.joining("; "));
-    }
-
-    /** Returns {@code min.insync.replicas} of a topic according to the config events, or else that of the brokers. */
-    private int minIsr(String topic) {
-        String ofTopic = null;
-        String ofBrokers = null;
-        for (TimelineEvent event : evidence.events()) {
-            if (event.kind() == Kind.CONFIG && event.text().startsWith(MIN_ISR)) {
-                String value = event.text().substring(MIN_ISR.length());
-                if (event.subject().equals("topic [" + topic + "]")) {
-                    ofTopic = value;
-                } else if (event.subject().contains("default")) {
-                    ofBrokers = value;
-                }
-            }
-        }
-        // A config that was removed has the value "null".
-        return number(ofTopic, number(ofBrokers, 1));
-    }
-
-    private static int number(@Nullable String value, int otherwise) {
-        return value != null && value.matches("\\d{1,9}") ? Integer.parseInt(value) : otherwise;
-    }
-
-    private @Nullable TimelineEvent lastOf(Kind kind, String subject) {
-        return lastOf(kind, kind, subject);
-    }
-
-    private @Nullable TimelineEvent lastOf(Kind kind, Kind other, String subject) {
-        TimelineEvent last = null;
-        for (TimelineEvent event : evidence.events()) {
-            if ((event.kind() == kind || event.kind() == other)
-                    && event.subject().equals(subject)) {
-                last = event;
-            }
-        }
-        return last;
-    }
-
-    private String since(@Nullable TimelineEvent event) {
-        return event == null ? "" : " since +" + (event.timestampMs() - evidence.startMs()) + " ms";
     }
 
     private String at(TimelineEvent event) {

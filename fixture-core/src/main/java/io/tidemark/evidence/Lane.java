@@ -1,5 +1,6 @@
 package io.tidemark.evidence;
 
+import io.tidemark.html.Html;
 import io.tidemark.state.NodeState;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaHistory;
@@ -24,7 +25,7 @@ import java.util.regex.Pattern;
  * transaction.
  */
 final class Lane {
-    static final int HEIGHT = 150;
+    static final int HEIGHT = 164;
     private static final int BAR = 14;
     private static final int STRIP = 5;
     private static final int MOST_STRIPS = 5;
@@ -52,8 +53,9 @@ final class Lane {
         this.right = right;
     }
 
-    void draw(double top) {
-        svg.text(0, top + 12, Svg.INK, partition.name());
+    void draw(double above) {
+        svg.text(0, above + 12, Svg.INK, partition.name());
+        double top = above + 18;
         leaders(top);
         double below = isr(top + BAR + 3) + 4;
         plot(below, below + PLOT);
@@ -72,11 +74,11 @@ final class Lane {
                     top,
                     width,
                     BAR,
-                    isLed ? Svg.colourOf(leader.leader().getAsInt()) : Svg.RED,
+                    isLed ? Html.colourOf(leader.leader().getAsInt()) : Svg.RED,
                     evidence.line(leader));
             String name = isLed ? "broker " + leader.leader().getAsInt() + " leads" : "no leader";
-            if (width > 6.5 * name.length()) {
-                svg.text(from + 4, top + 11, isLed ? Svg.INK : "#ffffff", name);
+            if (width > 7 * name.length()) {
+                svg.text(from + 4, top + 11, Svg.PAPER, name);
             }
         }
     }
@@ -97,7 +99,7 @@ final class Lane {
                         y,
                         Math.max(1, (i + 1 < all.size() ? x(all.get(i + 1)) : right) - from),
                         STRIP - 2,
-                        isIn ? Svg.colourOf(replica.brokerId()) : Svg.RED,
+                        isIn ? Html.colourOf(replica.brokerId()) : Svg.RED,
                         "broker " + replica.brokerId() + (isIn ? " in sync" : " out of sync") + ": "
                                 + evidence.line(all.get(i)));
             }
@@ -132,8 +134,8 @@ final class Lane {
         svg.text(left - 44, top + 8, Svg.PALE, Long.toString(last));
         svg.text(left - 44, bottom, Svg.PALE, Long.toString((long) base));
         List<Moment> led = led();
-        between(led, Moment::highWatermark, Moment::logEndOffset, y, "#ff818266", "not committed");
-        between(led, Moment::lastStableOffset, Moment::highWatermark, y, "#f0883e66", "held up by a transaction");
+        between(led, Moment::highWatermark, Moment::logEndOffset, y, Svg.UNCOMMITTED, "not committed");
+        between(led, Moment::lastStableOffset, Moment::highWatermark, y, Svg.HELD, "held up by a transaction");
         for (ReplicaHistory history : histories) {
             double until = untilOf(history);
             curve(
@@ -141,7 +143,7 @@ final class Lane {
                     Moment::logEndOffset,
                     y,
                     until,
-                    "stroke=\"" + Svg.colourOf(history.brokerId()) + "\" stroke-width=\"3\"",
+                    "stroke=\"" + Html.colourOf(history.brokerId()) + "\" stroke-width=\"3\"",
                     "log end on broker " + history.brokerId());
         }
         curve(
@@ -256,7 +258,8 @@ final class Lane {
                         Math.max(0.5, to - from),
                         Math.max(LEAST, y.applyAsDouble(low) - y.applyAsDouble(high)),
                         colour,
-                        "offsets " + low + " to " + (high - 1) + ": " + title);
+                        "+" + (moment.timestampMs() - evidence.startMs()) + " ms  " + partition.name() + ", offsets "
+                                + low + " to " + (high - 1) + ": " + title);
             }
         }
     }
@@ -275,7 +278,7 @@ final class Lane {
         svg.text(at, y, Svg.INK, "ISR " + partition.isr());
         for (ReplicaState replica : partition.replicas()) {
             y += 15;
-            svg.box(at, y - 9, 9, 9, Svg.colourOf(replica.brokerId()), "");
+            svg.box(at, y - 9, 9, 9, Html.colourOf(replica.brokerId()), "");
             boolean isIn = partition.isr().contains(replica.brokerId());
             String log = replica.log() == null
                     ? replica.nodeState().toString()

@@ -1,25 +1,26 @@
 package io.tidemark.evidence;
 
-import static io.tidemark.evidence.EvidencePage.escaped;
+import static io.tidemark.html.Html.escaped;
 
+import io.tidemark.html.Html;
+import java.util.LinkedHashSet;
 import java.util.Locale;
+import java.util.Set;
 
 /** Writes the shapes of a chart as SVG. Not thread-safe. */
 final class Svg {
-    static final String INK = "#1b1f24";
-    static final String PALE = "#57606a";
-    static final String RED = "#cf222e";
-    static final String GREY = "#d0d7de";
-    static final String ORANGE = "#bc4c00";
-    static final String PURPLE = "#8250df";
-    private static final String[] BROKERS = {"#54aeff", "#4ac26b", "#d4a72c", "#c297ff", "#ff8182", "#39c5cf"};
+    static final String PAPER = "var(--paper)";
+    static final String INK = "var(--ink)";
+    static final String PALE = "var(--pale)";
+    static final String RED = "var(--red)";
+    static final String GREY = "var(--rule)";
+    static final String ORANGE = "var(--orange)";
+    static final String PURPLE = "var(--purple)";
+    static final String UNCOMMITTED = "var(--uncommitted)";
+    static final String HELD = "var(--held)";
 
     private final StringBuilder out = new StringBuilder();
-
-    /** Returns the colour of a broker, which is the same everywhere on a page. */
-    static String colourOf(int brokerId) {
-        return BROKERS[Math.floorMod(brokerId - 1, BROKERS.length)];
-    }
+    private final Set<String> tooltips = new LinkedHashSet<>();
 
     void text(double x, double y, String colour, String text) {
         add("<text x=\"%.1f\" y=\"%.1f\" fill=\"%s\">%s</text>\n", x, y, colour, escaped(text));
@@ -46,20 +47,23 @@ final class Svg {
         return String.format(Locale.ROOT, isFirst ? "M%.1f %.1f" : " L%.1f %.1f", x, y);
     }
 
-    private static String titled(String title) {
-        return title.isEmpty() ? "" : "<title>" + escaped(title) + "</title>";
+    private String titled(String title) {
+        if (title.isEmpty()) {
+            return "";
+        }
+        tooltips.add(title);
+        return "<title>" + escaped(title) + "</title>";
     }
 
     private void add(String format, Object... arguments) {
         out.append(String.format(Locale.ROOT, format, arguments));
     }
 
+    /** Returns the picture, and below it all its tooltips, for readers without a mouse. */
     String framed(int width, int height) {
-        return String.format(
-                Locale.ROOT,
-                "<svg width=\"%d\" height=\"%d\" xmlns=\"http://www.w3.org/2000/svg\">\n%s</svg>\n",
-                width,
-                height,
-                out);
+        return Html.scrolling("<svg viewBox=\"0 0 " + width + " " + height
+                        + "\" role=\"img\" aria-label=\"Leaders, ISR and offsets over time; the same follows as text\">\n"
+                        + out + "</svg>")
+                + Html.folded("The chart as text", Html.list("note", tooltips));
     }
 }

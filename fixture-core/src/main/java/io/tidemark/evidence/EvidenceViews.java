@@ -1,0 +1,132 @@
+package io.tidemark.evidence;
+
+import io.tidemark.broker.types.ReplicaSnapshot;
+import io.tidemark.html.Html;
+import io.tidemark.html.HtmlTable;
+import io.tidemark.state.PartitionState;
+import io.tidemark.state.ReplicaState;
+import io.tidemark.state.TimelineEvent;
+import io.tidemark.state.TimelineEvent.Kind;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The charts and tables of the evidence page as pieces of HTML. The live page shows the same pieces. Their markup may
+ * change in any release. Thread-safe.
+ *
+ * <pre>{@code
+ * String chart = new EvidenceViews(evidence).chart(evidence.partitions());
+ * }</pre>
+ */
+public final class EvidenceViews {
+    private static final int LAST_EVENTS = 12;
+    private static final String LEGEND = """
+            <p class="note">A bar for the leader, a strip for each replica in the ISR (red: out of sync), then each log's
+            end in its broker's colour.<br>
+            <span><i class="key line" style="background:var(--ink)"></i>high watermark</span>
+            <span><i class="key line" style="background:var(--orange)"></i>last stable offset</span>
+            <span><i class="key" style="background:var(--uncommitted)"></i>not committed</span>
+            <span><i class="key" style="background:var(--held)"></i>held up by a transaction</span>
+            <span><i class="key" style="background:var(--purple);rotate:45deg"></i>a group's commit</span></p>
+            """;
+
+    private final Evidence evidence;
+
+    public EvidenceViews(Evidence evidence) {
+        this.evidence = evidence;
+    }
+
+    /** Returns a list of what is wrong with partitions; an empty text if all are healthy. */
+    public String partitionFindings() {
+        return Html.list("findings", PartitionFindings.of(evidence));
+    }
+
+    /** Returns a chart of the leaders, the ISR and the offsets of partitions over time, with the faults. */
+    public String chart(List<PartitionState> partitions) {
+        return LEGEND + EvidenceChart.of(evidence, partitions);
+    }
+
+    /** Returns a table with the offsets of each replica. */
+    public static String replicas(List<PartitionState> partitions) {
+        HtmlTable table = new HtmlTable(
+                "partition",
+                "leader epoch",
+                "replica",
+                "state",
+                "log start",
+                "log end",
+                "high watermark",
+                "last stable offset",
+                "log");
+        for (PartitionState partition : partitions) {
+            for (ReplicaState replica : partition.replicas()) {
+                if (replica.brokerId() == partition.replicas().get(0).brokerId()) {
+                    table.row("first")
+                            .text(partition.name() + (partition.leader().isEmpty() ? ", no leader" : ""))
+                            .values(partition.leaderEpoch());
+                } else {
+                    table.row("").values("", "");
+                }
+                table.markup(Html.broker(replica.brokerId())).markup(stateOf(partition, replica.brokerId()));
+                ReplicaSnapshot log = replica.log();
+                if (log == null) {
+                    table.values("", replica.nodeState(), "", "", "");
+                } else {
+                    table.values(log.logStartOffset(), log.logEndOffset(), log.highWatermark(), log.lastStableOffset())
+                            .markup(bar(partition, replica.brokerId(), log));
+                }
+            }
+        }
+        return table.toHtml();
+    }
+
+    private static String stateOf(PartitionState partition, int brokerId) {
+        if (partition.leader().orElse(-1) == brokerId) {
+            return Html.element("b", "leader");
+        }
+        return partition.isr().contains(brokerId) ? "in the ISR" : Html.element("span", "fault", "out of sync");
+    }
+
+    /** Draws a log in proportion to the longest one of its partition, in the colours of the chart. */
+    private static String bar(PartitionState partition, int brokerId, ReplicaSnapshot log) {
+        long longest = partition.replicaIds().stream()
+                .mapToLong(id -> partition.logEndOffset(id).orElse(0))
+                .reduce(1, Math::max);
+        return "<span class=\"bar\">" + part(log.lastStableOffset(), longest, Html.colourOf(brokerId))
+                + part(log.highWatermark() - log.lastStableOffset(), longest, Svg.HELD)
+                + part(log.logEndOffset() - log.highWatermark(), longest, Svg.UNCOMMITTED) + "</span>";
+    }
+
+    private static String part(long offsets, long longest, String colour) {
+        return "<i style=\"width:" + Math.round(100.0 * offsets / longest) + "%;background:" + colour + "\"></i>";
+    }
+
+    /** Returns a table of the last important events, without the elections and ISR changes of other partitions. */
+    public String lastEvents(List<PartitionState> partitions) {
+        List<String> names = partitions.stream().map(PartitionState::name).toList();
+        return events(
+                evidence.telling().stream()
+                        .filter(event -> (event.kind() != Kind.LEADER && event.kind() != Kind.ISR)
+                                || names.contains(event.subject()))
+                        .toList(),
+                LAST_EVENTS);
+    }
+
+    String events(List<TimelineEvent> events, int newestCount) {
+        HtmlTable table = new HtmlTable("time", "kind", "subject", "event");
+        for (TimelineEvent event : events.subList(Math.max(0, events.size() - newestCount), events.size())) {
+            String kind = event.kind().name().toLowerCase(Locale.ROOT);
+            table.row(isLoud(event) ? "loud" : kind)
+                    .values("+" + (event.timestampMs() - evidence.startMs()) + " ms", kind)
+                    .text(event.subject())
+                    .text(event.text());
+        }
+        return table.toHtml();
+    }
+
+    /** Returns true if a node logged this line as a warning or an error. */
+    static boolean isLoud(TimelineEvent event) {
+        return event.kind() == Kind.LOG
+                && (event.text().startsWith("WARN") || event.text().startsWith("ERROR"));
+    }
+}

@@ -1,0 +1,183 @@
+package io.tidemark.evidence;
+
+import io.tidemark.state.PartitionState;
+import io.tidemark.state.ReplicaState;
+import io.tidemark.state.TimelineEvent;
+import io.tidemark.state.TimelineEvent.Kind;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Describes what is wrong with partitions, in one sentence for all partitions that have the same cause. */
+final class PartitionFindings {
+    private static final String MIN_ISR = "min.insync.replicas=";
+    private static final int MOST_NAMES = 4;
+
+    private final Evidence evidence;
+    /** By the end of the sentence about several partitions: their names, and the sentence about each one alone. */
+    private final Map<String, Map<String, String>> byCause = new LinkedHashMap<>();
+
+    private PartitionFindings(Evidence evidence) {
+        this.evidence = evidence;
+    }
+
+    static List<String> of(Evidence evidence) {
+        PartitionFindings findings = new PartitionFindings(evidence);
+        for (PartitionState partition : new PartitionRanking(evidence).sorted()) {
+            findings.leader(partition);
+            findings.inSync(partition);
+            findings.notCommitted(partition);
+            findings.heldUp(partition);
+        }
+        return findings.byCause.entrySet().stream()
+                .map(cause -> sentence(cause.getKey(), cause.getValue()))
+                .toList();
+    }
+
+    private static String sentence(String cause, Map<String, String> partitions) {
+        int count = partitions.size();
+        if (count == 1) {
+            return partitions.values().iterator().next();
+        }
+        return count + " partitions ("
+                + partitions.keySet().stream().limit(MOST_NAMES).collect(Collectors.joining(", "))
+                + (count > MOST_NAMES ? " and " + (count - MOST_NAMES) + " more" : "") + ") " + cause;
+    }
+
+    private void add(PartitionState partition, String ofSeveral, String ofOne) {
+        byCause.computeIfAbsent(ofSeveral, cause -> new LinkedHashMap<>())
+                .put(partition.name(), partition.name() + ofOne);
+    }
+
+    private static String brokers(PartitionState partition, Predicate<Integer> which) {
+        return partition.replicaIds().stream()
+                .filter(which)
+                .sorted()
+                .map(id -> "broker " + id + stateOf(partition, id))
+                .collect(Collectors.joining(" and "));
+    }
+
+    private void leader(PartitionState partition) {
+        if (partition.leader().isEmpty()) {
+            String replicas = "; replicas: " + brokers(partition, id -> true);
+            add(
+                    partition,
+                    "have no leader: no client can write to them or read from them" + replicas,
+                    " has no leader" + since(lastOf(Kind.LEADER, partition.name()))
+                            + ": no client can write to it or read from it. Its ISR is " + partition.isr() + replicas);
+        }
+    }
+
+    private void inSync(PartitionState partition) {
+        String who = brokers(partition, id -> !partition.isr().contains(id));
+        if (who.isEmpty() || partition.leader().isEmpty()) {
+            return;
+        }
+        int minIsr = minIsr(partition.topic());
+        if (partition.isr().size() < minIsr) {
+            String cause = " is smaller than min.insync.replicas " + minIsr + "; out of sync: " + who;
+            add(
+                    partition,
+                    "refuse writes with acks=all: their ISR" + cause,
+                    " refuses writes with acks=all"
+                            + since(lastOf(Kind.ISR, Kind.LEADER, partition.name())) + ": its ISR " + partition.isr()
+                            + cause);
+        } else {
+            add(
+                    partition,
+                    "are under-replicated: " + who + " out of sync",
+                    " is under-replicated: " + who + " out of sync, ISR " + partition.isr());
+        }
+    }
+
+    private static String stateOf(PartitionState partition, int brokerId) {
+        ReplicaState replica = partition.replica(brokerId);
+        return replica == null || replica.log() != null ? "" : " (" + replica.nodeState() + ")";
+    }
+
+    private void notCommitted(PartitionState partition) {
+        OptionalLong end = partition.leader().isPresent()
+                ? partition.logEndOffset(partition.leader().getAsInt())
+                : OptionalLong.empty();
+        OptionalLong committed = partition.highWatermark();
+        if (end.isEmpty() || committed.isEmpty() || end.getAsLong() <= committed.getAsLong()) {
+            return;
+        }
+        String behind = brokers(
+                partition,
+                id -> partition.isr().contains(id) && partition.logEndOffset(id).orElse(-1) < end.getAsLong());
+        String cause = " in the leader's log and not committed"
+                + (behind.isEmpty() ? "" : "; in the ISR and behind: " + behind);
+        long first = committed.getAsLong();
+        long last = end.getAsLong() - 1;
+        add(
+                partition,
+                "have records that are" + cause,
+                ": " + (first == last ? "record " + first + " is" : "records " + first + " to " + last + " are")
+                        + cause);
+    }
+
+    private void heldUp(PartitionState partition) {
+        OptionalLong stable = partition.lastStableOffset();
+        OptionalLong committed = partition.highWatermark();
+        if (stable.isEmpty() || committed.isEmpty() || stable.getAsLong() >= committed.getAsLong()) {
+            return;
+        }
+        String who = Span.in(evidence.events()).stream()
+                .filter(span -> span.isOpen() && span.partitions().contains(partition.name()))
+                .map(span -> "transaction " + span.transactionalId() + ", " + span.state() + since(span.from()))
+                .collect(Collectors.joining(" and "));
+        String cause =
+                ", held up by " + (who.isEmpty() ? "records of a transaction that no coordinator has open" : who);
+        add(
+                partition,
+                "stop read_committed consumers" + cause,
+                ": read_committed consumers stop at offset " + stable.getAsLong() + " of " + committed.getAsLong()
+                        + cause);
+    }
+
+    /** Returns {@code min.insync.replicas} of a topic according to the config events, or else that of the brokers. */
+    private int minIsr(String topic) {
+        String ofTopic = null;
+        String ofBrokers = null;
+        for (TimelineEvent event : evidence.events()) {
+            if (event.kind() == Kind.CONFIG && event.text().startsWith(MIN_ISR)) {
+                String value = event.text().substring(MIN_ISR.length());
+                if (event.subject().equals("topic [" + topic + "]")) {
+                    ofTopic = value;
+                } else if (event.subject().contains("default")) {
+                    ofBrokers = value;
+                }
+            }
+        }
+        // A config that was removed has the value "null".
+        return number(ofTopic, number(ofBrokers, 1));
+    }
+
+    private static int number(@Nullable String value, int otherwise) {
+        return value != null && value.matches("\\d{1,9}") ? Integer.parseInt(value) : otherwise;
+    }
+
+    private @Nullable TimelineEvent lastOf(Kind kind, String subject) {
+        return lastOf(kind, kind, subject);
+    }
+
+    private @Nullable TimelineEvent lastOf(Kind kind, Kind other, String subject) {
+        TimelineEvent last = null;
+        for (TimelineEvent event : evidence.events()) {
+            if ((event.kind() == kind || event.kind() == other)
+                    && event.subject().equals(subject)) {
+                last = event;
+            }
+        }
+        return last;
+    }
+
+    private String since(@Nullable TimelineEvent event) {
+        return event == null ? "" : " since +" + (event.timestampMs() - evidence.startMs()) + " ms";
+    }
+}

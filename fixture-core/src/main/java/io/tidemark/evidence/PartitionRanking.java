@@ -1,0 +1,66 @@
+package io.tidemark.evidence;
+
+import io.tidemark.state.PartitionState;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Orders the partitions of the application's topics by how likely they explain a failure. Not thread-safe. */
+final class PartitionRanking {
+    private enum Rank {
+        NAMED,
+        TOPIC_NAMED,
+        OFFLINE,
+        HELD_BACK,
+        UNREAD,
+        UNDER_REPLICATED,
+        HEALTHY
+    }
+
+    private final Evidence evidence;
+    private final Map<String, Rank> ranks = new HashMap<>();
+
+    PartitionRanking(Evidence evidence) {
+        this.evidence = evidence;
+    }
+
+    List<PartitionState> sorted() {
+        return evidence.partitions().stream()
+                .filter(partition -> !partition.topic().startsWith("__"))
+                .sorted(Comparator.comparing(this::rankOf)
+                        .thenComparing(this::healthOf)
+                        .thenComparing(partition -> partition.highWatermark().orElse(0) == 0))
+                .toList();
+    }
+
+    /** Returns true if the failure names the partition or its topic, or if something is wrong with it. */
+    boolean isSuspect(PartitionState partition) {
+        return rankOf(partition) != Rank.HEALTHY;
+    }
+
+    private Rank rankOf(PartitionState partition) {
+        return ranks.computeIfAbsent(partition.name(), name -> {
+            FailureTrace failure = new FailureTrace(evidence.failure());
+            if (failure.names(name)) {
+                return Rank.NAMED;
+            }
+            return failure.names(partition.topic()) ? Rank.TOPIC_NAMED : healthOf(partition);
+        });
+    }
+
+    private Rank healthOf(PartitionState partition) {
+        if (partition.highWatermark().isEmpty()) {
+            return Rank.OFFLINE;
+        }
+        if (!partition
+                .lastStableOffset()
+                .equals(partition.logEndOffset(partition.leader().orElseThrow()))) {
+            return Rank.HELD_BACK;
+        }
+        if (evidence.lags().values().stream().anyMatch(lags -> lags.getOrDefault(partition.name(), 0L) > 0)) {
+            return Rank.UNREAD;
+        }
+        return partition.isr().size() < partition.replicas().size() ? Rank.UNDER_REPLICATED : Rank.HEALTHY;
+    }
+}
