@@ -19,6 +19,7 @@ import io.tidemark.state.ReplicaHistory;
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.timeline.ClusterTimeline;
 import io.tidemark.timeline.FaultLog;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -43,6 +44,26 @@ public abstract sealed class InspectableCluster permits Cluster {
     /** Returns the services that run beside the cluster, such as a schema registry. */
     public ClusterServices services() {
         return services;
+    }
+
+    /**
+     * Serves a {@linkplain ClusterPage live page} of this cluster, and prints its address on the standard error stream.
+     * If there is a page already, this only returns its address. The page ends when the cluster is closed, and at a
+     * {@link Cluster#reset()} unless it was declared with the cluster. A breakpoint must suspend only its own thread, or the page
+     * is suspended too.
+     *
+     * <pre>{@code
+     * URI address = cluster.openPage(); // http://127.0.0.1:41873/9f2c.../
+     * }</pre>
+     *
+     * @throws IllegalStateException if the cluster is closed
+     */
+    public URI openPage() {
+        synchronized (services) {
+            return services.find(ClusterPage.class)
+                    .orElseGet(() -> services.start(ClusterPage.spec()))
+                    .address();
+        }
     }
 
     /** Returns the first {@link ClusterService#serdeConfig} of the services that is not empty, if there is one. */

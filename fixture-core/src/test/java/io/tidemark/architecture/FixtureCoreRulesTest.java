@@ -53,6 +53,8 @@ class FixtureCoreRulesTest {
                                 "finds the backends of modules that users add",
                                 "ClusterClients",
                                 "finds out whether kafka-clients is on the class path",
+                                "ClusterPage",
+                                "finds the live page, which depends on the cluster",
                                 "KafkaPlugins",
                                 "creates the classes that configs name",
                                 "SchemaRegistryProvider",

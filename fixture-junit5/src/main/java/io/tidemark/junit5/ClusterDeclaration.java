@@ -1,6 +1,7 @@
 package io.tidemark.junit5;
 
 import io.tidemark.Cluster;
+import io.tidemark.ClusterPage;
 import io.tidemark.broker.acl.ResourceType;
 import io.tidemark.schemas.SchemaRegistryProvider;
 import io.tidemark.settings.BackendType;
@@ -160,6 +161,9 @@ record ClusterDeclaration(
         eachPair(annotation.config(), builder::config);
         if (annotation.schemaRegistry() || annotation.schemas().length > 0) {
             builder.service(SchemaRegistryProvider.find().spec(List.of(annotation.schemas())));
+        }
+        if (annotation.page()) {
+            builder.service(ClusterPage.spec());
         }
         for (Allow rights : annotation.allow()) {
             allow(rights, builder);

@@ -143,6 +143,12 @@ public @interface KafkaCluster {
      */
     boolean shared() default false;
 
+    /**
+     * Whether the cluster has a {@linkplain Cluster#openPage() live page}. Its address is printed on the standard error
+     * stream when the cluster has started.
+     */
+    boolean page() default false;
+
     /** The seed for random decisions of the cluster and its faults; 0 for a new seed each time. */
     long seed() default 0;
 

@@ -90,6 +90,7 @@ class UnusedFeaturesTest {
     @ValueSource(
             strings = {
                 "io.tidemark.ClusterHabits",
+                "io.tidemark.ClusterPage",
                 "io.tidemark.TieredStorage",
                 "io.tidemark.broker.log.remote",
                 "io.tidemark.broker.tiering",
@@ -97,8 +98,11 @@ class UnusedFeaturesTest {
                 "io.tidemark.chaos.gateway",
                 "io.tidemark.clients.time",
                 "io.tidemark.connect",
+                "io.tidemark.evidence",
+                "io.tidemark.html",
                 "io.tidemark.junit5.repeat",
                 "io.tidemark.nearmiss",
+                "io.tidemark.page",
                 "io.tidemark.quiet",
                 "io.tidemark.recording",
                 "io.tidemark.registry",
@@ -111,6 +115,11 @@ class UnusedFeaturesTest {
 
         assertThat(classes.stream().filter(name -> name.startsWith(prefix) && !name.endsWith("Parameters")))
                 .isEmpty();
+    }
+
+    @Test
+    void noWebServerIsLoaded() {
+        assertThat(classes).noneMatch(name -> name.contains("sun.net.httpserver"));
     }
 
     @Test

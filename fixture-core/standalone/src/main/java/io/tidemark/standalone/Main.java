@@ -1,6 +1,7 @@
 package io.tidemark.standalone;
 
 import io.tidemark.Cluster;
+import io.tidemark.ClusterPage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
  * bootstrap.servers=127.0.0.1:36001,127.0.0.1:36002,127.0.0.1:36003
  * </pre>
  *
- * <p>The addresses of a schema registry stand between the two.
+ * <p>The addresses of a schema registry and of the live page ({@code page.url}) stand between the two.
  *
  * <p>Exit codes: 1 if the cluster does not start, 2 if the command line is invalid.
  */
@@ -61,6 +62,7 @@ public final class Main {
         System.out.println("control.url=" + server.url());
         cluster.services().all().forEach(service -> new TreeMap<>(service.clientConfig())
                 .forEach((name, value) -> System.out.println(name + "=" + value)));
+        cluster.services().find(ClusterPage.class).ifPresent(page -> System.out.println("page.url=" + page.address()));
         System.out.println("bootstrap.servers=" + api.bootstrapServers());
         if (options.stopsWithInput()) {
             awaitEnd(System.in);

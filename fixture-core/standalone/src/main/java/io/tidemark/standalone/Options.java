@@ -2,6 +2,7 @@ package io.tidemark.standalone;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterHabits;
+import io.tidemark.ClusterPage;
 import io.tidemark.registry.SchemaRegistry;
 import io.tidemark.security.Security;
 import io.tidemark.settings.Habit;
@@ -47,6 +48,7 @@ record Options(
               --open FILE              starts with the state in a recording, which a failed test leaves as cluster.zip
               --at +TIMEms             the instant of the recording, as its evidence shows it; default: its end
               --schema-registry PORT   starts a schema registry at the address of --http-host; 0 for any free port
+              --page                   serves a live page of the cluster at 127.0.0.1, and prints its address
               --http-port PORT         the port of the HTTP control interface; default: any free port
               --http-host HOST         the address of the HTTP control interface; default 127.0.0.1
               --stop-with-input        stops when the standard input ends, for example because its parent was killed
@@ -70,6 +72,7 @@ record Options(
         int httpPort = 0;
         Integer registryPort = null;
         boolean stopsWithInput = false;
+        boolean hasPage = false;
         Iterator<String> rest = arguments.iterator();
         while (rest.hasNext()) {
             String option = rest.next();
@@ -85,6 +88,7 @@ record Options(
                 case "--open" -> file = Path.of(value(option, rest));
                 case "--at" -> at = OpenedRecording.time(value(option, rest));
                 case "--schema-registry" -> registryPort = port(option, value(option, rest));
+                case "--page" -> hasPage = true;
                 case "--http-port" -> httpPort = port(option, value(option, rest));
                 case "--http-host" -> httpHost = value(option, rest);
                 case "--stop-with-input" -> stopsWithInput = true;
@@ -93,6 +97,9 @@ record Options(
         }
         if (file == null && at != null) {
             throw new IllegalArgumentException("Option --at needs a recording: add --open FILE");
+        }
+        if (hasPage) {
+            cluster.service(ClusterPage.spec());
         }
         if (registryPort != null) {
             cluster.service(SchemaRegistry.spec().address(httpHost, registryPort));

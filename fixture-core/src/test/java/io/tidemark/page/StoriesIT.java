@@ -1,0 +1,31 @@
+package io.tidemark.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.Cluster;
+import io.tidemark.page.story.Story;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class StoriesIT {
+    static Stream<Named<Story>> stories() {
+        return Story.all().stream().map(story -> Named.of(story.title(), story));
+    }
+
+    /** Each step waits for the numbers in its explanation, and fails without them. */
+    @ParameterizedTest
+    @MethodSource("stories")
+    void theClusterDoesWhatTheStorySays(Story story) {
+        StoryRun run = new StoryRun(story);
+        try (Cluster own = run.cluster()) {
+            while (run.next().isEnabled()) {
+                run.next().action().run();
+            }
+
+            assertThat(run.toHtml()).contains("The end");
+            assertThat(new StateView(own, "").toHtml(story.focus())).doesNotContain("Cannot be read");
+        }
+    }
+}
