@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
  * One node of the metadata quorum as a pure state machine: events in, effects out. The caller passes the time of the
  * monotonic clock, and calls {@link #onTime} at {@link #deadlineMs} if no event comes before.
  *
- * <pre>
+ * <pre>{@code
  *                 no leader for a while              most would vote for it
  *   Unattached -------------------------> Prospective ----------------------> Candidate (a new epoch)
  *     |  ^  ^                              ^  |    ^                            |       |
@@ -19,7 +19,7 @@ import java.util.random.RandomGenerator;
  *     v                                 |  |                                            |  gives up, or no
  *   Follower  ---------------------------+-+                    Unattached <-- Resigned <- majority fetches
  *      learns of a leader (from any; every broker is a Follower, without a vote)
- * </pre>
+ * }</pre>
  *
  * <p>The only voter of a quorum elects itself, so its candidacy, its vote and its leadership are one step and one write
  * of the election state. After a restart, a node never leads its previous epoch again, since each candidacy starts a
