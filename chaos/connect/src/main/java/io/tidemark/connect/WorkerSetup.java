@@ -6,7 +6,6 @@ import io.tidemark.backend.process.ClassArchive;
 import io.tidemark.backend.process.JvmCommand;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.settings.TopicSpec;
-import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -140,10 +139,7 @@ final class WorkerSetup {
         }
         return withManifests
                 .withClasses(settings.plugins.stream().map(Class::getName).toList())
-                .withClassPath(
-                        Stream.of(System.getProperty("java.class.path", "").split(File.pathSeparator))
-                                .map(entry -> Path.of(entry).toAbsolutePath())
-                                .toList());
+                .withClassPath(JvmCommand.pathsOfThisJvm());
     }
 
     /** Returns the options that allow the same token endpoints and login modules as in this JVM. */

@@ -1,6 +1,8 @@
 package io.tidemark.chaos.exactlyonce;
 
+import io.tidemark.backend.process.JvmCommand;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -9,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,7 +68,9 @@ final class ProcessPipeline implements Pipeline {
                 // The process runs only for seconds: the quick compiler is faster overall.
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
-                System.getProperty("java.class.path"),
+                JvmCommand.pathsOfThisJvm().stream()
+                        .map(Path::toString)
+                        .collect(Collectors.joining(File.pathSeparator)),
                 mainClass));
         command.addAll(arguments);
         try {

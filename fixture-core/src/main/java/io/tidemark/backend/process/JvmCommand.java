@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The command that starts a JVM.
@@ -62,6 +63,15 @@ public record JvmCommand(
     /** Returns the command of a node whose program calls {@link NodeProgram#run}. */
     public static JvmCommand ofNode(String name, Path folder, Class<?> program, String... arguments) {
         return new JvmCommand(name, folder, NodeClassPath.find(), NODE_OPTIONS, program.getName(), List.of(arguments));
+    }
+
+    /** Returns the class path and the module path of this JVM, as the class path of a process that runs test code. */
+    public static List<Path> pathsOfThisJvm() {
+        return Stream.of("java.class.path", "jdk.module.path")
+                .flatMap(property -> Stream.of(System.getProperty(property, "").split(File.pathSeparator)))
+                .filter(entry -> !entry.isEmpty())
+                .map(entry -> Path.of(entry).toAbsolutePath())
+                .toList();
     }
 
     /** Returns the same command with the plugins that the properties of a node name, and their interfaces. */

@@ -83,7 +83,8 @@ public final class ClientsLoader extends URLClassLoader {
      * @param jars the other kafka-clients, or nothing
      */
     private ClientsLoader(String name, ClassLoader classPath, UnaryOperator<byte[]> ofKafka, URL... jars) {
-        super(name, jars, classPath);
+        // ServiceLoader asks the named modules of all parents, whose providers implement the original interfaces.
+        super(name, jars, ClientsLoader.class.getModule().isNamed() ? JDK : classPath);
         this.classPath = classPath;
         this.ofKafka = ofKafka;
         this.replaced = jars.length == 0 ? null : ClientVersion.locationIn(classPath);

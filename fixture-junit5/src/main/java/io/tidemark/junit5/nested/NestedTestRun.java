@@ -79,15 +79,14 @@ public final class NestedTestRun implements TestExecutionListener {
 
     /** Runs Jupiter without other engines and listeners: listeners are notified of the test by the outer run. */
     private LauncherConfig jupiterAlone() {
-        TestEngine jupiter =
-                ServiceLoader.load(
-                                TestEngine.class, outer.getRequiredTestClass().getClassLoader())
-                        .stream()
-                        .map(ServiceLoader.Provider::get)
-                        .filter(engine -> engine.getId().equals(JUPITER))
-                        .findFirst()
-                        .orElseThrow(
-                                () -> new IllegalStateException("No test engine [" + JUPITER + "] on the class path"));
+        // A ClientsLoader does not see the services of named modules.
+        Class<?> besideEngine =
+                TestEngine.class.getModule().isNamed() ? TestEngine.class : outer.getRequiredTestClass();
+        TestEngine jupiter = ServiceLoader.load(TestEngine.class, besideEngine.getClassLoader()).stream()
+                .map(ServiceLoader.Provider::get)
+                .filter(engine -> engine.getId().equals(JUPITER))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("No test engine [" + JUPITER + "] on the class path"));
         return LauncherConfig.builder()
                 .enableTestEngineAutoRegistration(false)
                 .enableLauncherSessionListenerAutoRegistration(false)
