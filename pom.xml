@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd" child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>io.tidemark</groupId>
@@ -8,11 +8,27 @@
   <packaging>pom</packaging>
   <name>Tidemark</name>
   <description>A Kafka test fixture for the JVM: a real multi-broker cluster in a JUnit test, made to be hurt and looked into.</description>
+  <!-- The profile release demands these properties; see "Release" in CONTRIBUTING.md. -->
+  <url>${release.url}</url>
   <licenses>
     <license>
       <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+      <distribution>repo</distribution>
     </license>
   </licenses>
+  <developers>
+    <developer>
+      <name>${release.developer.name}</name>
+      <email>${release.developer.email}</email>
+    </developer>
+  </developers>
+  <scm child.scm.connection.inherit.append.path="false" child.scm.developerConnection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
+    <connection>scm:git:${release.scm.url}</connection>
+    <developerConnection>scm:git:${release.scm.url}</developerConnection>
+    <url>${release.scm.url}</url>
+    <tag>v${project.version}</tag>
+  </scm>
 
   <modules>
     <module>broker/code-rules</module>
@@ -21,6 +37,7 @@
     <module>broker/fault-injection</module>
     <module>broker</module>
     <module>fixture-core</module>
+    <module>fixture-core/bom</module>
     <module>fixture-core/containers</module>
     <module>fixture-core/schema-registry</module>
     <module>fixture-core/standalone</module>
@@ -33,8 +50,8 @@
   </modules>
 
   <properties>
-    <!-- False in the modules whose public API is held against a release, see the profile api. -->
-    <api.skip>true</api.skip>
+    <!-- False in the modules that are published; see the profiles release and api. -->
+    <release.skip>true</release.skip>
     <maven.compiler.release>17</maven.compiler.release>
     <!-- Tests with these tags run in the profiles with these names. -->
     <excludedGroups>backends,slow</excludedGroups>
@@ -309,6 +326,14 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
           <version>3.6.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>flatten-maven-plugin</artifactId>
+          <version>1.7.3</version>
+          <configuration>
+            <outputDirectory>${project.build.directory}</outputDirectory>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>com.github.siom79.japicmp</groupId>
@@ -787,6 +812,199 @@
       </build>
     </profile>
     <profile>
+      <!-- mvn -Prelease clean deploy: signed artifacts in a folder; see "Release" in CONTRIBUTING.md. -->
+      <id>release</id>
+      <properties>
+        <release.repository>file://${maven.multiModuleProjectDirectory}/target/release</release.repository>
+        <!-- The time of every entry of a jar, so that two builds give the same bytes. -->
+        <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>release-metadata</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireReleaseVersion>
+                      <message>Maven Central accepts no snapshot as a release. Set the version first; see &quot;Release&quot; in CONTRIBUTING.md.</message>
+                    </requireReleaseVersion>
+                    <requireProperty>
+                      <property>release.url</property>
+                      <regex>https://.+</regex>
+                      <message>Maven Central needs the address of the project's home page in each pom. Set -Drelease.url.</message>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>release.scm.url</property>
+                      <regex>https://.+</regex>
+                      <message>Maven Central needs the address of the Git repository in each pom. Set -Drelease.scm.url.</message>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>release.developer.name</property>
+                      <regex>.+</regex>
+                      <message>Maven Central needs the name of a maintainer in each pom. Set -Drelease.developer.name.</message>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>release.developer.email</property>
+                      <regex>.+@.+</regex>
+                      <message>Maven Central needs the email address of a maintainer in each pom. Set -Drelease.developer.email.</message>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>license</id>
+                <goals>
+                  <goal>add-resource</goal>
+                </goals>
+                <configuration>
+                  <resources>
+                    <resource>
+                      <directory>${maven.multiModuleProjectDirectory}</directory>
+                      <targetPath>META-INF</targetPath>
+                      <includes>
+                        <include>LICENSE</include>
+                      </includes>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- A published pom has no parent, no test dependency and no managed version of another library. -->
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>published-pom</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>flatten</goal>
+                </goals>
+                <configuration>
+                  <flattenMode>ossrh</flattenMode>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.3.1</version>
+            <executions>
+              <execution>
+                <id>sources</id>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+                <configuration>
+                  <skipSource>${release.skip}</skipSource>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <executions>
+              <execution>
+                <id>javadoc-jar</id>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <skip>${release.skip}</skip>
+                  <legacyMode>true</legacyMode>
+                  <detectOfflineLinks>false</detectOfflineLinks>
+                  <doclint>none</doclint>
+                  <quiet>true</quiet>
+                  <use>false</use>
+                  <!-- Generated from Kafka's specs, and no API. -->
+                  <excludePackageNames>io.tidemark.broker.protocol.*</excludePackageNames>
+                  <notimestamp>true</notimestamp>
+                  <locale>en</locale>
+                  <bottom>Licensed under Apache-2.0.</bottom>
+                  <additionalJOptions>
+                    <option>-J-XX:+UseSerialGC</option>
+                    <option>-J-XX:TieredStopAtLevel=1</option>
+                  </additionalJOptions>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.1</version>
+            <executions>
+              <execution>
+                <id>sbom</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <skip>${release.skip}</skip>
+                  <skipNotDeployed>false</skipNotDeployed>
+                  <outputFormat>json</outputFormat>
+                  <includeProvidedScope>false</includeProvidedScope>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <id>signatures</id>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+                <configuration>
+                  <skip>${release.skip}</skip>
+                  <bestPractices>true</bestPractices>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-deploy-plugin</artifactId>
+            <version>3.1.4</version>
+            <executions>
+              <execution>
+                <id>default-deploy</id>
+                <goals>
+                  <goal>deploy</goal>
+                </goals>
+                <configuration>
+                  <skip>${release.skip}</skip>
+                  <altDeploymentRepository>release::${release.repository}</altDeploymentRepository>
+                  <deployAtEnd>true</deployAtEnd>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- mvn verify -Dreleased.version=1.0.0: fails where the public API of a module breaks that of a release. -->
       <id>api</id>
       <activation>
@@ -809,7 +1027,7 @@
               </execution>
             </executions>
             <configuration>
-              <skip>${api.skip}</skip>
+              <skip>${release.skip}</skip>
               <oldVersion>
                 <dependency>
                   <groupId>${project.groupId}</groupId>
@@ -824,13 +1042,40 @@
                 </file>
               </newVersion>
               <parameter>
-                <!-- Of the packages that the class path brings, none is ours to keep. -->
+                <!-- The API, as samples/docs/versions.md lists it. A package does not include the packages below it. -->
+                <includeExclusively>true</includeExclusively>
                 <includes>
                   <include>io.tidemark</include>
+                  <include>io.tidemark.assertions</include>
+                  <include>io.tidemark.chaos</include>
+                  <include>io.tidemark.chaos.exactlyonce</include>
+                  <include>io.tidemark.chaos.history</include>
+                  <include>io.tidemark.chaos.schedule</include>
+                  <include>io.tidemark.clients</include>
+                  <include>io.tidemark.connect</include>
+                  <include>io.tidemark.containers</include>
+                  <include>io.tidemark.errors</include>
+                  <include>io.tidemark.evidence</include>
+                  <include>io.tidemark.junit5</include>
+                  <include>io.tidemark.registry</include>
+                  <include>io.tidemark.registry.schema</include>
+                  <include>io.tidemark.requests</include>
+                  <include>io.tidemark.schemas</include>
+                  <include>io.tidemark.security</include>
+                  <include>io.tidemark.settings</include>
+                  <include>io.tidemark.spi</include>
+                  <include>io.tidemark.spring</include>
+                  <include>io.tidemark.state</include>
+                  <include>io.tidemark.backend.Capability</include>
+                  <include>io.tidemark.broker.PageCacheReport</include>
+                  <include>io.tidemark.broker.acl.AclOperation</include>
+                  <include>io.tidemark.broker.protocol.ApiKey</include>
+                  <include>io.tidemark.broker.protocol.ErrorCode</include>
+                  <include>io.tidemark.broker.quota.QuotaKey</include>
+                  <include>io.tidemark.broker.types.Uuid</include>
                 </includes>
-                <excludes>
-                  <exclude>io.tidemark.broker</exclude>
-                </excludes>
+                <!-- A release that cannot be found must not pass as compatible. -->
+                <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
                 <accessModifier>public</accessModifier>
                 <onlyModified>true</onlyModified>
                 <ignoreMissingClasses>true</ignoreMissingClasses>

@@ -13,6 +13,7 @@
 
   <properties>
     <module.name>io.tidemark.broker</module.name>
+    <release.skip>false</release.skip>
   </properties>
 
   <dependencies>

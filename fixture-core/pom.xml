@@ -13,7 +13,7 @@
 
   <properties>
     <module.name>io.tidemark</module.name>
-    <api.skip>false</api.skip>
+    <release.skip>false</release.skip>
   </properties>
 
   <dependencies>

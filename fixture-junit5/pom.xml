@@ -13,7 +13,7 @@
 
   <properties>
     <module.name>io.tidemark.junit5</module.name>
-    <api.skip>false</api.skip>
+    <release.skip>false</release.skip>
   </properties>
 
   <dependencies>

@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>io.tidemark.broker.common</module.name>
+    <release.skip>false</release.skip>
     <spec.directory>${project.build.directory}/message-specs</spec.directory>
     <generated.directory>${project.build.directory}/generated-sources/protocol</generated.directory>
   </properties>

@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>io.tidemark.broker.faults</module.name>
+    <release.skip>false</release.skip>
   </properties>
 
   <dependencies>

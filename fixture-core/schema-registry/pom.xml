@@ -14,7 +14,7 @@
 
   <properties>
     <module.name>io.tidemark.registry</module.name>
-    <api.skip>false</api.skip>
+    <release.skip>false</release.skip>
   </properties>
 
   <dependencies>

@@ -14,7 +14,7 @@
 
   <properties>
     <module.name>io.tidemark.spring</module.name>
-    <api.skip>false</api.skip>
+    <release.skip>false</release.skip>
     <!-- The oldest Spring Boot that is tested. A user brings any version; see the profile newest-boot for the other end. -->
     <spring.boot.version>3.5.16</spring.boot.version>
     <spring.kafka.group>org.springframework.kafka</spring.kafka.group>
