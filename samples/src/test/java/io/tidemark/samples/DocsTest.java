@@ -23,6 +23,7 @@ class DocsTest {
             Path.of("src"),
             Path.of("connect", "src"),
             ROOT.resolve("chaos").resolve("connect").resolve("src"),
+            Path.of("modular", "src"),
             Path.of("spring", "src"),
             Path.of("quarkus", "src"),
             Path.of("micronaut", "src"),

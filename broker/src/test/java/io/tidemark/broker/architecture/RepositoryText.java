@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 final class RepositoryText {
     /** Folders that builds, Git and editors write. */
     private static final Set<String> SKIPPED_FOLDERS =
-            Set.of("target", "node_modules", ".git", ".idea", ".vscode", ".settings");
+            Set.of("target", "build", ".gradle", "node_modules", ".git", ".idea", ".vscode", ".settings");
 
     /** A pattern that no line of the given files may match, with the reason. */
     record TextBan(String name, Pattern pattern, String reason, Predicate<Path> files) {

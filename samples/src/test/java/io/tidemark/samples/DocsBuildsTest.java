@@ -1,0 +1,100 @@
+package io.tidemark.samples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** What the documents say about builds agrees with the poms and with the samples that {@code .ci/release} runs. */
+class DocsBuildsTest {
+    private static final String MAVEN =
+            "<groupId>io\\.tidemark</groupId>\\s*<artifactId>(.+?)</artifactId>.*\\s*<version>(.+?)</version>";
+    private static final String GRADLE = "\"io\\.tidemark:([\\w-]+):(.+?)\"";
+
+    @Test
+    void readmeHasTheSameCoordinatesForGradleAndMaven() throws IOException {
+        String readme = read("README.md");
+
+        assertThat(coordinates(GRADLE, readme)).isNotEmpty().isEqualTo(coordinates(MAVEN, readme));
+    }
+
+    @Test
+    void allCoordinatesArePublishedInThisVersion() throws IOException {
+        StringBuilder text = new StringBuilder(read("samples/modular/pom.xml"));
+        for (Path page : DocsTest.pages()) {
+            text.append(Files.readString(page));
+        }
+        String version = all("<version>(.+)</version>", read("pom.xml")).get(0);
+        List<String> published = publishedPoms().stream()
+                .map(pom -> artifact(pom) + ":" + version)
+                .toList();
+
+        assertThat(coordinates(MAVEN, text.toString())).isSubsetOf(published);
+        assertThat(coordinates(GRADLE, text.toString())).isSubsetOf(published);
+    }
+
+    @Test
+    void kotlinSnippetsArePiecesOfTheGradleSample() throws IOException {
+        String sample = read("samples/gradle/build.gradle.kts")
+                + read("samples/gradle/src/test/kotlin/com/example/orders/OrdersTest.kt");
+
+        assertThat(sample).contains(all("(?s)```kotlin\n(.*?)```", read("samples/docs/gradle.md")));
+    }
+
+    @Test
+    void documentedApiIsTheOneThatIsComparedWithARelease() throws IOException {
+        String table =
+                String.join("\n", all("(?m)^\\| (?:packages|single types) \\|(.*)", read("samples/docs/versions.md")));
+
+        assertThat(all("`(.+?)`", table))
+                .isNotEmpty()
+                .containsExactlyInAnyOrderElementsOf(all("<include>(io\\.tidemark.*)</include>", read("pom.xml")));
+    }
+
+    @Test
+    void moduleNamesAreTheDocumentedOnes() throws IOException {
+        String page = read("samples/docs/versions.md");
+        for (String pom : publishedPoms()) {
+            for (String name : all("<module.name>(.+)</module.name>", pom)) {
+                assertThat(page).contains("| `" + artifact(pom) + "` | `" + name + "` |");
+            }
+        }
+    }
+
+    private static List<String> publishedPoms() throws IOException {
+        List<String> poms = new ArrayList<>();
+        for (String module : all("<module>(.+)</module>", read("pom.xml"))) {
+            poms.add(read(module + "/pom.xml"));
+        }
+        return poms.stream().filter(pom -> pom.contains("<release.skip>false")).toList();
+    }
+
+    private static String artifact(String pom) {
+        return all("</parent>\\s*<artifactId>(.+)</artifactId>", pom).get(0);
+    }
+
+    private static List<String> coordinates(String regex, String text) {
+        return Pattern.compile(regex)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1) + ":" + match.group(2))
+                .toList();
+    }
+
+    private static List<String> all(String regex, String text) {
+        return Pattern.compile(regex)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+
+    private static String read(String file) throws IOException {
+        return Files.readString(DocsTest.ROOT.resolve(file));
+    }
+}
