@@ -12,7 +12,7 @@ const SITE = 'target/site';
 // Not the root of the host, so that an absolute link is found.
 const BASE = 'http://localhost/tidemark/';
 const GENERATED = /^(source|api)\//;
-const ONE_OF_EACH_KIND = /\/(OrdersTest\.java|samples\/spring|KafkaCluster|io\/tidemark\/package-summary|PartitionAssert)\.html|^(api\/)?index\.html/;
+const ONE_OF_EACH_KIND = /\/(OrdersTest\.java|samples\/spring|KafkaCluster|io\/tidemark\/package-summary|ClusterExtension)\.html|^(api\/)?index\.html/;
 const SCREENS = {
   desktop: { viewport: { width: 1280, height: 900 }, colorScheme: 'light' },
   phone: { viewport: { width: 360, height: 740 }, colorScheme: 'dark' },
