@@ -912,6 +912,10 @@
                 </goals>
                 <configuration>
                   <skipSource>${release.skip}</skipSource>
+                  <excludes>
+                    <!-- The stamp of the protocol generator differs between builds. -->
+                    <exclude>.generated-from</exclude>
+                  </excludes>
                 </configuration>
               </execution>
             </executions>
