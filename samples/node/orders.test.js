@@ -18,18 +18,20 @@ test('an acknowledged order survives the death of the leader', async () => {
   await producer.send({ topic: 'orders', acks: -1, messages: [{ value: 'order-1' }] });
 
   const { leader } = await cluster.send('GET', '/partitions/orders/0');
-  await cluster.send('POST', `/brokers/${leader}/kill`);
+  const killed = await cluster.send('POST', `/brokers/${leader}/kill`);
 
   await producer.send({ topic: 'orders', acks: -1, messages: [{ value: 'order-2' }] });
   await producer.disconnect();
-  assert.deepStrictEqual(await read(kafka, 2), ['order-1', 'order-2']);
+  // Docker accepts connections for a killed broker and closes them. A new kafkajs client then tries no other address.
+  const survivors = cluster.bootstrapServers.filter((address) => address !== killed.address);
+  assert.deepStrictEqual(await read(survivors, 2), ['order-1', 'order-2']);
   const partition = await cluster.send('GET', '/partitions/orders/0');
   assert.notStrictEqual(partition.leader, leader);
   assert.strictEqual(partition.highWatermark, 2);
 });
 
-async function read(kafka, count) {
-  const consumer = kafka.consumer({ groupId: 'billing' });
+async function read(brokers, count) {
+  const consumer = new Kafka({ brokers, logLevel: logLevel.NOTHING }).consumer({ groupId: 'billing' });
   await consumer.connect();
   await consumer.subscribe({ topic: 'orders', fromBeginning: true });
   const values = [];
