@@ -1,11 +1,12 @@
 package io.tidemark.beside.failover;
 
+import static org.awaitility.Awaitility.await;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -74,36 +75,27 @@ final class FailoverBenchmark {
 
     /** Waits until all brokers are available, and creates the topic. */
     private static void createTopic(Admin admin) throws Exception {
-        long deadline = System.nanoTime() + LIMIT.toNanos();
-        while (admin.describeCluster().nodes().get().size() < 3) {
-            pause(deadline, "three brokers");
-        }
+        await("three brokers")
+                .atMost(LIMIT)
+                .until(() -> admin.describeCluster().nodes().get().size() == 3);
         admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 3).configs(Map.of("min.insync.replicas", "2"))))
                 .all()
                 .get();
     }
 
-    private static TopicPartitionInfo awaitFullIsr(Admin admin) throws Exception {
-        long deadline = System.nanoTime() + LIMIT.toNanos();
-        while (true) {
-            TopicPartitionInfo partition = admin.describeTopics(List.of(TOPIC))
-                    .allTopicNames()
-                    .get()
-                    .get(TOPIC)
-                    .partitions()
-                    .get(0);
-            if (partition.isr().size() == 3 && partition.leader() != null) {
-                return partition;
-            }
-            pause(deadline, "a full ISR");
-        }
-    }
-
-    private static void pause(long deadline, String wanted) throws InterruptedException {
-        if (System.nanoTime() > deadline) {
-            throw new IllegalStateException("Waited " + LIMIT + " for " + wanted);
-        }
-        TimeUnit.MILLISECONDS.sleep(100);
+    private static TopicPartitionInfo awaitFullIsr(Admin admin) {
+        // A broker of Apache Kafka may not know a topic yet whose creation was confirmed.
+        return await("a full ISR")
+                .atMost(LIMIT)
+                .ignoreExceptionsMatching(failure -> failure.getCause() instanceof UnknownTopicOrPartitionException)
+                .until(
+                        () -> admin.describeTopics(List.of(TOPIC))
+                                .allTopicNames()
+                                .get()
+                                .get(TOPIC)
+                                .partitions()
+                                .get(0),
+                        partition -> partition.isr().size() == 3 && partition.leader() != null);
     }
 
     private static void print(String contender, List<Double> tookMs) {
