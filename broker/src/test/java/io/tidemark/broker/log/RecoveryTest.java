@@ -8,6 +8,8 @@ import io.tidemark.broker.log.directory.CleanShutdownFile;
 import io.tidemark.broker.record.AppendOrigin;
 import io.tidemark.broker.record.RecordBatchBuilder;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -68,6 +70,23 @@ class RecoveryTest {
                         .as("wrong byte %d", position)
                         .isEqualTo(1);
             }
+        }
+    }
+
+    @Test
+    void aLargeSegmentIsKeptUpToItsFirstWrongByte() throws IOException {
+        try (LogBench bench = LogBench.in(folder)) {
+            for (int batch = 0; batch < 120; batch++) {
+                bench.append("v".repeat(300_000));
+            }
+            bench.directory.abandon();
+            try (FileChannel file = FileChannel.open(bench.file(FIRST_LOG), StandardOpenOption.WRITE)) {
+                file.write(ByteBuffer.allocate(1), file.size() - 400_000);
+            }
+
+            bench.open();
+
+            assertThat(bench.log.logEndOffset()).isEqualTo(118);
         }
     }
 

@@ -65,7 +65,7 @@ final class TrackedFile extends DiskNode.Content {
     }
 
     private synchronized void writeOver(DiskFile open, ByteBuffer source, int position) throws IOException {
-        unforced.beforeWrite(position, from(open));
+        unforced.beforeWrite(position, ReadableFile.of(open));
         byte[] data = new byte[source.remaining()];
         source.duplicate().get(data);
         try {
@@ -88,7 +88,7 @@ final class TrackedFile extends DiskNode.Content {
             open.truncate(size);
             return;
         }
-        unforced.beforeCut(Math.toIntExact(size), from(open));
+        unforced.beforeCut(Math.toIntExact(size), ReadableFile.of(open));
         open.truncate(size);
         unforced.resized(Math.toIntExact(size));
     }
@@ -102,7 +102,7 @@ final class TrackedFile extends DiskNode.Content {
     }
 
     private synchronized void forced(DiskFile open, int size) throws IOException {
-        unforced.forced(size, from(open));
+        unforced.forced(size, ReadableFile.of(open));
     }
 
     void beforeMap(DiskFile open) throws IOException {
@@ -112,7 +112,7 @@ final class TrackedFile extends DiskNode.Content {
     }
 
     private synchronized void mapping(DiskFile open) throws IOException {
-        unforced.beforeMap(from(open));
+        unforced.beforeMap(ReadableFile.of(open));
     }
 
     synchronized void mapped(long size) {
@@ -121,7 +121,7 @@ final class TrackedFile extends DiskNode.Content {
 
     /** Records that the file is no longer mapped and was truncated to this size. */
     synchronized void unmapped(DiskFile open, long size) throws IOException {
-        unforced.unmapped(from(open));
+        unforced.unmapped(ReadableFile.of(open));
         if (size != unforced.size()) {
             unforced.resized(Math.toIntExact(size));
         }
@@ -132,14 +132,6 @@ final class TrackedFile extends DiskNode.Content {
         if (size > unforced.size()) {
             unforced.resized(Math.toIntExact(size));
         }
-    }
-
-    private static UnforcedChanges.Source from(DiskFile open) {
-        return (from, to) -> {
-            ByteBuffer bytes = ByteBuffer.allocate(to - from);
-            open.read(bytes, from);
-            return bytes.array();
-        };
     }
 
     /** Keeps the content in memory, because the file is removed from the disk but a power loss can bring it back. */
@@ -187,8 +179,7 @@ final class TrackedFile extends DiskNode.Content {
         try {
             byte[] bytes = saved;
             if (bytes != null) {
-                UnforcedChanges.Remains remains =
-                        unforced.losePower(random, blockBytes, (from, to) -> Arrays.copyOfRange(bytes, from, to));
+                UnforcedChanges.Remains remains = unforced.losePower(random, blockBytes, ReadableFile.of(bytes));
                 byte[] left = Arrays.copyOf(bytes, remains.from() + remains.tail().length);
                 System.arraycopy(remains.tail(), 0, left, remains.from(), remains.tail().length);
                 saved = left;
@@ -203,7 +194,7 @@ final class TrackedFile extends DiskNode.Content {
 
     private void losePowerOnDisk(Path path, RandomGenerator random, int blockBytes) throws IOException {
         try (DiskFile open = disk.open(path)) {
-            UnforcedChanges.Remains remains = unforced.losePower(random, blockBytes, from(open));
+            UnforcedChanges.Remains remains = unforced.losePower(random, blockBytes, ReadableFile.of(open));
             int end = remains.from() + remains.tail().length;
             open.truncate(remains.from());
             writeSparsely(open, remains);

@@ -40,12 +40,6 @@ final class UnforcedChanges {
     /** Whether bytes may have changed through a mapping since they were last read. */
     private boolean mapped;
 
-    /** Reads a range of the file's current content. */
-    @FunctionalInterface
-    interface Source {
-        byte[] read(int from, int to) throws IOException;
-    }
-
     /** Creates the record of a file without unforced changes. */
     UnforcedChanges(int size) {
         this.size = size;
@@ -74,7 +68,7 @@ final class UnforcedChanges {
     }
 
     /** Call this before bytes are overwritten, or written beyond the end. */
-    void beforeWrite(int position, Source file) throws IOException {
+    void beforeWrite(int position, ReadableFile file) throws IOException {
         settle(file);
         keepFrom(Math.min(position, size), file);
     }
@@ -85,7 +79,7 @@ final class UnforcedChanges {
     }
 
     /** Call this before the file is truncated. */
-    void beforeCut(int newSize, Source file) throws IOException {
+    void beforeCut(int newSize, ReadableFile file) throws IOException {
         settle(file);
         keepFrom(newSize, file);
     }
@@ -96,7 +90,7 @@ final class UnforcedChanges {
     }
 
     /** Call this before the file is mapped: from then on, any of its bytes may change. */
-    void beforeMap(Source file) throws IOException {
+    void beforeMap(ReadableFile file) throws IOException {
         settle(file);
         keepFrom(0, file);
     }
@@ -109,7 +103,7 @@ final class UnforcedChanges {
     }
 
     /** Records everything that was written through the mapping as one write. Call this after the file was unmapped. */
-    void unmapped(Source file) throws IOException {
+    void unmapped(ReadableFile file) throws IOException {
         settle(file);
         mapped = false;
     }
@@ -119,7 +113,7 @@ final class UnforcedChanges {
      *
      * @param forcedSize the length of the file when the force began
      */
-    void forced(int forcedSize, Source file) throws IOException {
+    void forced(int forcedSize, ReadableFile file) throws IOException {
         changes.clear();
         durableSize = forcedSize;
         durable = new byte[0];
@@ -130,7 +124,7 @@ final class UnforcedChanges {
         }
     }
 
-    private void settle(Source file) throws IOException {
+    private void settle(ReadableFile file) throws IOException {
         if (mapped) {
             changes.add(new FileChange.Write(0, mappedBytes(changes, 0, file)));
         } else if (appendedFrom < size) {
@@ -140,44 +134,35 @@ final class UnforcedChanges {
     }
 
     /** Returns the file's bytes, without zeros at the end unless something else was there before. */
-    private byte[] mappedBytes(List<FileChange> before, int from, Source file) throws IOException {
-        byte[] bytes = file.read(0, size);
-        int extent = Math.max(trimmed(bytes).length, durable.length + (base == NOWHERE ? 0 : base));
+    private byte[] mappedBytes(List<FileChange> before, int from, ReadableFile file) throws IOException {
+        int extent = Math.max(file.endOfData(0, size), durable.length + (base == NOWHERE ? 0 : base));
         for (FileChange change : before) {
             if (change instanceof FileChange.Write write) {
                 extent = Math.max(extent, from + write.position() + write.data().length);
             }
         }
-        return Arrays.copyOfRange(bytes, Math.min(from, bytes.length), Math.min(extent, bytes.length));
+        return file.read(Math.min(from, size), Math.min(extent, size));
     }
 
-    private void keepFrom(int position, Source file) throws IOException {
+    private void keepFrom(int position, ReadableFile file) throws IOException {
         if (position >= base) {
             return;
         }
         int end = Math.min(base, durableSize);
         if (position < end) {
-            byte[] before = file.read(position, end);
+            byte[] before = file.read(position, durable.length == 0 ? file.endOfData(position, end) : end);
             byte[] kept = Arrays.copyOf(before, before.length + durable.length);
             System.arraycopy(durable, 0, kept, before.length, durable.length);
-            durable = trimmed(kept);
+            durable = kept;
         }
         base = position;
-    }
-
-    private static byte[] trimmed(byte[] bytes) {
-        int length = bytes.length;
-        while (length > 0 && bytes[length - 1] == 0) {
-            length--;
-        }
-        return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
     }
 
     /** The result of a power loss: everything below {@code from}, followed by these bytes. */
     record Remains(int from, byte[] tail) {}
 
     /** Decides what a power loss leaves. After that, discard this object: the file then has no unforced changes. */
-    Remains losePower(RandomGenerator random, int blockBytes, Source file) throws IOException {
+    Remains losePower(RandomGenerator random, int blockBytes, ReadableFile file) throws IOException {
         int from = base;
         if (changes.isEmpty() && !mapped && size - appendedFrom > WINDOW_BYTES) {
             if (random.nextInt(4) == 0) {
