@@ -96,6 +96,28 @@ class NodeCostIT {
     }
 
     @Test
+    void aFollowerGetsASmallBatchAndTheHighWatermarkBeforeItInOneWrite() throws Exception {
+        Producer<byte[], byte[]> producer =
+                cluster.clients().producer(byte[].class, byte[].class, Map.of("batch.size", "1"));
+        ProducerRecord<byte[], byte[]> record = new ProducerRecord<>("orders", new byte[1_000]);
+        producer.send(record).get();
+        long fewest = Long.MAX_VALUE;
+
+        for (int round = 0; round < 3; round++) {
+            long before = counter("io", "syscw");
+            for (int batch = 0; batch < BATCHES; batch++) {
+                producer.send(record);
+            }
+            producer.flush();
+            fewest = Math.min(fewest, (counter("io", "syscw") - before) / BATCHES);
+        }
+
+        assertThat(fewest)
+                .as("three appends, two fetches, their responses, and the acknowledgement")
+                .isBetween(8L, 11L);
+    }
+
+    @Test
     void anIdleClusterHasFewFilesAndRarelyWakesUp() throws InterruptedException {
         long fewest = Long.MAX_VALUE;
         for (int second = 0; second < 3; second++) {

@@ -27,9 +27,13 @@ final class FrameMemory {
     private static final int LEAST_READ_BYTES = 64;
     private static final int FIRST_READ_BYTES = 2 * 1024;
 
+    /** One read for the start of a frame and one for its rest, without a turn of the loop between them. */
+    private static final int READS_PER_TURN = 2;
+
     /** Sizes of read buffers. Most requests fit into one; larger frames are read directly into their own memory. */
-    private final RecvByteBufAllocator readSizes =
-            new AdaptiveRecvByteBufAllocator(LEAST_READ_BYTES, FIRST_READ_BYTES, SMALL_BYTES);
+    private final RecvByteBufAllocator readSizes = new AdaptiveRecvByteBufAllocator(
+                    LEAST_READ_BYTES, FIRST_READ_BYTES, SMALL_BYTES)
+            .maxMessagesPerRead(READS_PER_TURN);
 
     private final int maxFrameBytes;
     private final FrameBudget unbounded;

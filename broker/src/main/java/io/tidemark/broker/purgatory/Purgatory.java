@@ -1,7 +1,6 @@
 package io.tidemark.broker.purgatory;
 
 import io.tidemark.broker.time.Loop;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -56,13 +55,18 @@ public final class Purgatory<K> {
      * @return the number of completed operations
      */
     public int onEvent(K key) {
-        Set<Entry<K>> watching = watchers.get(key);
-        if (watching == null) {
-            return 0;
+        return onEvents(List.of(key));
+    }
+
+    /** Handles events of several keys. An operation is checked once, even if it waits under many of them. */
+    public int onEvents(Collection<K> keys) {
+        // A copy, because a completed operation may add or remove others.
+        Set<Entry<K>> watching = new LinkedHashSet<>();
+        for (K key : keys) {
+            watching.addAll(watchers.getOrDefault(key, Set.of()));
         }
         int completed = 0;
-        // Iterates over a copy, because a completed operation may add or remove others.
-        for (Entry<K> entry : new ArrayList<>(watching)) {
+        for (Entry<K> entry : watching) {
             if (!entry.isCompleted && entry.operation.isReady()) {
                 complete(entry, false);
                 completed++;

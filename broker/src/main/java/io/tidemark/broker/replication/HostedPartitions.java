@@ -425,6 +425,7 @@ public final class HostedPartitions implements MetadataListener {
 
         @Override
         public void onHighWatermark(HostedPartition partition, long highWatermark) {
+            dispatcher.highWatermarkAdvanced(partition);
             dispatcher.tell(partition, listener -> listener.onHighWatermark(partition, highWatermark));
         }
 

@@ -24,6 +24,7 @@ final class PartitionEventDispatcher {
     private final Map<TopicPartition, Boolean> changed = new LinkedHashMap<>();
 
     private final List<Runnable> notices = new ArrayList<>();
+    private final List<HostedPartition> unannounced = new ArrayList<>();
     private ReplicaWatch watch = ReplicaWatch.NONE;
     private boolean isScheduled;
 
@@ -66,6 +67,18 @@ final class PartitionEventDispatcher {
         schedule();
     }
 
+    /**
+     * Lets the followers wait for a new high watermark until the next turn of the loop. A producer that is acknowledged
+     * now has often sent its next request already. The followers then get both in one response.
+     */
+    void highWatermarkAdvanced(HostedPartition leader) {
+        if (leader.registration().replicas().size() > 1) {
+            leader.reader().announcesHighWatermark(false);
+            unannounced.add(leader);
+            schedule();
+        }
+    }
+
     /** Queues an event for all listeners of the partition's topic. */
     void tell(HostedPartition partition, Consumer<PartitionListener> event) {
         for (PartitionListener listener : listeners.getOrDefault(partition.id().topic(), List.of())) {
@@ -97,7 +110,22 @@ final class PartitionEventDispatcher {
         });
         changed.clear();
         told.forEach(Runnable::run);
-        woken.forEach(waiting::onEvent);
+        waiting.onEvents(woken);
+        if (!unannounced.isEmpty()) {
+            List<HostedPartition> leaders = List.copyOf(unannounced);
+            unannounced.clear();
+            // Unlike a task, a timer runs after the loop has read its sockets once more.
+            loop.schedule(0, () -> announce(leaders));
+        }
+    }
+
+    private void announce(List<HostedPartition> leaders) {
+        List<TopicPartition> woken = new ArrayList<>();
+        for (HostedPartition leader : leaders) {
+            leader.reader().announcesHighWatermark(true);
+            woken.add(leader.topicPartition());
+        }
+        waiting.onEvents(woken);
     }
 
     private void show(TopicPartition id) {

@@ -20,6 +20,7 @@ public final class PartitionReader {
     private static final NodeLog LOG = NodeLog.of(PartitionReader.class);
 
     private final HostedPartition partition;
+    private boolean announcesHighWatermark = true;
 
     PartitionReader(HostedPartition partition) {
         this.partition = partition;
@@ -154,10 +155,17 @@ public final class PartitionReader {
             return loadRemote(reader, item);
         }
         boolean isFollower = reader instanceof Reader.Follower;
-        // A follower that sends its high watermark is told about a higher one at once, up to its log end (KIP-1166).
-        return (isFollower && item.highWatermark() < Math.min(partition.highWatermark(), item.fetchOffset()))
+        // A follower that sends its high watermark is told about a higher one, up to its log end (KIP-1166).
+        return (isFollower
+                        && announcesHighWatermark
+                        && item.highWatermark() < Math.min(partition.highWatermark(), item.fetchOffset()))
                 || (isFollower && item.logStartOffset() >= 0 && item.logStartOffset() < partition.logStartOffset())
                 || divergence(item) != null;
+    }
+
+    /** Sets whether a new high watermark alone ends the wait of a follower's fetch. */
+    void announcesHighWatermark(boolean announces) {
+        announcesHighWatermark = announces;
     }
 
     /** Returns true if the reader's log is a prefix of this one, as far as its fetch shows. */

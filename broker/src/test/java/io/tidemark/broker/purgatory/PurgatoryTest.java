@@ -45,6 +45,17 @@ class PurgatoryTest {
     }
 
     @Test
+    void checksAnOperationOnceForEventsOfAllItsKeys() {
+        FakeOperation operation = new FakeOperation();
+        purgatory.completeOrWatch(operation, List.of("a", "b", "c"), 100);
+        operation.looks = 0;
+
+        purgatory.onEvents(List.of("a", "b", "c"));
+
+        assertThat(operation.looks).isOne();
+    }
+
+    @Test
     void leavesAnOperationThatIsNotReady() {
         FakeOperation operation = new FakeOperation();
         purgatory.completeOrWatch(operation, List.of("a"), 100);

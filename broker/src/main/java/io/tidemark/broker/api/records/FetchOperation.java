@@ -13,6 +13,7 @@ import io.tidemark.broker.protocol.BufferRecords;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.InvalidMessageException;
 import io.tidemark.broker.protocol.MessageReader;
+import io.tidemark.broker.protocol.Records;
 import io.tidemark.broker.protocol.RequestFrames;
 import io.tidemark.broker.protocol.message.FetchRequest;
 import io.tidemark.broker.protocol.message.FetchResponse;
@@ -26,6 +27,7 @@ import io.tidemark.broker.replication.ReadReplicas;
 import io.tidemark.broker.replication.Reader;
 import io.tidemark.broker.time.Clock;
 import io.tidemark.broker.types.TopicPartition;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 /** A fetch request in progress: reads records, waits until there are enough of them, and reads again. */
 final class FetchOperation implements DelayedOperation {
     private static final short FIRST_VERSION_WITH_LEADER_HINTS = 16;
+
+    /** Up to this size, one write of a copy costs less than sendfile between two writes. */
+    private static final int MAX_COPIED_BYTES = 32 * 1024;
 
     private final HostedPartitions partitions;
     private final Clock clock;
@@ -190,6 +195,9 @@ final class FetchOperation implements DelayedOperation {
                 minOneBatch = false;
             }
         }
+        if (reader instanceof Reader.Follower && params.maxBytes() - bytesLeft <= MAX_COPIED_BYTES && bytesLeft > 0) {
+            fetched.forEach(partition -> copyRecords(partition.data()));
+        }
         FetchResponse response = fetch.respond(fetched, clock.monotonicMs());
         for (LeaderHints.Node node : hints.nodes()) {
             response.nodeEndpoints()
@@ -200,6 +208,17 @@ final class FetchOperation implements DelayedOperation {
                             .setRack(node.rack()));
         }
         context.respond(response);
+    }
+
+    private static void copyRecords(FetchResponse.PartitionData data) {
+        Records records = data.records();
+        if (records != null && records.sizeInBytes() > 0) {
+            try {
+                data.setRecords(new BufferRecords(records.toByteBuf()));
+            } catch (IOException e) {
+                // The records stay in their file. If sendfile cannot read them either, the link is closed, as in Kafka.
+            }
+        }
     }
 
     /** Returns the broker that the consumer should read from, or {@link ReadReplicas#HERE}. */
