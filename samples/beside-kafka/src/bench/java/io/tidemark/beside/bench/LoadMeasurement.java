@@ -2,17 +2,12 @@ package io.tidemark.beside.bench;
 
 import static org.awaitility.Awaitility.await;
 
-import com.sun.management.UnixOperatingSystemMXBean;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadInfo;
-import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.Callback;
@@ -70,7 +65,7 @@ final class LoadMeasurement {
                         .get();
             }
             for (int round = 0; round <= rounds; round++) {
-                NodeCpu cpu = new NodeCpu();
+                NodeUsage cpu = new NodeUsage();
                 long start = System.nanoTime();
                 for (long record = 0; record < records; record++) {
                     producer.send(new ProducerRecord<>(figure.name(), value), keepFailure);
@@ -110,9 +105,7 @@ final class LoadMeasurement {
 
     private void idle(int threadsOfJvm) throws InterruptedException {
         for (int round = 0; round < rounds; round++) {
-            NodeCpu cpu = new NodeCpu();
-            Thread.sleep(1_000);
-            Figure.IDLE_CPU.report(cpu.usedMs());
+            Figure.IDLE_CPU.report(NodeUsage.cpuMsInASecond());
         }
         Figure.THREADS.report(Thread.activeCount() - threadsOfJvm);
     }
@@ -140,28 +133,6 @@ final class LoadMeasurement {
                     .until(() -> admin.listOffsets(all).all().get().size() == PARTITIONS);
             Figure.MANY_PARTITIONS.reportMillisSince(start);
         }
-        if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
-            Figure.OPEN_FILES.report(unix.getOpenFileDescriptorCount());
-        }
-    }
-
-    /** The CPU time of all threads but those of the producer. The JVM's compilers and collectors do not count. */
-    private static final class NodeCpu {
-        private final Map<Long, Long> before = nanosByThread();
-
-        private static Map<Long, Long> nanosByThread() {
-            ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-            return Stream.of(threads.getThreadInfo(threads.getAllThreadIds()))
-                    .filter(thread -> thread != null && !thread.getThreadName().matches("main|kafka-producer.*"))
-                    .collect(Collectors.toMap(
-                            ThreadInfo::getThreadId, thread -> threads.getThreadCpuTime(thread.getThreadId())));
-        }
-
-        double usedMs() {
-            return nanosByThread().entrySet().stream()
-                            .mapToLong(now -> Math.max(0, now.getValue() - before.getOrDefault(now.getKey(), 0L)))
-                            .sum()
-                    / 1e6;
-        }
+        Figure.OPEN_FILES.report(NodeUsage.openFiles());
     }
 }
