@@ -22,11 +22,6 @@ final class BatchScanner {
      */
     private static final int SPARSE_BYTES = 2048;
 
-    /** Memory outside the heap saves a copy of each byte, but is freed late. So only scans of this size get it. */
-    private static final int LARGE_FILE_BYTES = 32 * 1024 * 1024;
-
-    private static final int LARGE_CHUNK_BYTES = 128 * 1024;
-
     private final DiskFile file;
     private final int from;
     private final int end;
@@ -49,7 +44,6 @@ final class BatchScanner {
     private boolean startsWithHeader;
     private boolean isSteppedBack;
     private boolean readsAll;
-    private boolean readsLargeFile;
     private @Nullable String defect;
     private @Nullable RecordBatch current;
 
@@ -73,11 +67,6 @@ final class BatchScanner {
     /** Reads only a header first, because the batches here are known to be large. */
     void startWithHeader() {
         startsWithHeader = true;
-    }
-
-    /** Prepares for a call of {@link #checkCrc} for each batch. */
-    void willReadAll() {
-        readsLargeFile = end - from >= LARGE_FILE_BYTES;
     }
 
     /** Makes the following call of {@link #next} stay at the current batch. */
@@ -153,7 +142,7 @@ final class BatchScanner {
 
     private void readChunk(int at) throws IOException {
         if (chunk.capacity() == 0) {
-            chunk = readsLargeFile ? ByteBuffer.allocateDirect(LARGE_CHUNK_BYTES) : ByteBuffer.allocate(chunkBytes);
+            chunk = ByteBuffer.allocate(chunkBytes);
         }
         chunk.clear();
         chunk.limit(Math.min(chunk.capacity(), end - at));
@@ -199,9 +188,7 @@ final class BatchScanner {
             }
             int from = at - chunkStart;
             int count = Math.min(chunk.limit() - from, nextPosition - at);
-            int limit = chunk.limit();
-            crc.update(chunk.position(from).limit(from + count));
-            chunk.limit(limit);
+            crc.update(chunk.array(), from, count);
             at += count;
         }
         if ((int) crc.getValue() != expected) {

@@ -20,7 +20,6 @@ final class SegmentRecovery {
     static boolean recover(LogSegment segment, LeaderEpochs epochs) throws IOException {
         segment.resetIndexes();
         BatchScanner scanner = segment.scan(0, CHUNK_BYTES);
-        scanner.willReadAll();
         while (scanner.next() && scanner.checkCrc()) {
             RecordBatch batch = scanner.header();
             segment.noteBatch(batch, scanner.position());
