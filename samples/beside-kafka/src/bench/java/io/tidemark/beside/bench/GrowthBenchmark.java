@@ -16,8 +16,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
  * Shows how Tidemark's times grow with the size of a test. Growth is linear if the time for each unit stays the same.
- * The smallest size runs once before, so that classes are loaded. The system property {@code bench.select} names one
- * kind of unit.
+ * The smallest size runs once before, so that classes are loaded.
  */
 final class GrowthBenchmark {
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -42,9 +41,6 @@ final class GrowthBenchmark {
     }
 
     private void measure(String unit, Scenario scenario, int... sizes) throws Exception {
-        if (!unit.equals(System.getProperty("bench.select", unit))) {
-            return;
-        }
         scenario.prepare(sizes[0]).run();
         closeAll();
         for (int size : sizes) {
