@@ -60,7 +60,6 @@ public final class RunningCluster {
     private final FaultLog faultLog;
     private final MetricReader metrics;
     private final PrometheusEndpoint metricsEndpoint;
-    private final ClientPreloading preloading = new ClientPreloading();
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /** The topics that exist after the start and after each reset, all with names. */
@@ -101,7 +100,6 @@ public final class RunningCluster {
     public static RunningCluster start(ClusterSpec spec, Backend backend) {
         RunningCluster cluster = new RunningCluster(spec, backend);
         try {
-            cluster.preloading.start();
             cluster.bringUp();
             return cluster;
         } catch (RuntimeException | Error e) {
@@ -388,7 +386,6 @@ public final class RunningCluster {
             return;
         }
         Closing closing = new Closing();
-        closing.run(preloading);
         closing.run(clients);
         closing.run(metricsEndpoint);
         if (existing != null && !nodes.all().isEmpty()) {

@@ -62,8 +62,6 @@ class UnusedFeaturesTest {
         Process jvm = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
-                        // With more cores, one more thread loads the classes of clients for a moment.
-                        "-XX:ActiveProcessorCount=2",
                         "-Xlog:class+load:file=classes:none",
                         "-cp",
                         System.getProperty("java.class.path"),
