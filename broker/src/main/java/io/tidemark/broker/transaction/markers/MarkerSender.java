@@ -118,7 +118,7 @@ public final class MarkerSender implements MetadataListener {
         }
         PartitionRegistration partition = image.get().topics().partition(marker.partition());
         if (partition == null) {
-            // Only existing partitions can be added to a transaction, so this one was deleted and needs no marker.
+            // The partition was deleted, or __consumer_offsets does not exist yet. It needs no marker.
             onWritten(marker);
             return;
         }

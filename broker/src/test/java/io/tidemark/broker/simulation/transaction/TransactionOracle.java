@@ -400,6 +400,11 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
             }
             for (TopicPartition partition : prepared.partitions()) {
                 PartitionTransactions log = logs.get(partition);
+                if (log == null && !isCommit && partition.topic().equals("__consumer_offsets")) {
+                    // AddOffsetsToTxn may come before this topic is created. It then gets no offsets and needs no
+                    // marker.
+                    continue;
+                }
                 PartitionTransactions.Span open = log == null ? null : log.open(prepared.producerId());
                 if (open != null
                         || log == null
