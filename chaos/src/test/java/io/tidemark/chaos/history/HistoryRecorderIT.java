@@ -122,8 +122,9 @@ class HistoryRecorderIT {
             TidemarkAssertions.assertThat(cluster.partition("orders", 0))
                     .eventually()
                     .hasLeaderEpoch(1);
-            chaos.healLinks();
             careless.send(new ProducerRecord<>("orders", 0, "key", "next")).get();
+            // Healing delivers the held responses. A broker that did not lead yet would still append the record.
+            chaos.healLinks();
         }
         readToEnd();
 
