@@ -124,14 +124,19 @@ final class JsonComparison {
             return isRead ? List.of() : combined(demanded.size() > promised.size(), "PRODUCT_TYPE_EXTENDED", path);
         }
         List<JsonNode> written = alternatives.computeIfAbsent(writer, JsonComparison::alternativesOf);
-        if (reader.has("oneOf") && writer.has("anyOf") && read.size() > 1 && written.size() > 1) {
+        // Confluent refuses these two changes of form even if the reader allows every document of the writer.
+        boolean writesAnyOf = writer.has("anyOf") || writer.path("type").isArray();
+        if (reader.has("oneOf") && writesAnyOf && read.size() > 1 && written.size() > 1) {
             return List.of(new Violation("COMBINED_TYPE_CHANGED", path));
+        }
+        if (UNIONS.stream().anyMatch(writer::has)
+                && read.size() < Set.copyOf(written).size()) {
+            return List.of(new Violation("SUM_TYPE_NARROWED", path));
         }
         if (isSplit(reader, read) || isSplit(writer, written)) {
             boolean isRead = written.stream()
-                    .allMatch(one -> isSplit(writer, written)
-                            ? reads(reader, one)
-                            : read.stream().anyMatch(other -> reads(other, one)));
+                    .allMatch(one -> read.stream().anyMatch(other -> reads(other, one))
+                            || isSplit(reader, read) && isSplit(writer, written) && reads(reader, one));
             return isRead ? List.of() : combined(read.size() < written.size(), "SUM_TYPE_NARROWED", path);
         }
         return comparePlain(reader, writer, path);

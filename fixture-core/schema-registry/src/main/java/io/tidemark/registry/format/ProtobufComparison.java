@@ -64,7 +64,8 @@ final class ProtobufComparison {
             }
         } else if (!encoding(read).equals(encoding(written))) {
             add("FIELD_SCALAR_KIND_CHANGED", read);
-        } else if (read.isPackable() != written.isPackable()) {
+        } else if (isNumber(read)
+                && (read.isRepeated() != written.isRepeated() || read.isRequired() != written.isRequired())) {
             add("FIELD_NUMERIC_LABEL_CHANGED", read);
         }
     }
@@ -93,6 +94,10 @@ final class ProtobufComparison {
 
     private static boolean isMessage(FieldDescriptor field) {
         return field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
+    }
+
+    private static boolean isNumber(FieldDescriptor field) {
+        return field.getLiteType().isPackable();
     }
 
     /** Returns the same name for types that can replace each other. */
