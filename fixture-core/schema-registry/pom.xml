@@ -90,6 +90,7 @@
       <version>${apicurio.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Also brings networknt's validator, which checks our rules for JSON Schema. -->
     <dependency>
       <groupId>io.apicurio</groupId>
       <artifactId>apicurio-registry-jsonschema-serde-kafka</artifactId>
@@ -99,6 +100,12 @@
     <dependency>
       <groupId>io.apicurio</groupId>
       <artifactId>apicurio-registry-protobuf-serde-kafka</artifactId>
+      <version>${apicurio.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.apicurio</groupId>
+      <artifactId>apicurio-registry-schema-util-protobuf</artifactId>
       <version>${apicurio.version}</version>
       <scope>test</scope>
     </dependency>

@@ -1,8 +1,5 @@
 package io.tidemark.registry;
 
-import static io.tidemark.registry.Schemas.avro;
-import static io.tidemark.registry.Schemas.json;
-import static io.tidemark.registry.Schemas.proto;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -12,8 +9,6 @@ import io.tidemark.registry.schema.Compatibility;
 import io.tidemark.registry.schema.SchemaSource;
 import io.tidemark.registry.schema.SchemaType;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -35,9 +30,8 @@ class CompatibilityTest {
     @MethodSource("typesAndLevels")
     void documentedRuleDecidesEachPair(SchemaType type, Compatibility level) throws IOException {
         List<Boolean> accepted = new ArrayList<>();
-        for (String[] row : rows(type)) {
-            accepted.add(check(row[0], level, schema(type, row[1]), schema(type, row[2]), row[3], row[4]));
-            accepted.add(check(row[0], level, schema(type, row[2]), schema(type, row[1]), row[4], row[3]));
+        for (SchemaChange change : SchemaChange.all(type)) {
+            accepted.add(check(change, level));
         }
 
         assertThat(Collections.frequency(accepted, true)).isGreaterThanOrEqualTo(10);
@@ -46,8 +40,8 @@ class CompatibilityTest {
 
     @Test
     void serializedProtobufIsTheSameSchema() throws IOException {
-        for (String[] row : rows(SchemaType.PROTOBUF)) {
-            ParsedSchema text = Formats.parse(SchemaType.PROTOBUF, proto(row[2]).text(), Map.of());
+        for (SchemaChange change : SchemaChange.all(SchemaType.PROTOBUF)) {
+            ParsedSchema text = Formats.parse(SchemaType.PROTOBUF, change.next().text(), Map.of());
 
             assertThat(Formats.parse(SchemaType.PROTOBUF, text.serialized(), Map.of())
                             .normalized())
@@ -58,16 +52,17 @@ class CompatibilityTest {
         }
     }
 
-    private static boolean check(
-            String rule, Compatibility level, SchemaSource old, SchemaSource next, String backward, String forward) {
+    private static boolean check(SchemaChange change, Compatibility level) {
+        String rule = change.name();
+        SchemaSource next = change.next();
         List<String> expected = Stream.of(
-                        level.name().matches("(BACKWARD|FULL).*") ? backward : "",
-                        level.name().matches("(FORWARD|FULL).*") ? forward : "")
+                        level.name().matches("(BACKWARD|FULL).*") ? change.backward() : "",
+                        level.name().matches("(FORWARD|FULL).*") ? change.forward() : "")
                 .filter(name -> !name.isEmpty())
                 .toList();
         SubjectHandle subject = new SubjectHandle(MemoryLog.newStore(), "s");
         subject.compatibility(level);
-        subject.register(old);
+        subject.register(change.old());
 
         assertThat(rules(subject.violations(next, level))).as(rule).isEqualTo(expected);
         assertThat(catchThrowable(() -> subject.register(next)) == null)
@@ -87,20 +82,5 @@ class CompatibilityTest {
         return violations.stream()
                 .map(violation -> violation.replaceAll(".*?: (\\w+) at .*", "$1"))
                 .toList();
-    }
-
-    private static List<String[]> rows(SchemaType type) throws IOException {
-        return Files.readAllLines(Path.of("src/test/resources/pairs", type + ".txt")).stream()
-                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-                .map(line -> line.split(" *\\| *", -1))
-                .toList();
-    }
-
-    private static SchemaSource schema(SchemaType type, String text) {
-        return switch (type) {
-            case AVRO -> avro(text);
-            case JSON -> json(text);
-            case PROTOBUF -> proto(text);
-        };
     }
 }
