@@ -5,7 +5,7 @@ import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TransactionOutcome;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds records that a group has committed without a result in another topic, which points to a bug in the consumer.
@@ -27,11 +28,17 @@ final class MissingOutput {
     private static final int MOST_SHOWN = 3;
     private static final int LONGEST_KEY = 40;
 
-    private final Evidence evidence;
-    private final String group;
-    private final List<Input> committed = new ArrayList<>();
-    private final Set<ByteBuffer> inputKeys = new HashSet<>();
-    private final SortedMap<String, Set<ByteBuffer>> keysOfOtherTopics = new TreeMap<>();
+    /**
+     * Services such as a schema registry ({@code _schemas}) keep their state in topics with this prefix. The pages show
+     * these topics and hide only Kafka's own ({@code __}), but neither kind is the output of an application.
+     */
+    private static final String NO_OUTPUT_PREFIX = "_";
+
+    private final FailureTrace failure;
+    private final List<PartitionState> partitions;
+    private final Map<String, List<ReplicaRecord>> recordsByPartition = new HashMap<>();
+    private final SortedMap<String, Set<ByteBuffer>> keysByTopic = new TreeMap<>();
+    private final Set<String> incompleteTopics = new HashSet<>();
 
     private record Input(String partition, ReplicaRecord record) {
         @Override
@@ -44,9 +51,21 @@ final class MissingOutput {
         }
     }
 
-    private MissingOutput(Evidence evidence, String group) {
-        this.evidence = evidence;
-        this.group = group;
+    private MissingOutput(Evidence evidence) {
+        failure = new FailureTrace(evidence.failure());
+        partitions = evidence.partitions();
+        for (PartitionState partition : partitions) {
+            List<ReplicaRecord> all = evidence.records().getOrDefault(partition.name(), List.of());
+            List<ReplicaRecord> records = all.stream()
+                    .filter(record -> record.transactionOutcome() != TransactionOutcome.ABORTED)
+                    .toList();
+            recordsByPartition.put(partition.name(), records);
+            Set<ByteBuffer> keys = keysByTopic.computeIfAbsent(partition.topic(), topic -> new HashSet<>());
+            records.forEach(record -> keys.add(keyOf(record)));
+            if (partition.logStartOffset().orElse(-1) != 0 || all.size() >= Evidence.MOST_RECORDS) {
+                incompleteTopics.add(partition.topic());
+            }
+        }
     }
 
     static List<String> of(Evidence evidence) {
@@ -57,24 +76,29 @@ final class MissingOutput {
         for (CommitEvent commit : CommitEvent.in(evidence.events())) {
             offsets.computeIfAbsent(commit.group(), group -> new HashMap<>()).put(commit.partition(), commit.offset());
         }
+        if (offsets.isEmpty()) {
+            return List.of();
+        }
+        MissingOutput search = new MissingOutput(evidence);
         return offsets.entrySet().stream()
-                .flatMap(group -> new MissingOutput(evidence, group.getKey()).find(group.getValue()).stream())
+                .flatMap(group -> search.find(group.getKey(), group.getValue()).stream())
                 .toList();
     }
 
-    private Optional<String> find(Map<String, Long> offsets) {
-        boolean isComplete = read(offsets);
-        FailureTrace failure = new FailureTrace(evidence.failure());
-        boolean areAllEmpty = isComplete && keysOfOtherTopics.values().stream().allMatch(Set::isEmpty);
-        Map<String, Set<ByteBuffer>> outputs = new TreeMap<>(keysOfOtherTopics);
-        outputs.entrySet()
-                .removeIf(topic -> topic.getValue().isEmpty()
-                        ? !areAllEmpty && !failure.names(topic.getKey())
-                        : !inputKeys.containsAll(topic.getValue()));
-        List<Input> lost = committed.stream()
-                .filter(input -> outputs.values().stream().noneMatch(keys -> keys.contains(keyOf(input.record()))))
+    private Optional<String> find(String group, Map<String, Long> offsets) {
+        List<PartitionState> inputs = partitions.stream()
+                .filter(partition -> offsets.containsKey(partition.name()))
                 .toList();
-        if (outputs.isEmpty() || lost.isEmpty()) {
+        Map<String, Set<ByteBuffer>> outputs =
+                outputsOf(inputs.stream().map(PartitionState::topic).collect(Collectors.toSet()));
+        if (outputs.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Input> lost = inputs.stream()
+                .flatMap(partition -> recordsBelow(partition.name(), offsets.getOrDefault(partition.name(), 0L)))
+                .filter(input -> !isInAny(outputs.values(), keyOf(input.record())))
+                .toList();
+        if (lost.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of("Group " + group + " committed, but no output came of it: "
@@ -85,35 +109,30 @@ final class MissingOutput {
                 + ". If there should be one, look for a commit before the write, or an ignored error");
     }
 
-    /** Sorts the records into the group's input and the rest. Returns false if a topic had to be left out. */
-    private boolean read(Map<String, Long> offsets) {
-        Set<String> inputs = evidence.partitions().stream()
-                .filter(partition -> offsets.containsKey(partition.name()))
-                .map(PartitionState::topic)
-                .collect(Collectors.toSet());
-        Set<String> incomplete = new HashSet<>();
-        for (PartitionState partition : evidence.partitions()) {
-            List<ReplicaRecord> all = evidence.records().getOrDefault(partition.name(), List.of());
-            List<ReplicaRecord> records = all.stream()
-                    .filter(record -> record.transactionOutcome() != TransactionOutcome.ABORTED)
-                    .toList();
-            List<ByteBuffer> keys = records.stream().map(MissingOutput::keyOf).toList();
-            if (inputs.contains(partition.topic())) {
-                inputKeys.addAll(keys);
-                records.stream()
-                        .filter(record -> record.offset() < offsets.getOrDefault(partition.name(), 0L))
-                        .forEach(record -> committed.add(new Input(partition.name(), record)));
-            } else if (!partition.topic().startsWith("_")) {
-                keysOfOtherTopics
-                        .computeIfAbsent(partition.topic(), topic -> new HashSet<>())
-                        .addAll(keys);
-                if (partition.logStartOffset().orElse(-1) != 0 || all.size() >= Evidence.MOST_RECORDS) {
-                    incomplete.add(partition.topic());
-                }
-            }
-        }
-        keysOfOtherTopics.keySet().removeAll(incomplete);
-        return incomplete.isEmpty();
+    /** Returns the probable output topics of a group that reads these topics, with their keys. */
+    private Map<String, Set<ByteBuffer>> outputsOf(Set<String> inputTopics) {
+        List<Set<ByteBuffer>> inputKeys = inputTopics.stream()
+                .map(topic -> keysByTopic.getOrDefault(topic, Set.of()))
+                .toList();
+        Map<String, Set<ByteBuffer>> outputs = new TreeMap<>(keysByTopic);
+        outputs.keySet().removeIf(topic -> inputTopics.contains(topic) || topic.startsWith(NO_OUTPUT_PREFIX));
+        boolean hasIncomplete = outputs.keySet().removeAll(incompleteTopics);
+        boolean areAllEmpty = !hasIncomplete && outputs.values().stream().allMatch(Set::isEmpty);
+        outputs.entrySet()
+                .removeIf(topic -> topic.getValue().isEmpty()
+                        ? !areAllEmpty && !failure.names(topic.getKey())
+                        : !topic.getValue().stream().allMatch(key -> isInAny(inputKeys, key)));
+        return outputs;
+    }
+
+    private Stream<Input> recordsBelow(String partition, long endOffset) {
+        return recordsByPartition.getOrDefault(partition, List.of()).stream()
+                .filter(record -> record.offset() < endOffset)
+                .map(record -> new Input(partition, record));
+    }
+
+    private static boolean isInAny(Collection<Set<ByteBuffer>> keysOfTopics, ByteBuffer key) {
+        return keysOfTopics.stream().anyMatch(keys -> keys.contains(key));
     }
 
     private static ByteBuffer keyOf(ReplicaRecord record) {

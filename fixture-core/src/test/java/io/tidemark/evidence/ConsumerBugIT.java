@@ -31,9 +31,7 @@ class ConsumerBugIT {
     @BeforeEach
     void commitThreeOfFourOrders() throws Exception {
         write("orders", "a", "<b>", "c", "d");
-        cluster.clients()
-                .consumer(String.class, String.class, Map.of("group.id", "billing"))
-                .commitSync(Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(3)));
+        commit("billing", 3);
     }
 
     @AfterEach
@@ -60,6 +58,26 @@ class ConsumerBugIT {
     }
 
     @Test
+    void judgesEachGroupByItsOwnOffsets() throws Exception {
+        commit("shipping", 1);
+        write("invoices", "c");
+
+        assertThat(evidence().findings())
+                .contains(NO_OUTPUT + "orders-0 offset 0 (key a), orders-0 offset 1 (key <b>). ")
+                .contains("Group shipping committed, but no output came of it: orders-0 offset 0 (key a). ");
+    }
+
+    @Test
+    void theTopicOfASchemaRegistryIsNoOutput() throws Exception {
+        cluster.createTopic("_schemas", topic -> {});
+        write("_schemas", "a subject");
+
+        assertThat(Evidence.of(cluster, "test", new AssertionError("no invoice"))
+                        .findings())
+                .contains("There is no record in audit or invoices.");
+    }
+
+    @Test
     void showsTheFailedTopicFirstAndEachCauseOnce() {
         cluster.awaitHealthy(Duration.ofSeconds(30));
         assertThat(EvidencePage.of(evidence()))
@@ -83,6 +101,12 @@ class ConsumerBugIT {
 
     private Evidence evidence() {
         return Evidence.of(cluster, "test", new AssertionError("Expecting 3 records in topic invoices."));
+    }
+
+    private void commit(String group, long offset) {
+        cluster.clients()
+                .consumer(String.class, String.class, Map.of("group.id", group))
+                .commitSync(Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(offset)));
     }
 
     private void write(String topic, String... keys) throws Exception {
