@@ -15,7 +15,7 @@ import java.util.ServiceLoader;
  * @see Cluster#openPage()
  */
 public interface ClusterPage extends ClusterService {
-    /** Returns the address for a browser. Whoever knows it on this machine can read all records and inject faults. */
+    /** Returns the address for a browser. Any local user with this address can read all records and inject faults. */
     URI address();
 
     /** Returns the declaration of a page, which prints its address on the standard error stream when it starts. */

@@ -107,7 +107,7 @@ final class RecordsView {
     }
 
     private enum Visibility {
-        UNCOMMITTED("nobody: not committed"),
+        UNCOMMITTED("no consumer: not below the high watermark"),
         ABORTED("read_uncommitted only: aborted"),
         HELD("read_uncommitted only: a transaction is open"),
         STABLE("all consumers");

@@ -6,6 +6,7 @@ import io.tidemark.Cluster;
 import io.tidemark.page.story.Story;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -27,5 +28,23 @@ class StoriesIT {
             assertThat(run.toHtml()).contains("The end");
             assertThat(new StateView(own, "").toHtml(story.focus())).doesNotContain("Cannot be read");
         }
+    }
+
+    @Test
+    void noConsumerCanReadARecordThatWaitsForAFollower() {
+        Story story = Story.all().stream()
+                .filter(each -> each.title().equals("A stalled follower"))
+                .findFirst()
+                .orElseThrow();
+        StoryRun run = new StoryRun(story);
+        StringBuilder views = new StringBuilder();
+        try (Cluster own = run.cluster()) {
+            while (run.next().isEnabled()) {
+                run.next().action().run();
+                views.append(new StateView(own, "").toHtml(story.focus()));
+            }
+        }
+
+        assertThat(views).contains("no consumer: not below the high watermark");
     }
 }
