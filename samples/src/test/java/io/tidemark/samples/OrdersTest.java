@@ -11,7 +11,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 
-@KafkaCluster(brokers = 3, topics = @Topic(name = "orders", partitions = 3, config = "min.insync.replicas=2"))
+@KafkaCluster(brokers = 3, topics = @Topic(name = "orders", config = "min.insync.replicas=2"))
 class OrdersTest {
     @Test
     void acknowledgedOrdersStayReadable(Cluster cluster, Chaos chaos, Producer<String, String> producer)
