@@ -1,6 +1,7 @@
 package io.tidemark;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.management.ThreadMXBean;
 import io.tidemark.settings.BackendType;
@@ -15,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
@@ -118,7 +121,8 @@ class NodeCostIT {
     }
 
     @Test
-    void anIdleClusterHasFewFilesAndRarelyWakesUp() throws InterruptedException {
+    void aClusterWithAnIdleClientHasFewFilesAndRarelyWakesUp() throws InterruptedException {
+        cluster.clients().producer(byte[].class, byte[].class).partitionsFor("orders");
         long fewest = Long.MAX_VALUE;
         for (int second = 0; second < 3; second++) {
             Cost before = cost();
@@ -129,13 +133,27 @@ class NodeCostIT {
 
         assertThat(fewest).as("wake-ups of four nodes in a second").isBetween(1L, 300L);
         assertThat(descriptors() - descriptorsBefore)
-                .as("files and sockets of four nodes")
-                .isLessThan(70);
+                .as("files and sockets of four nodes and a client")
+                .isLessThan(76);
+    }
+
+    @Test
+    void aClusterWithoutClientsFallsAsleep() {
+        AtomicLong before = new AtomicLong(counter("status", "voluntary_ctxt_switches"));
+
+        await("a second with fewer than 10 wake-ups of four nodes")
+                .atMost(Duration.ofSeconds(30))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> {
+                    long now = counter("status", "voluntary_ctxt_switches");
+                    return now - before.getAndSet(now) < 10;
+                });
     }
 
     @Test
     void manyPartitionsKeepOnlyAFewHundredFilesOpen() {
-        cluster.createTopic("many", topic -> topic.partitions(400));
+        // The replicas of a larger topic would get no files while they are empty.
+        IntStream.range(0, 4).forEach(number -> cluster.createTopic("many-" + number, topic -> topic.partitions(100)));
 
         assertThat(descriptors() - descriptorsBefore).isLessThan(600);
     }

@@ -47,6 +47,10 @@ final class ElectionTimer {
      * not every fetch needs a new timer.
      */
     void schedule() {
+        if (raft.leaderId() < 0) {
+            // An election may take longer than a cluster needs to fall asleep.
+            loop.keepAwake();
+        }
         long deadlineMs = raft.deadlineMs();
         if (deadlineMs == Role.NEVER || (timer != null && timerMs <= deadlineMs)) {
             return;
@@ -55,7 +59,7 @@ final class ElectionTimer {
             timer.cancel();
         }
         timerMs = deadlineMs;
-        timer = loop.schedule(Math.max(0, deadlineMs - clock.monotonicMs()), this::onTimer);
+        timer = loop.scheduleWhenAwake(Math.max(0, deadlineMs - clock.monotonicMs()), this::onTimer);
     }
 
     private void onTimer() {

@@ -37,7 +37,7 @@ import java.util.function.Supplier;
  *
  * <pre>{@code
  * public static void main(String[] arguments) {
- *     NodeProgram.run(arguments, InProcessBackend::new);
+ *     NodeProgram.run(arguments, InProcessBackend::forSomeNodes);
  * }
  * }</pre>
  */
@@ -75,7 +75,7 @@ public final class NodeProgram {
     }
 
     public static void main(String[] arguments) {
-        run(arguments, InProcessBackend::new);
+        run(arguments, InProcessBackend::forSomeNodes);
     }
 
     /**
