@@ -264,7 +264,7 @@ public final class PowerLossDisk implements Disk {
         synchronized (this) {
             if (isTracked(directory) && tree.find(directory) instanceof Folder folder) {
                 tree.force(folder);
-                aside.forgetAllBut(tree);
+                aside.onForced(tree);
             }
         }
     }

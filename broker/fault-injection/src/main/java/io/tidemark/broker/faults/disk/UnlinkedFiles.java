@@ -14,10 +14,14 @@ import org.jspecify.annotations.Nullable;
  * to a separate folder or kept in memory. Guarded by the lock of their disk.
  */
 final class UnlinkedFiles {
+    private static final int NODES_PER_FORCE = 256;
+
     private final Disk disk;
     private final Path folder;
     private final Map<TrackedFile, @Nullable Path> files = new IdentityHashMap<>();
     private long moved;
+    private int nodesAtLastSearch;
+    private int forcesSinceSearch;
 
     UnlinkedFiles(Disk disk, Path folder) {
         this.disk = disk;
@@ -47,12 +51,24 @@ final class UnlinkedFiles {
         new HashMap<>(files).forEach(TrackedFile::setCurrentPath);
     }
 
+    /**
+     * Handles the force of a folder. {@link #forgetAllBut} visits the whole tree, so a large tree is searched only after
+     * several forces. Otherwise the first writes to n partitions would take a time of n squared.
+     */
+    void onForced(FolderTree<TrackedFile> tree) throws IOException {
+        if (++forcesSinceSearch >= nodesAtLastSearch / NODES_PER_FORCE) {
+            forgetAllBut(tree);
+        }
+    }
+
     /** Deletes the files that no power loss can bring back any more. */
     void forgetAllBut(FolderTree<TrackedFile> tree) throws IOException {
         if (files.isEmpty()) {
             return;
         }
         Set<DiskNode> reachable = tree.reachable();
+        nodesAtLastSearch = reachable.size();
+        forcesSinceSearch = 0;
         for (Map.Entry<TrackedFile, @Nullable Path> entry :
                 Map.copyOf(nonNull()).entrySet()) {
             Path path = entry.getValue();
