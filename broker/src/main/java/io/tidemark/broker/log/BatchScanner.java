@@ -69,6 +69,11 @@ final class BatchScanner {
         startsWithHeader = true;
     }
 
+    /** Reads the file through this buffer, instead of one with {@code chunkBytes}. Before the first move only. */
+    void readInto(ByteBuffer buffer) {
+        chunk = buffer.limit(0);
+    }
+
     /** Makes the following call of {@link #next} stay at the current batch. */
     void stepBack() {
         isSteppedBack = true;
@@ -160,6 +165,11 @@ final class BatchScanner {
         return batch;
     }
 
+    /** Returns the bytes of {@link #header}; valid until the next move. */
+    ByteBuffer headerBytes() {
+        return headerBytes.slice(0, RecordBatch.HEADER_BYTES);
+    }
+
     /** Returns the position of the current batch or, after the last one, the end of the batches. */
     int position() {
         return position;
@@ -188,7 +198,7 @@ final class BatchScanner {
             }
             int from = at - chunkStart;
             int count = Math.min(chunk.limit() - from, nextPosition - at);
-            crc.update(chunk.array(), from, count);
+            crc.update(chunk.slice(from, count));
             at += count;
         }
         if ((int) crc.getValue() != expected) {

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.tidemark.broker.disk.Disk;
 import io.tidemark.broker.disk.DiskFile;
+import io.tidemark.broker.log.producer.ProducerBatches;
 import io.tidemark.broker.record.CorruptBatchException;
 import io.tidemark.broker.record.RecordBatch;
 import java.io.IOException;
@@ -38,6 +39,7 @@ final class LogSegment {
 
     private @Nullable EarlyWrite earlyWrite;
 
+    private @Nullable ProducerBatches producerBatches;
     private int truncations;
     private int leastTruncatedSize = Integer.MAX_VALUE;
 
@@ -219,6 +221,19 @@ final class LogSegment {
         }
         indexes.add(batch, position);
         nextOffset = batch.nextOffset();
+    }
+
+    /** Keeps what a recovery has read for {@link #takeProducerBatches}. */
+    void keepProducerBatches(@Nullable ProducerBatches batches) {
+        producerBatches = batches;
+    }
+
+    /** Returns all batches with a producer id once after a recovery, or null if the file has to be read for them. */
+    @Nullable
+    ProducerBatches takeProducerBatches() {
+        ProducerBatches batches = producerBatches;
+        producerBatches = null;
+        return batches;
     }
 
     /** Empties the indexes, before every batch is noted again. */

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.disk.Disk;
 import io.tidemark.broker.journal.NodeLog;
 import io.tidemark.broker.log.producer.CompletedTransaction;
+import io.tidemark.broker.log.producer.ProducerBatches;
 import io.tidemark.broker.log.producer.ProducerSnapshot;
 import io.tidemark.broker.log.producer.ProducerState;
 import io.tidemark.broker.log.producer.ProducerStates;
@@ -190,43 +191,64 @@ public final class ProducerSnapshots {
     }
 
     private void replay(ProducerStates states, NavigableMap<Long, LogSegment> segments, long from) throws IOException {
-        long newest = offsets.isEmpty() ? from : offsets.last();
-        boolean isAsked = newest <= from;
+        Replay replay = new Replay(states, from);
         Long floor = segments.floorKey(from);
         for (LogSegment segment :
                 segments.tailMap(floor == null ? from : floor, true).values()) {
+            replay.read(segment);
+        }
+        replay.reach(Long.MAX_VALUE);
+    }
+
+    /** Applies the batches from an offset on to the state of the producers, and the newest snapshot at its offset. */
+    private final class Replay {
+        private final ProducerStates states;
+        private final long from;
+        private final long newest;
+        private boolean isNewestApplied;
+
+        Replay(ProducerStates states, long from) {
+            this.states = states;
+            this.from = from;
+            this.newest = offsets.isEmpty() ? from : offsets.last();
+            this.isNewestApplied = newest <= from;
+        }
+
+        void read(LogSegment segment) throws IOException {
             boolean fillsIndex = segment.indexes().needsTransactionRebuild();
             if (fillsIndex) {
                 segment.indexes().restartTransactions();
             }
-            if (from >= segment.nextOffset() && !fillsIndex) {
-                continue;
-            }
-            BatchScanner scanner = fillsIndex || from <= segment.baseOffset()
-                    ? segment.scan(0, CHUNK_BYTES)
-                    : segment.search().scanTowards(from);
-            while (scanner.next()) {
-                RecordBatch batch = scanner.header();
-                if (!isAsked && batch.baseOffset() >= newest) {
-                    supplement(states, newest);
-                    isAsked = true;
-                }
-                if (batch.baseOffset() >= from && batch.hasProducerId()) {
-                    CompletedTransaction completed = states.append(
-                            batch, batch.isControl() ? markerAt(segment, scanner.position(), batch) : null);
-                    if (fillsIndex && completed != null && completed.aborted()) {
-                        segment.indexes().addAborted(completed.toIndexEntry());
-                    }
+            ProducerBatches recovered = segment.takeProducerBatches();
+            if (recovered != null) {
+                recovered.forEach((batch, position) -> apply(segment, batch, position, fillsIndex));
+            } else if (from < segment.nextOffset() || fillsIndex) {
+                BatchScanner scanner = fillsIndex || from <= segment.baseOffset()
+                        ? segment.scan(0, CHUNK_BYTES)
+                        : segment.search().scanTowards(from);
+                while (scanner.next()) {
+                    apply(segment, scanner.header(), scanner.position(), fillsIndex);
                 }
             }
         }
-        if (!isAsked) {
-            supplement(states, newest);
-        }
-    }
 
-    private void supplement(ProducerStates states, long offset) throws IOException {
-        read(offset).ifPresent(states::supplement);
+        private void apply(LogSegment segment, RecordBatch batch, int position, boolean fillsIndex) throws IOException {
+            reach(batch.baseOffset());
+            if (batch.baseOffset() >= from && batch.hasProducerId()) {
+                CompletedTransaction completed =
+                        states.append(batch, batch.isControl() ? markerAt(segment, position, batch) : null);
+                if (fillsIndex && completed != null && completed.aborted()) {
+                    segment.indexes().addAborted(completed.toIndexEntry());
+                }
+            }
+        }
+
+        void reach(long offset) throws IOException {
+            if (!isNewestApplied && offset >= newest) {
+                ProducerSnapshots.this.read(newest).ifPresent(states::supplement);
+                isNewestApplied = true;
+            }
+        }
     }
 
     private static @Nullable EndTransactionMarker markerAt(LogSegment segment, int position, RecordBatch header)

@@ -1,8 +1,10 @@
 package io.tidemark.broker.log;
 
 import io.tidemark.broker.journal.NodeLog;
+import io.tidemark.broker.log.producer.ProducerBatches;
 import io.tidemark.broker.record.RecordBatch;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.TreeMap;
 
@@ -14,17 +16,30 @@ final class SegmentRecovery {
     private static final NodeLog LOG = NodeLog.of(SegmentRecovery.class);
     private static final int CHUNK_BYTES = 64 * 1024;
 
+    /** From this size on, a direct buffer saves more by not copying than its allocation costs. */
+    private static final int LARGE_SEGMENT_BYTES = 16 * 1024 * 1024;
+
+    private static final int LARGE_CHUNK_BYTES = 256 * 1024;
+
     private SegmentRecovery() {}
 
     /** @return true if the segment was truncated, so that all later segments are invalid */
     static boolean recover(LogSegment segment, LeaderEpochs epochs) throws IOException {
         segment.resetIndexes();
+        ProducerBatches producerBatches = new ProducerBatches(segment.sizeInBytes());
         BatchScanner scanner = segment.scan(0, CHUNK_BYTES);
+        if (segment.sizeInBytes() >= LARGE_SEGMENT_BYTES) {
+            scanner.readInto(ByteBuffer.allocateDirect(LARGE_CHUNK_BYTES));
+        }
         while (scanner.next() && scanner.checkCrc()) {
             RecordBatch batch = scanner.header();
             segment.noteBatch(batch, scanner.position());
             epochs.noteFound(batch.partitionLeaderEpoch(), batch.baseOffset());
+            if (batch.hasProducerId()) {
+                producerBatches.add(scanner.headerBytes(), scanner.position());
+            }
         }
+        segment.keepProducerBatches(producerBatches.isComplete() ? producerBatches : null);
         if (scanner.defect() == null) {
             return false;
         }

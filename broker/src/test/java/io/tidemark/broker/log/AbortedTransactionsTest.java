@@ -207,6 +207,22 @@ class AbortedTransactionsTest {
     }
 
     @Test
+    void aRecoveryOfLargeBatchesRebuildsTheSameIndex() throws IOException {
+        try (LogBench bench = LogBench.in(path)) {
+            write(bench, 11, 0);
+            bench.append("x".repeat(100_000));
+            write(bench, 12, 0);
+            end(bench, 12, true);
+            end(bench, 11, false);
+            byte[] before = Files.readAllBytes(bench.file(INDEX));
+
+            bench.crash();
+
+            assertThat(bench.file(INDEX)).hasSize(ENTRY_BYTES).hasBinaryContent(before);
+        }
+    }
+
+    @Test
     void theIndexGoesWithItsSegment() throws IOException {
         try (LogBench bench = LogBench.in(path)) {
             write(bench, 11, 0);

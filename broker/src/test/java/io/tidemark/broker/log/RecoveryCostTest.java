@@ -60,6 +60,21 @@ class RecoveryCostTest {
     }
 
     @Test
+    void theProducersAreRestoredFromTheSamePassOverALargeSegment() throws IOException {
+        try (LogBench bench = new LogBench(folder, disk)) {
+            fill(bench, 17);
+
+            long bytesRead = readByACrash(bench);
+
+            // A second pass would read 61 bytes of each of 1,100 batches.
+            assertThat(bytesRead - bench.log.sizeInBytes()).isBetween(0L, 2_000L);
+            assertThat(bench.produce(9, 0, sequence - 5, 1).firstOffset())
+                    .as("the offset of a batch that is sent again")
+                    .isEqualTo(sequence - 5);
+        }
+    }
+
+    @Test
     void ofALogThatIsFlushedInPartTheSegmentsFromTheRecoveryPointOnAreRead() throws IOException {
         try (LogBench bench = bench()) {
             fill(bench, LOG_MIB - UNFLUSHED_MIB);
