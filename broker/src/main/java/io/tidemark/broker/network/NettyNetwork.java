@@ -8,6 +8,7 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.PreferHeapByteBufAllocator;
 import io.tidemark.broker.transport.ConnectionLimits;
 import io.tidemark.broker.transport.Network;
 import io.tidemark.broker.types.Endpoint;
@@ -28,8 +29,12 @@ import java.util.Set;
  * resolver and other classes at startup.
  */
 final class NettyNetwork implements Network {
-    /** Allocates on the heap and without a pool: no leaks, no setup cost, and small enough for tests. */
-    private static final ByteBufAllocator ALLOCATOR = new UnpooledByteBufAllocator(false, true);
+    /**
+     * Allocates on the heap and without a pool: no leaks, no setup cost, and small enough for tests. Without the wrapper,
+     * Netty would allocate and free native memory for each read.
+     */
+    private static final ByteBufAllocator ALLOCATOR =
+            new PreferHeapByteBufAllocator(new UnpooledByteBufAllocator(false, true));
 
     private final NettyLoop loop;
     private final SocketSettings settings;

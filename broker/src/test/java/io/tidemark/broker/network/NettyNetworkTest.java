@@ -81,6 +81,18 @@ class NettyNetworkTest {
     }
 
     @Test
+    void readsSmallFramesWithoutNativeMemory() throws Exception {
+        CompletableFuture<Boolean> isDirect = new CompletableFuture<>();
+        Listener listener = listen((link, frame) -> isDirect.complete(frame.isDirect()));
+
+        try (Socket socket = new Socket(HOST, listener.port())) {
+            socket.getOutputStream().write(new byte[] {0, 0, 0, 1, 42});
+
+            assertThat(isDirect.get(30, SECONDS)).isFalse();
+        }
+    }
+
+    @Test
     void tellsALinkTheNameOfItsListener() throws Exception {
         CompletableFuture<String> name = new CompletableFuture<>();
         Listener listener = listen((link, frame) -> name.complete(link.listenerName()));
