@@ -5,7 +5,9 @@ import io.tidemark.files.ReplicaFiles;
 import io.tidemark.state.SegmentState;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Gives access to the segments of a partition on the disk of one broker. Each call reads the files again. The broker
@@ -45,6 +47,10 @@ public final class ReplicaSegments {
      */
     public List<SegmentState> snapshot() {
         SortedMap<Long, SortedMap<String, Long>> files = ReplicaFiles.segmentFiles(folder);
+        if (files.isEmpty() && isEmptyReplica()) {
+            // A replica of a large topic gets its files with its first record.
+            files.put(0L, new TreeMap<>());
+        }
         return files.entrySet().stream()
                 .map(segment -> new SegmentState(
                         segment.getKey(),
@@ -55,6 +61,14 @@ public final class ReplicaSegments {
     }
 
     /** Returns for example {@code segments of orders-0 on broker 1}. */
+    private boolean isEmptyReplica() {
+        return partition
+                .snapshotIfPresent()
+                .filter(state -> state.replica(brokerId) != null)
+                .filter(state -> state.logEndOffset(brokerId).equals(OptionalLong.of(0)))
+                .isPresent();
+    }
+
     @Override
     public String toString() {
         return "segments of " + partition + " on broker " + brokerId;

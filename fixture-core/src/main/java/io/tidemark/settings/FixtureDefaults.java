@@ -65,6 +65,8 @@ public final class FixtureDefaults {
         values.put("metadata.max.retention.ms", "-1");
         // Index files are preallocated: small ones save disk space.
         values.put("log.index.size.max.bytes", "1048576");
+        // Most partitions of a large topic stay empty, and their files would take most of the time of its creation.
+        values.put("tidemark.log.eager.files.max.partitions", "100");
         // If more clients than this connect at once, the system drops some connections, and their clients only retry a
         // second later.
         values.put("socket.listen.backlog.size", "1024");

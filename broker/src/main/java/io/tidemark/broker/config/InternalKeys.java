@@ -48,6 +48,7 @@ final class InternalKeys {
             "streams.task.offset.interval.ms",
             "tidemark.controller.quorum.early.election.enable",
             "tidemark.group.disconnect.timeout.ms",
+            "tidemark.log.eager.files.max.partitions",
             "tidemark.share.auto.offset.reset",
             "unclean.leader.election.interval.ms",
             "unstable.api.versions.enable",

@@ -2,6 +2,7 @@ package io.tidemark.broker.log;
 
 import io.tidemark.broker.disk.Disk;
 import io.tidemark.broker.disk.DiskSpace;
+import io.tidemark.broker.disk.LazyDisk;
 import io.tidemark.broker.journal.NodeLog;
 import io.tidemark.broker.log.directory.CleanShutdownFile;
 import io.tidemark.broker.log.directory.DelayedDeletions;
@@ -215,13 +216,25 @@ public final class LogDirectory {
      */
     public PartitionLog openPartition(TopicPartition partition, Uuid topicId, LogConfig config, long nowMs)
             throws IOException {
+        return open(partition, topicId, config, environment, nowMs);
+    }
+
+    /** Like {@link #openPartition}, but a new log gets its folder with its first record or at a clean shutdown. */
+    public PartitionLog openPartitionLazily(TopicPartition partition, Uuid topicId, LogConfig config, long nowMs)
+            throws IOException {
+        return open(partition, topicId, config, environment.withDisk(new LazyDisk(disk)), nowMs);
+    }
+
+    private PartitionLog open(
+            TopicPartition partition, Uuid topicId, LogConfig config, LogEnvironment ifNew, long nowMs)
+            throws IOException {
         PartitionLog log = logs.get(partition);
         if (log == null) {
             takeCleanShutdownFileAway();
             Path folder = path.resolve(partition.toString());
             log = disk.isDirectory(folder)
                     ? load(partition, folder, config, nowMs)
-                    : create(partition, folder, topicId, config, nowMs);
+                    : create(ifNew, partition, folder, topicId, config, nowMs);
             logs.put(partition, log);
         }
         if (!topicId.isZero() && log.topicId().isZero()) {
@@ -234,11 +247,12 @@ public final class LogDirectory {
         return log;
     }
 
-    private PartitionLog create(TopicPartition partition, Path folder, Uuid topicId, LogConfig config, long nowMs)
+    private PartitionLog create(
+            LogEnvironment with, TopicPartition partition, Path folder, Uuid topicId, LogConfig config, long nowMs)
             throws IOException {
         checkpoints.onCreate(partition);
         return new PartitionLog(
-                environment, partition, folder, config, LoadedLog.create(disk, folder, topicId, config, nowMs));
+                with, partition, folder, config, LoadedLog.create(with.disk(), folder, topicId, config, nowMs));
     }
 
     /**
@@ -251,9 +265,11 @@ public final class LogDirectory {
             return;
         }
         Path target = takeOut(log, attempt -> PartitionFolder.deletedName(partition, log.topicId(), attempt));
-        environment
-                .deletions()
-                .deleteLater(List.of(target), log::release, log.config().fileDeleteDelayMs());
+        if (target != null) {
+            environment
+                    .deletions()
+                    .deleteLater(List.of(target), log::release, log.config().fileDeleteDelayMs());
+        }
     }
 
     /** Returns the copies of partitions that are being moved to this directory. */
@@ -293,10 +309,14 @@ public final class LogDirectory {
         log.release();
     }
 
-    private Path takeOut(PartitionLog log, IntFunction<String> names) throws IOException {
+    /** Returns the new name of the log's folder, or null if it has none. */
+    private @Nullable Path takeOut(PartitionLog log, IntFunction<String> names) throws IOException {
         TopicPartition partition = log.topicPartition();
         logs.remove(partition);
         checkpoints.onDeleted(partition);
+        if (!log.hasFolder()) {
+            return null;
+        }
         Path target = path.resolve(names.apply(0));
         for (int attempt = 1; disk.exists(target); attempt++) {
             target = path.resolve(names.apply(attempt));

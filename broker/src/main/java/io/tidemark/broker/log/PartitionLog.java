@@ -1,6 +1,7 @@
 package io.tidemark.broker.log;
 
 import io.netty.buffer.ByteBuf;
+import io.tidemark.broker.disk.LazyDisk;
 import io.tidemark.broker.log.directory.PartitionMetadata;
 import io.tidemark.broker.log.producer.ProducerState;
 import io.tidemark.broker.record.AppendOrigin;
@@ -82,6 +83,11 @@ public final class PartitionLog {
     /** Returns the partition's folder. The folder is renamed when the partition is deleted. */
     public Path directory() {
         return directory;
+    }
+
+    /** Returns false for a new log whose folder and files are not created yet; see {@link LazyDisk}. */
+    boolean hasFolder() {
+        return !(environment.disk() instanceof LazyDisk lazy) || lazy.isUsed();
     }
 
     public LogConfig config() {

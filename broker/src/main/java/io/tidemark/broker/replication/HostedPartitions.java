@@ -24,6 +24,7 @@ import io.tidemark.broker.time.Loop;
 import io.tidemark.broker.types.ReplicaSnapshot;
 import io.tidemark.broker.types.TopicIdPartition;
 import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.broker.types.Uuid;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Collections;
@@ -32,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -62,6 +64,8 @@ public final class HostedPartitions implements MetadataListener {
 
     /** Replicas that could not be opened since the start of this broker, because their log directory is offline. */
     private final Map<TopicPartition, TopicIdPartition> unopened = new HashMap<>();
+
+    private final Map<Uuid, NewReplicas> newReplicas = new HashMap<>();
 
     private MetadataImage image = MetadataImage.EMPTY;
     private boolean isStarted;
@@ -270,6 +274,7 @@ public final class HostedPartitions implements MetadataListener {
             return;
         }
         image = newImage;
+        newReplicas.clear();
         fetchers.onImage(newImage);
         for (ConfigResource resource : delta.changedConfigs()) {
             leaderThrottle.onConfigs(resource, newImage);
@@ -334,17 +339,28 @@ public final class HostedPartitions implements MetadataListener {
     }
 
     private @Nullable HostedPartition host(TopicIdPartition id, PartitionRegistration registration) {
-        ConfigValues values = topicConfig(id.topic());
-        PartitionLog log = logs.open(id, registration, LogConfig.of(values));
+        NewReplicas shared = newReplicas(id);
+        PartitionLog log = logs.open(id, registration, shared.log(), shared.partitions());
         if (log == null) {
             unopened.put(id.topicPartition(), id);
             return null;
         }
         unopened.remove(id.topicPartition());
         HostedPartition partition = new HostedPartition(
-                context, id, log, registration, checkpoints.take(id.topicPartition()), leaderSettings(values));
+                context, id, log, registration, checkpoints.take(id.topicPartition()), shared.leader());
         partitions.put(id.topicPartition(), partition);
         return partition;
+    }
+
+    /** The settings that all new replicas of a topic share in one metadata image. */
+    private record NewReplicas(int partitions, LogConfig log, LeaderSettings leader) {}
+
+    private NewReplicas newReplicas(TopicIdPartition id) {
+        return newReplicas.computeIfAbsent(id.topicId(), topicId -> {
+            ConfigValues values = topicConfig(id.topic());
+            TopicImage topic = Objects.requireNonNull(image.topics().topic(topicId));
+            return new NewReplicas(topic.partitions().size(), LogConfig.of(values), leaderSettings(values));
+        });
     }
 
     private void onRoleChanged(HostedPartition partition, boolean wasLeader) {

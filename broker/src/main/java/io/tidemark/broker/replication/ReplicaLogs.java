@@ -1,5 +1,6 @@
 package io.tidemark.broker.replication;
 
+import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.ConfigValues;
 import io.tidemark.broker.doors.NodeDoors;
 import io.tidemark.broker.log.LogConfig;
@@ -33,6 +34,7 @@ final class ReplicaLogs {
     private final DirectoryChoice choice;
     private final DirectoryAssigner assigner;
     private final DirectoryMoves moves;
+    private final int mostEagerPartitions;
 
     /**
      * @param brokerEpoch returns this broker's epoch, or -1 before it is registered
@@ -48,6 +50,7 @@ final class ReplicaLogs {
         this.brokerId = brokerId;
         this.clock = doors.clock();
         this.directories = directories;
+        this.mostEagerPartitions = brokerConfig.intValue(BrokerConfigs.LOG_EAGER_FILES_MAX_PARTITIONS);
         this.strayLogs = new StrayLogs(brokerId, directories);
         this.choice = new DirectoryChoice(brokerId, directories);
         this.assigner = new DirectoryAssigner(brokerId, brokerEpoch, controller, doors.loop());
@@ -75,16 +78,22 @@ final class ReplicaLogs {
         moves.restartInterrupted(replicas);
     }
 
-    /** Opens or creates the log of a replica. Returns null if its log directory is offline, or fails now. */
+    /**
+     * Opens or creates the log of a replica. Returns null if its log directory is offline, or fails now.
+     *
+     * @param topicPartitions the number of partitions of its topic
+     */
     @Nullable
-    PartitionLog open(TopicIdPartition id, PartitionRegistration registration, LogConfig config) {
+    PartitionLog open(TopicIdPartition id, PartitionRegistration registration, LogConfig config, int topicPartitions) {
         LogDirectory directory = choice.directoryOf(id, registration);
         if (directory == null || !directory.health().isOnline()) {
             return null;
         }
         PartitionLog log;
         try {
-            log = directory.openPartition(id.topicPartition(), id.topicId(), config, clock.wallTimeMs());
+            log = topicPartitions > mostEagerPartitions
+                    ? directory.openPartitionLazily(id.topicPartition(), id.topicId(), config, clock.wallTimeMs())
+                    : directory.openPartition(id.topicPartition(), id.topicId(), config, clock.wallTimeMs());
         } catch (IOException e) {
             directory.health().fail("open the log of " + id.topicPartition(), e);
             return null;
