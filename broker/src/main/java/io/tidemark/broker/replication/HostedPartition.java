@@ -62,7 +62,7 @@ public final class HostedPartition {
         this.clock = context.clock();
         this.brokers = new OnlineReplicaBrokers(context.brokers());
         this.events = context.events();
-        this.reader = new PartitionReader(this);
+        this.reader = new PartitionReader(this, events);
         this.leaderLog = new LeaderLog(this, clock, events);
         this.metrics = context.metrics();
         this.traffic = metrics.of(id.topic());

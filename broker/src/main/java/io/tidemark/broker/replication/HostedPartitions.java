@@ -446,6 +446,11 @@ public final class HostedPartitions implements MetadataListener {
         }
 
         @Override
+        public boolean announcesHighWatermark(HostedPartition partition) {
+            return dispatcher.announcesHighWatermark(partition.topicPartition());
+        }
+
+        @Override
         public void onDiskFailure(HostedPartition partition, String attempt, IOException cause) {
             logs.onDiskFailure(partition, attempt, cause);
         }

@@ -6,8 +6,10 @@ import io.tidemark.broker.types.TopicPartition;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -24,7 +26,7 @@ final class PartitionEventDispatcher {
     private final Map<TopicPartition, Boolean> changed = new LinkedHashMap<>();
 
     private final List<Runnable> notices = new ArrayList<>();
-    private final List<HostedPartition> unannounced = new ArrayList<>();
+    private final Set<TopicPartition> unannounced = new LinkedHashSet<>();
     private ReplicaWatch watch = ReplicaWatch.NONE;
     private boolean isScheduled;
 
@@ -73,10 +75,14 @@ final class PartitionEventDispatcher {
      */
     void highWatermarkAdvanced(HostedPartition leader) {
         if (leader.registration().replicas().size() > 1) {
-            leader.reader().announcesHighWatermark(false);
-            unannounced.add(leader);
+            unannounced.add(leader.topicPartition());
             schedule();
         }
+    }
+
+    /** Returns whether a new high watermark alone ends the wait of a follower's fetch now. */
+    boolean announcesHighWatermark(TopicPartition partition) {
+        return !unannounced.contains(partition);
     }
 
     /** Queues an event for all listeners of the partition's topic. */
@@ -112,20 +118,15 @@ final class PartitionEventDispatcher {
         told.forEach(Runnable::run);
         waiting.onEvents(woken);
         if (!unannounced.isEmpty()) {
-            List<HostedPartition> leaders = List.copyOf(unannounced);
-            unannounced.clear();
+            List<TopicPartition> leaders = List.copyOf(unannounced);
             // Unlike a task, a timer runs after the loop has read its sockets once more.
             loop.schedule(0, () -> announce(leaders));
         }
     }
 
-    private void announce(List<HostedPartition> leaders) {
-        List<TopicPartition> woken = new ArrayList<>();
-        for (HostedPartition leader : leaders) {
-            leader.reader().announcesHighWatermark(true);
-            woken.add(leader.topicPartition());
-        }
-        waiting.onEvents(woken);
+    private void announce(List<TopicPartition> leaders) {
+        leaders.forEach(unannounced::remove);
+        waiting.onEvents(leaders);
     }
 
     private void show(TopicPartition id) {

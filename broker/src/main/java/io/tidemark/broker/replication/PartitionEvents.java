@@ -16,4 +16,7 @@ interface PartitionEvents {
 
     /** Called when the leader proposes a new ISR. */
     void onProposal(HostedPartition partition, IsrProposal proposal);
+
+    /** Returns whether a new high watermark alone ends the wait of a follower's fetch now. */
+    boolean announcesHighWatermark(HostedPartition partition);
 }

@@ -20,10 +20,11 @@ public final class PartitionReader {
     private static final NodeLog LOG = NodeLog.of(PartitionReader.class);
 
     private final HostedPartition partition;
-    private boolean announcesHighWatermark = true;
+    private final PartitionEvents events;
 
-    PartitionReader(HostedPartition partition) {
+    PartitionReader(HostedPartition partition, PartitionEvents events) {
         this.partition = partition;
+        this.events = events;
     }
 
     /**
@@ -157,15 +158,10 @@ public final class PartitionReader {
         boolean isFollower = reader instanceof Reader.Follower;
         // A follower that sends its high watermark is told about a higher one, up to its log end (KIP-1166).
         return (isFollower
-                        && announcesHighWatermark
-                        && item.highWatermark() < Math.min(partition.highWatermark(), item.fetchOffset()))
+                        && item.highWatermark() < Math.min(partition.highWatermark(), item.fetchOffset())
+                        && events.announcesHighWatermark(partition))
                 || (isFollower && item.logStartOffset() >= 0 && item.logStartOffset() < partition.logStartOffset())
                 || divergence(item) != null;
-    }
-
-    /** Sets whether a new high watermark alone ends the wait of a follower's fetch. */
-    void announcesHighWatermark(boolean announces) {
-        announcesHighWatermark = announces;
     }
 
     /** Returns true if the reader's log is a prefix of this one, as far as its fetch shows. */

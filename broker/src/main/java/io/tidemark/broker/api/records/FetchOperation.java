@@ -168,6 +168,7 @@ final class FetchOperation implements DelayedOperation {
         int bytesLeft = context.isConnectionOpen() ? params.maxBytes() : 0;
         // The first batch is sent whole, whatever its size, so that every reader makes progress (KIP-74).
         boolean minOneBatch = true;
+        long recordBytes = 0;
         for (FetchItem item : fetch.items()) {
             Found found = find(item);
             HostedPartition partition = found.partition();
@@ -192,10 +193,11 @@ final class FetchOperation implements DelayedOperation {
             fetched.add(new FetchedPartition(item, data));
             if (error == ErrorCode.NONE && read != null && read.sizeInBytes() > 0) {
                 bytesLeft = Math.max(0, bytesLeft - read.sizeInBytes());
+                recordBytes += read.sizeInBytes();
                 minOneBatch = false;
             }
         }
-        if (reader instanceof Reader.Follower && params.maxBytes() - bytesLeft <= MAX_COPIED_BYTES && bytesLeft > 0) {
+        if (reader instanceof Reader.Follower && recordBytes <= MAX_COPIED_BYTES) {
             fetched.forEach(partition -> copyRecords(partition.data()));
         }
         FetchResponse response = fetch.respond(fetched, clock.monotonicMs());

@@ -205,10 +205,7 @@ final class TrackedFile extends DiskNode.Content {
     /** Writes the bytes, but leaves zeros at the end sparse: index files are full of them. */
     private void writeSparsely(DiskFile open, UnforcedChanges.Remains remains) throws IOException {
         byte[] tail = remains.tail();
-        int length = tail.length;
-        while (length > 1 && tail[length - 1] == 0) {
-            length--;
-        }
+        int length = ReadableFile.of(tail).endOfData(0, tail.length);
         if (length > 0) {
             open.write(ByteBuffer.wrap(tail, 0, length), remains.from());
         }
