@@ -172,7 +172,7 @@
         <skipTests>true</skipTests>
         <bench.forks>3</bench.forks>
         <bench.warm.rounds>5</bench.warm.rounds>
-        <!-- What each round under load writes. With 0, only starts are measured. -->
+        <!-- What each round under load writes. With 0, only starts are measured; below 100, no large sizes. -->
         <bench.megabytes>100</bench.megabytes>
         <!-- Or io.tidemark.beside.bench.JoinBenchmark: the first record of a new consumer, by group protocol. -->
         <bench.main>io.tidemark.beside.bench.Benchmark</bench.main>
@@ -182,6 +182,11 @@
           <groupId>org.apache.kafka</groupId>
           <artifactId>kafka-test-common-runtime</artifactId>
           <version>${beside.kafka.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-launcher</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>
@@ -194,6 +199,7 @@
               <!-- The tests need a newer Kafka than the test kit. -->
               <testIncludes>
                 <testInclude>io/tidemark/beside/bench/**</testInclude>
+                <testInclude>io/tidemark/beside/logbench/**</testInclude>
               </testIncludes>
             </configuration>
           </plugin>
@@ -210,6 +216,7 @@
                 <configuration>
                   <sources>
                     <source>src/bench/java</source>
+                    <source>src/bench-log/java</source>
                   </sources>
                 </configuration>
               </execution>

@@ -8,13 +8,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ObjDoubleConsumer;
 
 /**
  * Measures Tidemark's log, the same log on the fixture's disks, and Apache Kafka's log in turn, each time in a separate
  * JVM, and prints a table. Arguments: the number of JVMs for each log, the measurements (a part of their name, or
  * {@code all}), the working folder, the clock ({@code wall} or {@code cpu}), and the version of Kafka.
  */
-final class LogBenchmark {
+public final class LogBenchmark {
     private static final List<String> CONTENDERS = List.of("tidemark", "in the fixture", "kafka");
     private static final String HEAP = "1g";
 
@@ -22,7 +23,27 @@ final class LogBenchmark {
 
     public static void main(String[] args) throws Exception {
         int forks = Integer.parseInt(args[0]);
-        Path folder = Files.createTempDirectory(Files.createDirectories(Path.of(args[2])), "log-benchmark");
+        print(measure(CONTENDERS, forks, args[1], Path.of(args[2]), args[3]), forks, args[3], args[4]);
+    }
+
+    /**
+     * Measures the recovery of a log with several segments, of which nothing was flushed.
+     *
+     * @param take receives each time in milliseconds, with true for Tidemark's log and false for Apache Kafka's
+     */
+    public static void recoveries(int forks, ObjDoubleConsumer<Boolean> take) throws IOException, InterruptedException {
+        List<String> contenders = List.of("tidemark", "kafka");
+        measure(contenders, forks, "segments of 64 MiB, 0 %", Path.of("target", "bench-log"), "wall")
+                .values()
+                .forEach(byContender -> byContender.forEach((contender, results) ->
+                        results.forEach(result -> take.accept(contender.equals("tidemark"), result.value()))));
+    }
+
+    /** Returns the results by the names of the measurement and of the log. */
+    private static Map<String, Map<String, List<Result>>> measure(
+            List<String> contenders, int forks, String selected, Path parent, String clock)
+            throws IOException, InterruptedException {
+        Path folder = Files.createTempDirectory(Files.createDirectories(parent), "log-benchmark");
         List<RecordsFile> files = files(folder);
         try {
             System.out.println("Writing the records for all logs to " + folder);
@@ -33,15 +54,15 @@ final class LogBenchmark {
             files.get(3).write(256L << 20);
             Map<String, Map<String, List<Result>>> results = new LinkedHashMap<>();
             for (int fork = 0; fork < forks; fork++) {
-                for (String contender : CONTENDERS) {
-                    for (Result result : runInOwnJvm(contender, args[1], folder, args[3])) {
+                for (String contender : contenders) {
+                    for (Result result : runInOwnJvm(contender, selected, folder, clock)) {
                         results.computeIfAbsent(result.name(), name -> new LinkedHashMap<>())
                                 .computeIfAbsent(contender, name -> new ArrayList<>())
                                 .add(result);
                     }
                 }
             }
-            print(results, forks, args[3], args[4]);
+            return results;
         } finally {
             for (RecordsFile file : files) {
                 Files.deleteIfExists(file.path());

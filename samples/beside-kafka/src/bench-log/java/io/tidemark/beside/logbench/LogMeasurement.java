@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.record.internal.CompressionType;
 
@@ -209,7 +210,10 @@ final class LogMeasurement {
     /** Measures the recovery of a log with several segments, with different recovery points. */
     private void recoversInPart(RecordsFile file) throws IOException {
         String name = "recovery of " + (Files.size(file.path()) >> 20) + " MiB in segments of 64 MiB, ";
-        if (!isWanted(name)) {
+        int[] percents = IntStream.of(0, 50, 90, 100)
+                .filter(percent -> isWanted(name + percent + " % flushed"))
+                .toArray();
+        if (percents.length == 0) {
             return;
         }
         Path at = newFolder();
@@ -219,7 +223,7 @@ final class LogMeasurement {
                 file.forEach(log::append);
                 end = log.endOffset();
             }
-            for (int percent : new int[] {0, 50, 90, 100}) {
+            for (int percent : percents) {
                 measure(name + percent + " % flushed", "ms", 1e6, () -> {
                     System.gc();
                     long start = nanoTime.getAsLong();

@@ -7,7 +7,7 @@ enum Figure {
     READY_COLD("three brokers ready, cold JVM", "ms"),
     READY("three brokers ready", "ms"),
     READY_COMBINED("three brokers ready that are also controllers", "ms"),
-    WHOLE_TEST_COLD("a whole test, from the start of its JVM", "ms"),
+    JUNIT_PROCESS("a JUnit process with one whole test", "ms"),
     WHOLE_TEST("a whole test", "ms"),
     CLOSE("close three brokers", "ms"),
     REPLICATED_SMALL("produce 100 B, acks=all, three replicas", "MB/s"),
@@ -18,10 +18,14 @@ enum Figure {
     LATENCY("one record with acks=all, 99th percentile", "ms"),
     RAW_FETCH("fetch without decoding", "MB/s"),
     BARE_SENDFILE("sendfile without a broker, in the same JVM", "MB/s"),
+    RAW_FETCH_PART("fetch without decoding, as a part of that sendfile", "%"),
     MANY_PARTITIONS("1,000 partitions with three replicas until all are led", "ms"),
     OPEN_FILES("open files and sockets with these partitions", "files"),
-    IDLE_CPU("CPU of an idle cluster, per second", "ms"),
-    THREADS("threads of an idle cluster", "threads");
+    IDLE_CPU("CPU of a cluster in the 5 s after its load, per second", "ms"),
+    THREADS("threads of an idle cluster", "threads"),
+    HUNDRED_IDLE("CPU of 100 idle clusters without clients", "% of a core"),
+    SIXTEEN_THOUSAND("open files with a record in each of 16,000 partitions", "files"),
+    RECOVERY("recovery of 1 GiB in segments of 64 MiB, nothing flushed", "ms");
 
     private static final String PREFIX = "figure ";
 
@@ -41,8 +45,9 @@ enum Figure {
         report((System.nanoTime() - startNanos) / 1e6);
     }
 
-    void reportRateSince(long startNanos, long bytes) {
-        report(bytes * 1e3 / (System.nanoTime() - startNanos));
+    /** Returns megabytes per second. */
+    static double rateSince(long startNanos, long bytes) {
+        return bytes * 1e3 / (System.nanoTime() - startNanos);
     }
 
     /** Passes on the value in a line of {@link #report}, and ignores other lines. */
@@ -54,7 +59,7 @@ enum Figure {
     }
 
     boolean isHigherBetter() {
-        return unit.equals("MB/s");
+        return unit.equals("MB/s") || this == RAW_FETCH_PART;
     }
 
     @Override

@@ -48,7 +48,7 @@ final class GrowthBenchmark {
             long start = System.nanoTime();
             measured.run();
             double ms = (System.nanoTime() - start) / 1e6;
-            double idleMs = Math.min(NodeUsage.cpuMsInASecond(), NodeUsage.cpuMsInASecond());
+            double idleMs = NodeUsage.idleCpuMsPerSecond();
             System.out.printf(
                     "%6d %-15s %8.0f %10.2f %12d %22.0f%n",
                     size, unit, ms, ms / size, NodeUsage.openFiles(), idleMs / 10);

@@ -17,12 +17,15 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * Measures a cluster under load and at rest, in a separate JVM. Arguments: the name of the cluster, the number of rounds,
- * and the megabytes that each round writes. One more round comes first and does not count, since the JVM compiles then.
+ * and the megabytes that each round writes. As many rounds come first and do not count, since the JVM compiles then.
  */
 final class LoadMeasurement {
     private static final int SMALL = 100;
     private static final int LARGE = 1024;
     private static final int PARTITIONS = 1_000;
+
+    /** Apache Kafka needs many seconds to close a cluster with that many partitions. */
+    private static final int MOST_TOPIC_ROUNDS = 3;
 
     private final int rounds;
     private final int megabytes;
@@ -37,16 +40,23 @@ final class LoadMeasurement {
         LoadMeasurement measurement = new LoadMeasurement(Integer.parseInt(args[1]), Integer.parseInt(args[2]));
         int threadsOfJvm = Thread.activeCount();
         try (Contender.Running three = contender.start(3)) {
+            // First, because the system writes the gigabytes of the next measurements to disk for a long time.
+            measurement.latency(three);
             measurement.produce(three, 3, SMALL, Figure.REPLICATED_SMALL);
             measurement.produce(three, 3, LARGE, Figure.REPLICATED_LARGE);
-            measurement.latency(three);
-            measurement.idle(threadsOfJvm);
-            manyPartitions(three);
+            Figure.IDLE_CPU.report(NodeUsage.idleCpuMsPerSecond());
+            Figure.THREADS.report(Thread.activeCount() - threadsOfJvm);
+        }
+        for (int round = 0; round < Math.min(measurement.rounds, MOST_TOPIC_ROUNDS); round++) {
+            try (Contender.Running three = contender.start(3)) {
+                manyPartitions(three);
+            }
         }
         try (Contender.Running one = contender.start(1)) {
             measurement.produce(one, 1, SMALL, Figure.SINGLE_SMALL);
             measurement.produce(one, 1, LARGE, Figure.SINGLE_LARGE);
-            RawFetch.measure(one.bootstrapServers(), Figure.SINGLE_LARGE.name(), measurement.rounds);
+            RawFetch.measure(
+                    one.bootstrapServers(), Figure.SINGLE_LARGE.name(), measurement.rounds, 5 * measurement.megabytes);
         }
         // Exit even if a cluster has left a thread behind.
         System.exit(0);
@@ -64,7 +74,7 @@ final class LoadMeasurement {
                 producer.send(new ProducerRecord<>(figure.name(), partition, null, value))
                         .get();
             }
-            for (int round = 0; round <= rounds; round++) {
+            for (int round = 1 - rounds; round <= rounds; round++) {
                 NodeUsage cpu = new NodeUsage();
                 long start = System.nanoTime();
                 for (long record = 0; record < records; record++) {
@@ -75,7 +85,7 @@ final class LoadMeasurement {
                     throw failure.get();
                 }
                 if (round > 0) {
-                    figure.reportRateSince(start, records * recordBytes);
+                    figure.report(Figure.rateSince(start, records * recordBytes));
                 }
                 if (round > 0 && figure == Figure.REPLICATED_SMALL) {
                     Figure.PRODUCE_CPU.report(cpu.usedMs() * 1_000_000 / records);
@@ -86,9 +96,9 @@ final class LoadMeasurement {
 
     private void latency(Contender.Running cluster) throws Exception {
         cluster.createTopic("latency", 1, 3);
-        long[] nanos = new long[Math.max(100, 20 * megabytes)];
+        long[] nanos = new long[Math.max(100, 40 * megabytes)];
         try (KafkaProducer<byte[], byte[]> producer = cluster.producer("all", 0)) {
-            for (int round = 0; round <= rounds; round++) {
+            for (int round = 1 - rounds; round <= rounds; round++) {
                 for (int record = 0; record < nanos.length; record++) {
                     long start = System.nanoTime();
                     producer.send(new ProducerRecord<>("latency", new byte[SMALL]))
@@ -101,13 +111,6 @@ final class LoadMeasurement {
                 }
             }
         }
-    }
-
-    private void idle(int threadsOfJvm) throws InterruptedException {
-        for (int round = 0; round < rounds; round++) {
-            Figure.IDLE_CPU.report(NodeUsage.cpuMsInASecond());
-        }
-        Figure.THREADS.report(Thread.activeCount() - threadsOfJvm);
     }
 
     /** A new partition has its full ISR at once, so the time ends when each leader has answered. */

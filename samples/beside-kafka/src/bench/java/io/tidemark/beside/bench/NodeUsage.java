@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 
 /** Measures open files, and the CPU time of all threads but those of clients. The JVM's compilers and collectors do not count. */
 final class NodeUsage {
+    private static final int IDLE_SECONDS = 5;
+
     private final Map<Long, Long> before = nanosByThread();
 
     private static Map<Long, Long> nanosByThread() {
@@ -28,10 +30,11 @@ final class NodeUsage {
                 / 1e6;
     }
 
-    static double cpuMsInASecond() throws InterruptedException {
+    /** Measures for five seconds, so that the periodic checkpoints of brokers count. */
+    static double idleCpuMsPerSecond() throws InterruptedException {
         NodeUsage usage = new NodeUsage();
-        Thread.sleep(1_000);
-        return usage.usedMs();
+        Thread.sleep(IDLE_SECONDS * 1_000L);
+        return usage.usedMs() / IDLE_SECONDS;
     }
 
     /** Returns the files and sockets of this JVM; -1 on a system that does not count them. */

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -25,31 +24,53 @@ import org.apache.kafka.common.utils.Utils;
 final class RawFetch {
     private static final short VERSION = 12;
     private static final int ANSWER_BYTES = 8 * 1024 * 1024;
-    private static final int ANSWERS = 100;
 
     private RawFetch() {}
 
-    /** @param topic has one partition */
-    static void measure(String address, String topic, int rounds) throws IOException {
+    /**
+     * Measures both servers in turn, so that a change of the machine's speed affects both. As many rounds come first and
+     * do not count.
+     *
+     * @param topic has one partition
+     * @param answers how many answers are read in each round
+     */
+    static void measure(String address, String topic, int rounds, int answers) throws IOException {
         ByteBuffer request = request(topic);
-        int answerBytes = read(
-                new InetSocketAddress(Utils.getHost(address), Utils.getPort(address)),
-                request,
-                rounds,
-                Figure.RAW_FETCH);
-        Path file = Files.write(
-                Files.createTempFile("answer", null),
-                ByteBuffer.allocate(answerBytes)
-                        .putInt(answerBytes - Integer.BYTES)
-                        .array());
-        try (ServerSocketChannel server =
-                ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
+        ByteBuffer buffer = ByteBuffer.allocateDirect(1024 * 1024);
+        Path file = Files.createTempFile("answer", null);
+        try (SocketChannel broker =
+                        SocketChannel.open(new InetSocketAddress(Utils.getHost(address), Utils.getPort(address)));
+                ServerSocketChannel server =
+                        ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
+            broker.write(request.duplicate());
+            writeAnswer(file, dropAnswer(broker, buffer));
             CompletableFuture<Void> served = CompletableFuture.runAsync(() -> serve(server, file));
-            read(server.getLocalAddress(), ByteBuffer.allocate(1), rounds, Figure.BARE_SENDFILE);
+            try (SocketChannel bare = SocketChannel.open(server.getLocalAddress())) {
+                for (int round = 1 - rounds; round <= rounds; round++) {
+                    double ofBroker = rate(broker, request, answers, buffer);
+                    double ofBare = rate(bare, ByteBuffer.allocate(1), answers, buffer);
+                    if (round > 0) {
+                        Figure.RAW_FETCH.report(ofBroker);
+                        Figure.BARE_SENDFILE.report(ofBare);
+                        Figure.RAW_FETCH_PART.report(100 * ofBroker / ofBare);
+                    }
+                }
+            }
             served.join();
         } finally {
             Files.delete(file);
         }
+    }
+
+    private static void writeAnswer(Path file, int answerBytes) throws IOException {
+        if (answerBytes < 1024 * 1024) {
+            throw new IOException("A fetch returned " + answerBytes + " bytes; expected at least 1 MiB of records");
+        }
+        Files.write(
+                file,
+                ByteBuffer.allocate(answerBytes)
+                        .putInt(answerBytes - Integer.BYTES)
+                        .array());
     }
 
     private static ByteBuffer request(String topic) {
@@ -67,26 +88,15 @@ final class RawFetch {
                 .flip();
     }
 
-    /** Returns the size of an answer. The first round does not count. */
-    private static int read(SocketAddress server, ByteBuffer request, int rounds, Figure figure) throws IOException {
-        ByteBuffer buffer = ByteBuffer.allocateDirect(1024 * 1024);
-        int answerBytes = 0;
-        try (SocketChannel socket = SocketChannel.open(server)) {
-            for (int round = 0; round <= rounds; round++) {
-                long start = System.nanoTime();
-                for (int answer = 0; answer < ANSWERS; answer++) {
-                    socket.write(request.duplicate());
-                    answerBytes = dropAnswer(socket, buffer);
-                }
-                if (round > 0) {
-                    figure.reportRateSince(start, (long) ANSWERS * answerBytes);
-                }
-            }
+    private static double rate(SocketChannel socket, ByteBuffer request, int answers, ByteBuffer buffer)
+            throws IOException {
+        long bytes = 0;
+        long start = System.nanoTime();
+        for (int answer = 0; answer < answers; answer++) {
+            socket.write(request.duplicate());
+            bytes += dropAnswer(socket, buffer);
         }
-        if (answerBytes < buffer.capacity()) {
-            throw new IOException("A fetch returned " + answerBytes + " bytes; expected at least 1 MiB of records");
-        }
-        return answerBytes;
+        return Figure.rateSince(start, bytes);
     }
 
     private static int dropAnswer(SocketChannel socket, ByteBuffer buffer) throws IOException {

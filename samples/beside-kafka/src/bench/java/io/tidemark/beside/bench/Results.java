@@ -46,18 +46,32 @@ final class Results {
             text.append(String.format("%-66s", figure));
             contenders.forEach(
                     contender -> text.append(String.format("%-24s", Objects.toString(values.get(contender), "-"))));
-            text.append(timesBetter(figure, values.values())).append('\n');
+            text.append(values.size() > 1 ? rounded(timesBetter(figure)) : "-").append('\n');
         });
         return text.toString();
     }
 
-    private static String timesBetter(Figure figure, Collection<Values> values) {
-        double ours = values.iterator().next().median();
-        return rounded(values.stream()
+    boolean has(Figure figure) {
+        return figures.containsKey(figure);
+    }
+
+    /** Returns Tidemark's median. */
+    double ours(Figure figure) {
+        return valuesOf(figure).iterator().next().median();
+    }
+
+    private Collection<Values> valuesOf(Figure figure) {
+        return Objects.requireNonNull(figures.get(figure)).values();
+    }
+
+    /** Returns how many times better Tidemark's median is than the best other one. */
+    double timesBetter(Figure figure) {
+        double ours = ours(figure);
+        return valuesOf(figure).stream()
                 .skip(1)
                 .mapToDouble(other -> figure.isHigherBetter() ? ours / other.median() : other.median() / ours)
                 .min()
-                .orElseThrow());
+                .orElseThrow();
     }
 
     /** Returns a page with a plot for each figure: a bar for the median, and a dot for each value. */
@@ -95,7 +109,7 @@ final class Results {
                         "</svg>\n"));
     }
 
-    private static String rounded(double value) {
+    static String rounded(double value) {
         return String.format(Locale.ROOT, value < 10 ? "%.2f" : "%.0f", value);
     }
 }

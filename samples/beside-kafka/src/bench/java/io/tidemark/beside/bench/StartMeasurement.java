@@ -1,9 +1,9 @@
 package io.tidemark.beside.bench;
 
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -21,8 +21,7 @@ final class StartMeasurement {
 
     public static void main(String[] args) throws Exception {
         Contender contender = Contender.named(args[0]);
-        wholeTest(contender, Figure.READY_COLD);
-        Figure.WHOLE_TEST_COLD.report(ManagementFactory.getRuntimeMXBean().getUptime());
+        wholeTest(contender, Figure.READY_COLD::reportMillisSince);
         for (int round = 0; round < Integer.parseInt(args[1]); round++) {
             long start = System.nanoTime();
             Contender.Running combined = contender.start(BROKERS, true);
@@ -30,18 +29,24 @@ final class StartMeasurement {
             combined.close();
 
             start = System.nanoTime();
-            wholeTest(contender, Figure.READY);
+            long closeStart = wholeTest(contender, Figure.READY::reportMillisSince);
+            Figure.CLOSE.reportMillisSince(closeStart);
             Figure.WHOLE_TEST.reportMillisSince(start);
         }
         // Exit even if a cluster has left a thread behind.
         System.exit(0);
     }
 
-    /** Starts a cluster, creates a topic, writes a record, reads it in a consumer group, and closes everything. */
-    private static void wholeTest(Contender contender, Figure ready) throws Exception {
+    /**
+     * Starts a cluster, creates a topic, writes a record, reads it in a consumer group, and closes everything.
+     *
+     * @param onReady receives the {@link System#nanoTime} at which the start began
+     * @return the {@link System#nanoTime} at which the cluster began to close
+     */
+    static long wholeTest(Contender contender, LongConsumer onReady) throws Exception {
         long start = System.nanoTime();
         try (Contender.Running running = contender.start(BROKERS)) {
-            ready.reportMillisSince(start);
+            onReady.accept(start);
             running.createTopic("first", 1, BROKERS);
             try (KafkaProducer<byte[], byte[]> producer = running.producer("all", 5)) {
                 producer.send(new ProducerRecord<>("first", new byte[1])).get();
@@ -60,8 +65,7 @@ final class StartMeasurement {
                     throw new IllegalStateException("No record was consumed within " + LIMIT);
                 }
             }
-            start = System.nanoTime();
+            return System.nanoTime();
         }
-        Figure.CLOSE.reportMillisSince(start);
     }
 }
