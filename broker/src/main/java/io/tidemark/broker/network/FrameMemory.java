@@ -9,7 +9,7 @@ import io.tidemark.broker.time.Loop;
  * frame does not fit is not read until other frames are released.
  *
  * <p>Requests of ordinary size do not wait for large ones, because a quarter of the memory is reserved for them.
- * Frames no larger than a normal read buffer never wait.
+ * Small frames never wait.
  */
 final class FrameMemory {
     /** Frames up to this size need no limit; the number of links limits them. */
@@ -27,12 +27,15 @@ final class FrameMemory {
     private static final int LEAST_READ_BYTES = 64;
     private static final int FIRST_READ_BYTES = 2 * 1024;
 
+    /** Each read allocates a buffer, also if it then gets only a few bytes or none. */
+    private static final int MOST_READ_BYTES = 4 * 1024;
+
     /** One read for the start of a frame and one for its rest, without a turn of the loop between them. */
     private static final int READS_PER_TURN = 2;
 
     /** Sizes of read buffers. Most requests fit into one; larger frames are read directly into their own memory. */
     private final RecvByteBufAllocator readSizes = new AdaptiveRecvByteBufAllocator(
-                    LEAST_READ_BYTES, FIRST_READ_BYTES, SMALL_BYTES)
+                    LEAST_READ_BYTES, FIRST_READ_BYTES, MOST_READ_BYTES)
             .maxMessagesPerRead(READS_PER_TURN);
 
     private final int maxFrameBytes;
