@@ -48,7 +48,7 @@ final class ElectionTimer {
      */
     void schedule() {
         if (raft.leaderId() < 0) {
-            // An election may take longer than a cluster needs to fall asleep.
+            // A new leader needs the fetches of the others.
             loop.keepAwake();
         }
         long deadlineMs = raft.deadlineMs();
@@ -59,7 +59,16 @@ final class ElectionTimer {
             timer.cancel();
         }
         timerMs = deadlineMs;
-        timer = loop.scheduleWhenAwake(Math.max(0, deadlineMs - clock.monotonicMs()), this::onTimer);
+        timer = loop.schedule(Math.max(0, deadlineMs - clock.monotonicMs()), this::onDue);
+    }
+
+    /** Only a quorum with a leader sleeps. The cluster may have fallen asleep during a long election timeout. */
+    private void onDue() {
+        if (raft.leaderId() < 0) {
+            onTimer();
+        } else {
+            loop.whenAwake(this::onTimer);
+        }
     }
 
     private void onTimer() {
