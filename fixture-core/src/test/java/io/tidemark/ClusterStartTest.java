@@ -17,9 +17,9 @@ class ClusterStartTest {
     private Path parent;
 
     @Test
-    void startsEveryBrokerAndASeparateController() {
+    void startsASeparateControllerAndThenEveryBroker() {
         try (Cluster cluster = start(Cluster.builder().brokers(3))) {
-            assertThat(backend.calls).containsExactly("start 1", "start 2", "start 3", "start 1001");
+            assertThat(backend.calls).containsExactly("start 1001", "start 1", "start 2", "start 3");
             assertThat(cluster.brokers()).extracting(ClusterNode::id).containsExactly(1, 2, 3);
             assertThat(cluster.controller().id()).isEqualTo(1001);
         }

@@ -20,7 +20,9 @@ record InProcessDisk(int nodeId, PowerLossDisk power, FaultyDisk faulty) {
         // The simulated power loss only depends on what the node has forced. The tests need no data after a real
         // power loss, so real forces are skipped.
         Path deleted = folder.resolveSibling(".node-" + nodeId + "-not-forced");
-        deleteRemains(deleted);
+        if (deleted.toFile().exists()) {
+            deleteRemains(deleted);
+        }
         PowerLossDisk power = new PowerLossDisk(FileSystemDisk.withoutForces(), deleted);
         return new InProcessDisk(nodeId, power, new FaultyDisk(power, new DiskFaults(InProcessDisk::pause)));
     }

@@ -37,7 +37,9 @@ public final class ClusterFiles implements AutoCloseable {
     public static ClusterFiles create(@Nullable Path parent, boolean keep) {
         Path directory = parent == null ? Path.of(System.getProperty("java.io.tmpdir")) : parent;
         try {
-            Files.createDirectories(directory);
+            if (!Files.isDirectory(directory)) {
+                Files.createDirectories(directory);
+            }
             if (keep) {
                 return new ClusterFiles(Files.createTempDirectory(directory, "tidemark-"), null);
             }

@@ -4,6 +4,7 @@ import io.tidemark.errors.ClusterException;
 import io.tidemark.node.Node;
 import io.tidemark.node.Outcome;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,10 @@ final class ClusterStart {
     private final CompletableFuture<Void> outcome = new CompletableFuture<>();
 
     private ClusterStart(List<Node> nodes) {
-        for (Node node : nodes) {
+        // Controllers come first. A broker that finds no controller waits 20 ms before it tries again.
+        List<Node> ordered = new ArrayList<>(nodes);
+        ordered.sort(Comparator.comparing(Node::isBroker));
+        for (Node node : ordered) {
             starting.put(node, node.begin());
         }
         starting.forEach((node, started) -> started.whenComplete((nothing, failure) -> {

@@ -23,11 +23,14 @@ final class DescriptorLimit {
     private static final int LEAST_PER_DISK = 32;
     private static final int MOST_PER_DISK = 128;
 
+    /** The JVM raises its limit when it starts, and never changes it again. */
+    private static final int OF_THIS_PROCESS = ofThisProcess();
+
     private DescriptorLimit() {}
 
     /** Returns how many descriptors one disk may keep for files that are not in use. */
     static int perDisk() {
-        return Math.max(LEAST_PER_DISK, Math.min(MOST_PER_DISK, ofThisProcess() / SHARE));
+        return Math.max(LEAST_PER_DISK, Math.min(MOST_PER_DISK, OF_THIS_PROCESS / SHARE));
     }
 
     private static int ofThisProcess() {

@@ -44,6 +44,7 @@ public final class TemporaryFolder implements Closeable {
     static final String LOCK = ".lock";
 
     private static final int MOST_ATTEMPTS = 10;
+    private static final String OF_THIS_PROCESS = ofThisProcess();
 
     /**
      * File systems that belong to one machine. On others, a lock may not be visible to another machine. So a folder
@@ -81,7 +82,7 @@ public final class TemporaryFolder implements Closeable {
     /** Creates an empty folder with a new name in an existing one. */
     public static TemporaryFolder create(Path parent) throws IOException {
         for (int attempt = 0; attempt < MOST_ATTEMPTS && isLocal(parent); attempt++) {
-            Path lockFile = Files.createTempFile(parent, ofThisProcess(), LOCK);
+            Path lockFile = Files.createTempFile(parent, OF_THIS_PROCESS, LOCK);
             FileChannel lock;
             try {
                 lock = lock(lockFile);
@@ -135,7 +136,7 @@ public final class TemporaryFolder implements Closeable {
      * @return the number of deleted folders
      */
     public int deleteAbandoned(BooleanSupplier stopped) {
-        return lockFile == null ? 0 : new AbandonedFolders(lockFile, ofThisProcess(), stopped).delete();
+        return lockFile == null ? 0 : new AbandonedFolders(lockFile, OF_THIS_PROCESS, stopped).delete();
     }
 
     /**
