@@ -60,15 +60,14 @@ public final class ReplicaSegments {
                 .toList();
     }
 
-    /** Returns for example {@code segments of orders-0 on broker 1}. */
     private boolean isEmptyReplica() {
         return partition
                 .snapshotIfPresent()
-                .filter(state -> state.replica(brokerId) != null)
                 .filter(state -> state.logEndOffset(brokerId).equals(OptionalLong.of(0)))
                 .isPresent();
     }
 
+    /** Returns for example {@code segments of orders-0 on broker 1}. */
     @Override
     public String toString() {
         return "segments of " + partition + " on broker " + brokerId;

@@ -51,7 +51,12 @@ final class StrayLogs {
                 PartitionRegistration known = image.topics().partition(log.topicId(), name.partition());
                 boolean isOurs = known != null && known.replicas().contains(brokerId);
                 if (!isOurs && !name.equals(LogDirectory.METADATA_PARTITION)) {
-                    LOG.warn("Renamed the log of {} as stray: the partition is no longer on this broker", name);
+                    LOG.warn(
+                            "Renamed the log of {} as stray: {}",
+                            name,
+                            log.topicId().isZero()
+                                    ? "it has no topic id, as can happen to an empty log in a power loss"
+                                    : "the partition is no longer on this broker");
                     putAside(directory, name);
                     gone.accept(name);
                 }
