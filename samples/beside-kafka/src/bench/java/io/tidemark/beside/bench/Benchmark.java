@@ -1,14 +1,17 @@
 package io.tidemark.beside.bench;
 
 import io.tidemark.beside.logbench.LogBenchmark;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Measures all clusters in turn, each in JVMs of its own, prints a table and writes a page with plots. Arguments: the
@@ -28,19 +31,17 @@ final class Benchmark {
         Results results = new Results();
         for (int fork = 0; fork < Integer.parseInt(args[0]); fork++) {
             for (String contender : CONTENDERS) {
-                runInOwnJvm(results, StartMeasurement.class, contender, contender, args[1]);
-                runInOwnJvm(results, JUnitMeasurement.class, contender, contender);
+                run(results, StartMeasurement.class, List.of(contender), args[1]);
+                run(results, JUnitMeasurement.class, List.of(contender));
             }
         }
         int megabytes = Integer.parseInt(args[3]);
         if (megabytes > 0) {
             // The settings are those of groups, and make no difference here.
-            for (String contender : CONTENDERS.subList(0, 2)) {
-                runInOwnJvm(results, LoadMeasurement.class, contender, contender, args[1], args[3]);
-            }
+            run(results, LoadMeasurement.class, CONTENDERS.subList(0, 2), args[1], args[3]);
         }
         if (megabytes >= FULL_MEGABYTES) {
-            runInOwnJvm(results, ScaleMeasurement.class, CONTENDERS.get(0), args[1]);
+            run(results, ScaleMeasurement.class, CONTENDERS.subList(0, 1), args[1]);
             LogBenchmark.recoveries(
                     Integer.parseInt(args[0]),
                     (isOurs, ms) -> results.add(CONTENDERS.get(isOurs ? 0 : 1), Figure.RECOVERY, ms));
@@ -56,25 +57,46 @@ final class Benchmark {
                 + page.toUri());
     }
 
-    private static void runInOwnJvm(Results results, Class<?> main, String contender, String... arguments)
+    /** Runs a measurement in one JVM for each contender. The JVMs take {@link Turns} until all have ended. */
+    static void run(Results results, Class<?> main, List<String> contenders, String... arguments)
             throws IOException, InterruptedException {
+        Map<String, Process> jvms = new LinkedHashMap<>();
+        try {
+            Deque<String> running = new ArrayDeque<>(contenders);
+            for (String next = running.poll(); next != null; next = running.poll()) {
+                String contender = next;
+                Process jvm = jvms.get(contender);
+                if (jvm == null) {
+                    jvm = fork(main, contender, arguments);
+                    jvms.put(contender, jvm);
+                } else {
+                    Turns.give(jvm);
+                }
+                if (Turns.follow(
+                        jvm, line -> Figure.read(line, (figure, value) -> results.add(contender, figure, value)))) {
+                    running.add(contender);
+                } else if (jvm.waitFor() != 0) {
+                    throw new IllegalStateException(main.getSimpleName() + " of [" + contender
+                            + "] ended with exit code " + jvm.exitValue() + "; see its output above");
+                }
+            }
+        } finally {
+            jvms.values().forEach(Process::destroy);
+        }
+    }
+
+    private static Process fork(Class<?> main, String contender, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx2g",
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
                 "-classpath",
                 System.getProperty("java.class.path"),
-                main.getName()));
+                main.getName(),
+                contender));
         command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command)
+        return new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
-        try (BufferedReader out = process.inputReader()) {
-            out.lines().forEach(line -> Figure.read(line, (figure, value) -> results.add(contender, figure, value)));
-        }
-        if (process.waitFor() != 0) {
-            throw new IllegalStateException(main.getSimpleName() + " of [" + contender + "] ended with exit code "
-                    + process.exitValue() + "; see its output above");
-        }
     }
 }

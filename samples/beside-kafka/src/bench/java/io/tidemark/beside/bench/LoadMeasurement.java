@@ -2,6 +2,12 @@ package io.tidemark.beside.bench;
 
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
@@ -18,6 +24,7 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * Measures a cluster under load and at rest, in a separate JVM. Arguments: the name of the cluster, the number of rounds,
  * and the megabytes that each round writes. As many rounds come first and do not count, since the JVM compiles then.
+ * The clusters take {@link Turns} round by round.
  */
 final class LoadMeasurement {
     private static final int SMALL = 100;
@@ -44,17 +51,20 @@ final class LoadMeasurement {
             measurement.latency(three);
             measurement.produce(three, 3, SMALL, Figure.REPLICATED_SMALL);
             measurement.produce(three, 3, LARGE, Figure.REPLICATED_LARGE);
+            Turns.next();
             Figure.IDLE_CPU.report(NodeUsage.idleCpuMsPerSecond());
             Figure.THREADS.report(Thread.activeCount() - threadsOfJvm);
         }
         for (int round = 0; round < Math.min(measurement.rounds, MOST_TOPIC_ROUNDS); round++) {
             try (Contender.Running three = contender.start(3)) {
+                Turns.next();
                 manyPartitions(three);
             }
         }
         try (Contender.Running one = contender.start(1)) {
             measurement.produce(one, 1, SMALL, Figure.SINGLE_SMALL);
             measurement.produce(one, 1, LARGE, Figure.SINGLE_LARGE);
+            Turns.next();
             RawFetch.measure(
                     one.bootstrapServers(), Figure.SINGLE_LARGE.name(), measurement.rounds, 5 * measurement.megabytes);
         }
@@ -75,6 +85,8 @@ final class LoadMeasurement {
                         .get();
             }
             for (int round = 1 - rounds; round <= rounds; round++) {
+                Turns.next();
+                touchPageCache(replicas * megabytes);
                 NodeUsage cpu = new NodeUsage();
                 long start = System.nanoTime();
                 for (long record = 0; record < records; record++) {
@@ -94,11 +106,27 @@ final class LoadMeasurement {
         }
     }
 
+    /**
+     * Writes and deletes a file as large as the logs of a round. A virtual machine may return free memory to its host,
+     * and the first write to such memory takes up to five times as long. That time would count as the brokers'.
+     */
+    static void touchPageCache(int megabytes) throws IOException {
+        Path file = Files.createTempFile("page-cache", null);
+        try (FileChannel channel =
+                FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) {
+            ByteBuffer megabyte = ByteBuffer.allocate(1024 * 1024);
+            for (int written = 0; written < megabytes; written++) {
+                channel.write(megabyte.clear());
+            }
+        }
+    }
+
     private void latency(Contender.Running cluster) throws Exception {
         cluster.createTopic("latency", 1, 3);
         long[] nanos = new long[Math.max(100, 40 * megabytes)];
         try (KafkaProducer<byte[], byte[]> producer = cluster.producer("all", 0)) {
             for (int round = 1 - rounds; round <= rounds; round++) {
+                Turns.next();
                 for (int record = 0; record < nanos.length; record++) {
                     long start = System.nanoTime();
                     producer.send(new ProducerRecord<>("latency", new byte[SMALL]))

@@ -8,7 +8,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 
-/** Measures sizes at which only Tidemark is run, in a separate JVM. Argument: the number of rounds. */
+/** Measures sizes at which only Tidemark is run, in a separate JVM. Arguments: its name, and the number of rounds. */
 final class ScaleMeasurement {
     private static final int CLUSTERS = 100;
     private static final int TOPICS = 16;
@@ -17,7 +17,7 @@ final class ScaleMeasurement {
     private ScaleMeasurement() {}
 
     public static void main(String[] args) throws Exception {
-        idleClusters(Integer.parseInt(args[0]));
+        idleClusters(Integer.parseInt(args[1]));
         filledPartitions();
     }
 

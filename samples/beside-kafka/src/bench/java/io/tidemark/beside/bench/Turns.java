@@ -1,0 +1,61 @@
+package io.tidemark.beside.bench;
+
+import com.sun.management.OperatingSystemMXBean;
+import java.io.BufferedReader;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.management.ManagementFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Lets forked JVMs run their rounds in turn, so that a change of the machine's speed affects all of them alike. A JVM
+ * prints a line when it is idle, and continues when it reads a byte.
+ */
+final class Turns {
+    private static final String WAITING = "waiting for a turn";
+    private static final long SAMPLE_MS = 100;
+    private static final long IDLE_CPU_MS = 20;
+    private static final int MOST_SAMPLES = 50;
+
+    private Turns() {}
+
+    /**
+     * In a forked JVM: ends its turn and waits for the next one. The turn ends when its compilers and collectors have
+     * finished, or after five seconds, because they would otherwise slow the next JVM down.
+     */
+    static void next() throws IOException, InterruptedException {
+        OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+        for (int sample = 0; sample < MOST_SAMPLES; sample++) {
+            long before = system.getProcessCpuTime();
+            Thread.sleep(SAMPLE_MS);
+            if (TimeUnit.NANOSECONDS.toMillis(system.getProcessCpuTime() - before) <= IDLE_CPU_MS) {
+                break;
+            }
+        }
+        System.out.println(WAITING);
+        if (System.in.read() < 0) {
+            throw new EOFException("The benchmark that started this JVM has ended");
+        }
+    }
+
+    /** Passes on the output of a forked JVM until its turn ends. Returns false if the JVM has ended instead. */
+    static boolean follow(Process process, Consumer<String> lines) throws IOException {
+        BufferedReader out = process.inputReader();
+        for (String line = out.readLine(); line != null; line = out.readLine()) {
+            if (line.equals(WAITING)) {
+                return true;
+            }
+            lines.accept(line);
+        }
+        return false;
+    }
+
+    /** Starts the next turn of a forked JVM. */
+    static void give(Process process) throws IOException {
+        OutputStream in = process.getOutputStream();
+        in.write('\n');
+        in.flush();
+    }
+}
