@@ -2,18 +2,10 @@ package io.tidemark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.tidemark.broker.protocol.ApiKey;
-import io.tidemark.broker.protocol.ApiMessage;
-import io.tidemark.broker.protocol.OutboundFrame;
-import io.tidemark.broker.protocol.RequestFrames;
 import io.tidemark.broker.protocol.message.FetchRequest;
 import io.tidemark.broker.protocol.message.MetadataRequest;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +79,7 @@ class WaitingFetchIT {
 
     @Test
     void isAnsweredBeforeTheRequestThatEndsItsWait() throws IOException {
-        try (Connection connection = new Connection()) {
+        try (RawConnection connection = new RawConnection(cluster.broker(1).address())) {
             connection.send(1, ApiKey.FETCH, FETCH_VERSION, fetch(MINUTE_MS));
             connection.send(2, ApiKey.METADATA, METADATA_VERSION, new MetadataRequest());
 
@@ -100,7 +92,7 @@ class WaitingFetchIT {
     @Test
     void waitsItsTimeWhereNothingButAnotherFetchFollows() throws IOException {
         int waitMs = 400;
-        try (Connection connection = new Connection()) {
+        try (RawConnection connection = new RawConnection(cluster.broker(1).address())) {
             connection.send(0, ApiKey.METADATA, METADATA_VERSION, new MetadataRequest());
             assertThat(connection.nextAnswered())
                     .as("the connection is warmed up")
@@ -131,37 +123,5 @@ class WaitingFetchIT {
                 .setTopics(List.of(new FetchRequest.FetchTopic()
                         .setTopic(ORDERS.topic())
                         .setPartitions(List.of(new FetchRequest.FetchPartition().setPartitionMaxBytes(1_000_000)))));
-    }
-
-    /** A connection on which requests are sent without waiting for the answers. */
-    private final class Connection implements AutoCloseable {
-        private final Socket socket;
-
-        Connection() throws IOException {
-            String[] address = cluster.broker(1).address().split(":");
-            socket = new Socket(address[0], Integer.parseInt(address[1]));
-            socket.setSoTimeout((int) SOON.toMillis());
-        }
-
-        void send(int correlationId, ApiKey apiKey, short version, ApiMessage request) throws IOException {
-            OutboundFrame frame = RequestFrames.encode(apiKey, version, correlationId, "test", request);
-            ByteBuf bytes = Unpooled.buffer().writeInt(frame.sizeInBytes());
-            frame.parts().forEach(part -> bytes.writeBytes(((OutboundFrame.Bytes) part).buffer()));
-            bytes.readBytes(new DataOutputStream(socket.getOutputStream()), bytes.readableBytes());
-        }
-
-        /** Returns the correlation id of the next answer. */
-        int nextAnswered() throws IOException {
-            DataInputStream in = new DataInputStream(socket.getInputStream());
-            int length = in.readInt();
-            int correlationId = in.readInt();
-            in.readFully(new byte[length - Integer.BYTES]);
-            return correlationId;
-        }
-
-        @Override
-        public void close() throws IOException {
-            socket.close();
-        }
     }
 }

@@ -223,7 +223,11 @@ final class BrokerRole {
                         VerificationSettings::of),
                 context.loop(),
                 context.clock());
-        router.add(new ProduceHandler(partitions, verification, context.loop()))
+        router.add(new ProduceHandler(
+                        partitions,
+                        verification,
+                        context.loop(),
+                        context.config().values()))
                 .add(new FetchHandler(
                         partitions,
                         sessions,

@@ -17,7 +17,6 @@ import io.tidemark.broker.faults.event.NodeEvent.NodeFailed;
 import io.tidemark.broker.faults.event.NodeListener;
 import io.tidemark.broker.faults.event.TriggerQuestion;
 import io.tidemark.broker.faults.time.ClusterSleep;
-import io.tidemark.broker.faults.time.NodeStalls;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.types.Metric;
 import io.tidemark.broker.types.ShareDeliveries;
@@ -51,27 +50,29 @@ final class InProcessNode implements BackendNode, ControlledNode {
             BrokerConfig config,
             SystemEnvironment system,
             InProcessDisk disk,
-            NodeStalls stalls,
-            ClusterSleep sleep,
+            InProcessCluster cluster,
             NodeListener fixture) {
         this.disk = disk;
-        this.sleep = sleep;
+        this.sleep = cluster.sleep();
         NodeListener listener = new WakingListener(fixture);
         this.faults =
                 new NodeFaults(config.nodeId(), system.clock(), disk.faulty().faults(), listener, this::topicName);
-        this.broker = Broker.create(config, new FaultyEnvironment(system, faults, disk.faulty(), stalls, listener));
+        this.broker = Broker.create(config, new FaultyEnvironment(system, faults, disk.faulty(), cluster, listener));
         broker.termination().whenComplete((ended, fault) -> {
             end();
             if (fault != null) {
                 listener.onEvent(new NodeFailed());
             }
         });
-        sleep.add(config.nodeId(), this::isBusy);
     }
 
-    /** A cluster sleeps only if all its nodes are healthy and have no clients. */
-    private boolean isBusy() {
-        return !isStarted || isPaused || isEnding || clientLinks.get() > 0 || faults.isActive();
+    /** Returns whether the node runs and has no fault. */
+    boolean isHealthy() {
+        return isStarted && !isPaused && !isEnding && !faults.isActive();
+    }
+
+    boolean hasClients() {
+        return clientLinks.get() > 0;
     }
 
     private void end() {

@@ -67,6 +67,9 @@ public final class FixtureDefaults {
         values.put("log.index.size.max.bytes", "1048576");
         // Most partitions of a large topic stay empty, and their files would take most of the time of its creation.
         values.put("tidemark.log.eager.files.max.partitions", "100");
+
+        // Followers fetch the records of several requests at once. Five is what an idempotent producer has in flight.
+        values.put("tidemark.max.pipelined.produce.requests", "5");
         // If more clients than this connect at once, the system drops some connections, and their clients only retry a
         // second later.
         values.put("socket.listen.backlog.size", "1024");

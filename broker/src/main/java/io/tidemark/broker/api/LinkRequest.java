@@ -23,6 +23,9 @@ final class LinkRequest extends PendingRequest {
     private final int correlationId;
     private final @Nullable String clientId;
     private long throttleTimeMs;
+    private @Nullable ProducePipeline pipeline;
+    private @Nullable ApiMessage response;
+    private boolean closesLink;
 
     /** @param counter counts the request when it is answered */
     LinkRequest(
@@ -102,16 +105,52 @@ final class LinkRequest extends PendingRequest {
         throttleTimeMs = Math.max(throttleTimeMs, timeMs);
     }
 
-    @Override
-    void onResponse(@Nullable ApiMessage response) {
-        counter.onAnswered(apiVersion(), services.clock().elapsedMs() - startMs);
-        if (response != null && link.isOpen() && !send(response)) {
-            link.close();
-            return;
+    /** Joins the unanswered requests of its link, if there are any. */
+    void onArrival() {
+        pipeline = services.pipelines().get(link);
+        if (pipeline != null) {
+            pipeline.add(this);
         }
-        if (throttleTimeMs > 0) {
+    }
+
+    @Override
+    public void admitNextProduce(int mostInProgress) {
+        if (pipeline == null) {
+            pipeline = new ProducePipeline(link);
+            pipeline.add(this);
+            services.pipelines().put(link, pipeline);
+        }
+        pipeline.admitNext(mostInProgress);
+    }
+
+    @Override
+    void onResponse(@Nullable ApiMessage given) {
+        counter.onAnswered(apiVersion(), services.clock().elapsedMs() - startMs);
+        response = given;
+        end();
+    }
+
+    @Override
+    void onClose() {
+        closesLink = true;
+        end();
+    }
+
+    private void end() {
+        if (pipeline == null) {
+            sendOutcome(true);
+        } else if (pipeline.sendDone()) {
+            services.pipelines().remove(link);
+        }
+    }
+
+    /** @param isLast false if the link has a later request in progress */
+    void sendOutcome(boolean isLast) {
+        if (closesLink || (response != null && link.isOpen() && !send(response))) {
+            link.close();
+        } else if (isLast && throttleTimeMs > 0) {
             services.loop().schedule(throttleTimeMs, () -> link.readable(true));
-        } else {
+        } else if (isLast) {
             link.readable(true);
         }
     }
@@ -119,9 +158,9 @@ final class LinkRequest extends PendingRequest {
     /**
      * Sends a response. Returns false if it cannot be encoded in the request's version, which is a bug of this node.
      */
-    private boolean send(ApiMessage response) {
+    private boolean send(ApiMessage message) {
         try {
-            link.send(ResponseFrames.encode(apiKey(), apiVersion(), correlationId, response));
+            link.send(ResponseFrames.encode(apiKey(), apiVersion(), correlationId, message));
             return true;
         } catch (RuntimeException e) {
             LOG.error(
@@ -132,10 +171,5 @@ final class LinkRequest extends PendingRequest {
                     e);
             return false;
         }
-    }
-
-    @Override
-    void onClose() {
-        link.close();
     }
 }

@@ -79,6 +79,15 @@ public interface RequestContext {
     default void onNextRequest(Consumer<ByteBuf> arrived) {}
 
     /**
+     * Permits the next request on the connection to be served while this one waits, if it is a Produce request. The
+     * responses keep their order. Has no effect for clients with a login, a quota or checked rights, and on a link that
+     * does not {@linkplain io.tidemark.broker.transport.Network.Link#readAhead read ahead}.
+     *
+     * @param mostInProgress the limit for the unanswered requests of the connection, including this one
+     */
+    default void admitNextProduce(int mostInProgress) {}
+
+    /**
      * Delays the next request on the connection by this time after the response (KIP-219). The longest time counts. Has no
      * effect on requests from this process.
      */

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Passes the requests of one kind of listener to the handlers of their API keys, and sends the responses back.
  *
  * <p>A link has one request in progress. The frames behind it stay unread until it is answered, so responses keep the
- * order of requests. A malformed frame, or an API or version that is not served, closes the link and logs one warning.
+ * order of requests; {@link ProducePipeline} is the one exception. A malformed frame, or an API or version that is not served, closes the link and logs one warning.
  * The exception is an ApiVersions request with a newer version: the response is UNSUPPORTED_VERSION in the format of
  * version 0 and tells the client which versions to use. If a handler throws, the client receives an error response and
  * the node continues.
@@ -152,6 +152,7 @@ public final class RequestRouter implements FrameHandler {
         LinkRequest context = new LinkRequest(
                 services, link, counterOf(apiKey, request), apiKey, version, header.correlationId(), header.clientId());
         link.readable(false);
+        context.onArrival();
         dispatch(
                 refusal == ErrorCode.NONE ? gate : (of, refused) -> RequestGate.Decision.refuse(refusal),
                 handler,

@@ -49,6 +49,7 @@ final class InternalKeys {
             "tidemark.controller.quorum.early.election.enable",
             "tidemark.group.disconnect.timeout.ms",
             "tidemark.log.eager.files.max.partitions",
+            "tidemark.max.pipelined.produce.requests",
             "tidemark.share.auto.offset.reset",
             "unclean.leader.election.interval.ms",
             "unstable.api.versions.enable",

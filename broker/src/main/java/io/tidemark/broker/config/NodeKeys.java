@@ -1,6 +1,7 @@
 package io.tidemark.broker.config;
 
 import static io.tidemark.broker.config.ConfigRule.atLeast;
+import static io.tidemark.broker.config.ConfigRule.between;
 import static io.tidemark.broker.config.ConfigRule.notEmpty;
 import static io.tidemark.broker.config.ConfigRule.oneOf;
 import static io.tidemark.broker.config.ConfigType.CLASS;
@@ -45,6 +46,7 @@ final class NodeKeys {
         keys.add("num.network.threads", INT, "3", atLeast(1)).with(MissingFeatures.THREAD_POOLS);
         keys.add("process.roles", LIST, null, oneOf("broker", "controller"));
         keys.add("queued.max.request.bytes", LONG, "-1");
+        keys.add("tidemark.max.pipelined.produce.requests", INT, "1", between(1, 5));
         keys.add("queued.max.requests", INT, "500", atLeast(1))
                 .with(new ConfigEffect.None("requests are handled as soon as they are read, without a queue"));
         keys.add(BrokerConfigs.QUOTA_WINDOW_NUM, INT, "11", atLeast(1));

@@ -2,7 +2,9 @@ package io.tidemark.broker.network;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.RecvByteBufAllocator;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -147,12 +149,16 @@ final class FrameAssembler {
      * Makes Netty read directly into the incoming frame.
      *
      * @param sizes allocates the read buffers while there is no incomplete frame
+     * @param mayRead asked before each read; if it returns false, nothing is read
      */
     @SuppressWarnings("deprecation") // The type that Netty 4.1 and 4.2 share.
-    RecvByteBufAllocator readingInto(RecvByteBufAllocator sizes) {
+    RecvByteBufAllocator readingInto(RecvByteBufAllocator sizes, BooleanSupplier mayRead) {
         return () -> new RecvByteBufAllocator.DelegatingHandle(sizes.newHandle()) {
             @Override
             public ByteBuf allocate(ByteBufAllocator ofChannel) {
+                if (!mayRead.getAsBoolean()) {
+                    return Unpooled.EMPTY_BUFFER;
+                }
                 ByteBuf target = incoming == null ? null : incoming.readTarget();
                 return target == null ? super.allocate(ofChannel) : target.retain();
             }

@@ -31,12 +31,7 @@ final class FrameMemory {
     private static final int MOST_READ_BYTES = 4 * 1024;
 
     /** One read for the start of a frame and one for its rest, without a turn of the loop between them. */
-    private static final int READS_PER_TURN = 2;
-
-    /** Sizes of read buffers. Most requests fit into one; larger frames are read directly into their own memory. */
-    private final RecvByteBufAllocator readSizes = new AdaptiveRecvByteBufAllocator(
-                    LEAST_READ_BYTES, FIRST_READ_BYTES, MOST_READ_BYTES)
-            .maxMessagesPerRead(READS_PER_TURN);
+    private static final int READS_PER_FRAME = 2;
 
     private final int maxFrameBytes;
     private final FrameBudget unbounded;
@@ -61,8 +56,14 @@ final class FrameMemory {
         return maxFrameBytes;
     }
 
-    RecvByteBufAllocator readSizes() {
-        return readSizes;
+    /**
+     * Returns the sizes of read buffers. Most frames fit into one; larger ones are read directly into their own memory.
+     *
+     * @param frames how many large frames a link may read before other links get their turn
+     */
+    static RecvByteBufAllocator readSizes(int frames) {
+        return new AdaptiveRecvByteBufAllocator(LEAST_READ_BYTES, FIRST_READ_BYTES, MOST_READ_BYTES)
+                .maxMessagesPerRead(frames * READS_PER_FRAME);
     }
 
     FrameClaim claim(int frameBytes, FrameClaim.Holder holder) {

@@ -64,6 +64,8 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link, Fram
     private boolean closed;
     private boolean readable = true;
     private boolean answering;
+    private boolean hasUnflushed;
+    private boolean checksBeforeRead;
     private boolean delivering;
     private boolean deliveryQueued;
     private boolean hasReadSinceCheck = true;
@@ -103,7 +105,16 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link, Fram
      * @param sizes allocates the read buffers while there is no incomplete frame
      */
     void readDirectly(RecvByteBufAllocator sizes) {
-        channel.config().setRecvByteBufAllocator(frames.readingInto(sizes));
+        checksBeforeRead = true;
+        channel.config().setRecvByteBufAllocator(frames.readingInto(sizes, this::checkBeforeRead));
+    }
+
+    private boolean checkBeforeRead() {
+        boolean isWanted = wantsBytes();
+        if (!isWanted) {
+            channel.config().setAutoRead(false);
+        }
+        return isWanted;
     }
 
     private FrameClaim claim(FrameMemory memory, int frameBytes) {
@@ -146,7 +157,8 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link, Fram
         }
         delivering = true;
         try {
-            while (readable && !answering && !closed && loop.mayRun()) {
+            // The lookout may make the link readable.
+            for (lookAhead(); readable && !answering && !closed && loop.mayRun(); lookAhead()) {
                 ByteBuf frame = next();
                 if (frame == null) {
                     break;
@@ -167,7 +179,6 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link, Fram
         } finally {
             delivering = false;
         }
-        lookAhead();
         updateReading();
     }
 
@@ -185,25 +196,31 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link, Fram
         }
     }
 
-    private void lookAhead() {
+    private void lookAhead() throws MalformedFrameException {
         Consumer<ByteBuf> told = lookout;
         if (told == null || readable || closed) {
             return;
         }
-        try {
-            seen = next();
-            if (seen != null) {
-                lookout = null;
-                told.accept(seen);
-            }
-        } catch (MalformedFrameException e) {
-            close(e);
+        seen = next();
+        if (seen != null) {
+            lookout = null;
+            told.accept(seen);
         }
     }
 
+    /**
+     * Starts or stops reading. If possible, it stops only when bytes arrive. A client that waits for its response sends
+     * none, so this saves two system calls for each request.
+     */
     private void updateReading() {
-        boolean isWanted = readable || lookout != null;
-        channel.config().setAutoRead(isWanted && !answering && !frames.hasMore() && !frames.waitsForMemory());
+        boolean isWanted = wantsBytes();
+        if (isWanted || !checksBeforeRead) {
+            channel.config().setAutoRead(isWanted);
+        }
+    }
+
+    private boolean wantsBytes() {
+        return (readable || lookout != null) && !answering && !frames.hasMore() && !frames.waitsForMemory();
     }
 
     @Override
@@ -250,6 +267,19 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link, Fram
 
     @Override
     public void send(OutboundFrame frame) {
+        write(frame);
+        flush();
+    }
+
+    @Override
+    public void sendWithNext(OutboundFrame frame) {
+        if (!hasUnflushed) {
+            loop.execute(this::flush);
+        }
+        write(frame);
+    }
+
+    private void write(OutboundFrame frame) {
         if (closed || !loop.mayRun()) {
             frame.release();
             return;
@@ -258,10 +288,18 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link, Fram
             beforeOpen.add(frame);
             return;
         }
+        hasUnflushed = true;
         channel.write(channel.alloc().buffer(4, 4).writeInt(frame.sizeInBytes()), channel.voidPromise());
         for (Part part : frame.parts()) {
             write(part);
         }
+    }
+
+    private void flush() {
+        if (!hasUnflushed) {
+            return;
+        }
+        hasUnflushed = false;
         channel.flush();
         if (isAccepted() && !answering && hasUnsent()) {
             awaitSent();
@@ -366,6 +404,7 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link, Fram
 
     @Override
     public void close() {
+        flush();
         channel.close();
     }
 

@@ -7,6 +7,9 @@ import io.tidemark.broker.types.KafkaPrincipal;
 
 /** Builds pipelines without encryption and authentication: they contain only the link. */
 final class PlaintextSetup implements ChannelSetup {
+    /** A producer sends up to five requests without waiting for a response. */
+    private static final int REQUESTS_IN_ROW = 5;
+
     private final NettyLoop loop;
     private final FrameMemory memory;
 
@@ -27,7 +30,7 @@ final class PlaintextSetup implements ChannelSetup {
 
     private NettyLink link(Channel channel, String listenerName, FrameHandler handler) {
         NettyLink link = new NettyLink(loop, channel, listenerName, () -> KafkaPrincipal.ANONYMOUS, handler, memory);
-        link.readDirectly(memory.readSizes());
+        link.readDirectly(FrameMemory.readSizes(listenerName.isEmpty() ? 1 : REQUESTS_IN_ROW));
         channel.pipeline().addLast(link);
         return link;
     }

@@ -21,6 +21,7 @@ import io.tidemark.broker.protocol.message.ApiVersionsResponse;
 import io.tidemark.broker.protocol.message.HeartbeatRequest;
 import io.tidemark.broker.protocol.message.HeartbeatResponse;
 import io.tidemark.broker.protocol.message.MetadataRequest;
+import io.tidemark.broker.protocol.message.ProduceRequest;
 import io.tidemark.broker.transport.Network.Link;
 import io.tidemark.broker.types.KafkaPrincipal;
 import io.tidemark.broker.types.Metric;
@@ -28,6 +29,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 class RequestRouterTest {
@@ -284,6 +286,71 @@ class RequestRouterTest {
         assertThat(link.readable).isTrue();
     }
 
+    @Test
+    void pipelinedResponsesKeepTheOrderOfTheirRequests() {
+        pipeline(3, 5);
+
+        heartbeats.get(2).respond(new HeartbeatResponse());
+        heartbeats.get(1).respond(new HeartbeatResponse());
+        assertThat(link.sent).isEmpty();
+        assertThat(link.readable).isFalse();
+        heartbeats.get(0).respond(new HeartbeatResponse());
+
+        assertThat(link.sent).extracting(frame -> join(frame).readInt()).containsExactly(0, 1, 2);
+        assertThat(link.readable).isTrue();
+    }
+
+    @Test
+    void aFullPipelineReadsAheadWhenItsFirstRequestIsAnswered() {
+        pipeline(2, 2);
+        assertThat(link.readAheads).hasSize(1);
+
+        heartbeats.get(0).respond(new HeartbeatResponse());
+
+        assertThat(link.readAheads).hasSize(2);
+        assertThat(link.readable).isFalse();
+    }
+
+    @Test
+    void aPipelineReadsNothingAfterARequestThatHasNotAppendedYet() {
+        pipeline(1, 2);
+        send(ApiKey.HEARTBEAT, 4, 1, new HeartbeatRequest());
+
+        heartbeats.get(0).respond(new HeartbeatResponse());
+
+        assertThat(link.readAheads).hasSize(1);
+        assertThat(link.readable).isFalse();
+    }
+
+    @Test
+    void aPipelinedRequestClosesItsLinkAfterTheEarlierResponses() {
+        pipeline(2, 5);
+
+        heartbeats.get(1).closeConnection();
+        assertThat(link.isOpen()).isTrue();
+        heartbeats.get(0).respond(new HeartbeatResponse());
+
+        assertThat(link.sent).hasSize(1);
+        assertThat(link.isOpen()).isFalse();
+    }
+
+    @Test
+    void aPipelineAdmitsOnlyProduceRequests() {
+        pipeline(1, 5);
+
+        assertThat(link.readAheads.get(0))
+                .accepts(encode(ApiKey.PRODUCE, 9, 1, new ProduceRequest()))
+                .rejects(encode(ApiKey.HEARTBEAT, 4, 1, new HeartbeatRequest()), Unpooled.wrappedBuffer(new byte[1]));
+    }
+
+    /** Delivers requests that each admit the next one, as a link does that reads ahead. */
+    private void pipeline(int requests, int mostInProgress) {
+        for (int id = 0; id < requests; id++) {
+            send(ApiKey.HEARTBEAT, 4, id, new HeartbeatRequest());
+            heartbeats.get(id).admitNextProduce(mostInProgress);
+        }
+    }
+
     private void send(ApiKey apiKey, int version, int correlationId, ApiMessage request) {
         router.onFrame(link, encode(apiKey, version, correlationId, request));
     }
@@ -378,6 +445,7 @@ class RequestRouterTest {
 
     private static final class RecordingLink implements Link {
         final List<OutboundFrame> sent = new ArrayList<>();
+        final List<Predicate<ByteBuf>> readAheads = new ArrayList<>();
         boolean readable = true;
         private boolean open = true;
 
@@ -389,6 +457,11 @@ class RequestRouterTest {
         @Override
         public void send(OutboundFrame frame) {
             sent.add(frame);
+        }
+
+        @Override
+        public void readAhead(Predicate<ByteBuf> accepts) {
+            readAheads.add(accepts);
         }
 
         @Override

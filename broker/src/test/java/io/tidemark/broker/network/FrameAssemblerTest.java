@@ -79,8 +79,8 @@ class FrameAssemblerTest {
                 Unpooled.buffer().writeInt(frameBytes), Unpooled.wrappedBuffer(content), frame("next"));
         FrameAssembler large =
                 new FrameAssembler(allocator, frameBytes, bytes -> memory.claim(bytes, new FrameHolder()));
-        RecvByteBufAllocator.Handle reads =
-                large.readingInto(new FixedRecvByteBufAllocator(1_000)).newHandle();
+        RecvByteBufAllocator.Handle reads = large.readingInto(new FixedRecvByteBufAllocator(1_000), () -> true)
+                .newHandle();
 
         ByteBuf frame = null;
         while (frame == null) {

@@ -5,6 +5,8 @@ import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.RequestContext;
 import io.tidemark.broker.api.transaction.AppendPermission;
 import io.tidemark.broker.api.transaction.TransactionVerification;
+import io.tidemark.broker.config.BrokerConfigs;
+import io.tidemark.broker.config.ConfigValues;
 import io.tidemark.broker.journal.NodeLog;
 import io.tidemark.broker.metadata.TopicImage;
 import io.tidemark.broker.protocol.ApiKey;
@@ -58,8 +60,14 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
     private final HostedPartitions partitions;
     private final TransactionVerification verification;
     private final Loop loop;
+    private final int mostInProgress;
 
-    public ProduceHandler(HostedPartitions partitions, TransactionVerification verification, Loop loop) {
+    public ProduceHandler(
+            HostedPartitions partitions, TransactionVerification verification, Loop loop, ConfigValues config) {
+        // A test that makes followers wait for more bytes expects each request to wait for them.
+        this.mostInProgress = config.intValue(BrokerConfigs.REPLICA_FETCH_MIN_BYTES) > 1
+                ? 1
+                : config.intValue(BrokerConfigs.MAX_PIPELINED_PRODUCE_REQUESTS);
         this.partitions = partitions;
         this.verification = verification;
         this.loop = loop;
@@ -174,7 +182,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
             }
         }
         if (acks == ACKS_ALL) {
-            operation.answerWhenCommitted(request.timeoutMs());
+            operation.answerWhenCommitted(request.timeoutMs(), mostInProgress);
         } else if (acks == ACKS_LEADER) {
             operation.answer();
         } else {

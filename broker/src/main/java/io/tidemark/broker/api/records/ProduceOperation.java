@@ -25,6 +25,7 @@ final class ProduceOperation implements DelayedOperation {
     private final ProduceResponse response = new ProduceResponse();
     private final List<Write> writes = new ArrayList<>();
     private boolean hasFailed;
+    private boolean isAnswered;
 
     ProduceOperation(HostedPartitions partitions, RequestContext context) {
         this.partitions = partitions;
@@ -76,6 +77,7 @@ final class ProduceOperation implements DelayedOperation {
     }
 
     void answer() {
+        isAnswered = true;
         for (LeaderHints.Node node : hints.nodes()) {
             response.nodeEndpoints()
                     .add(new ProduceResponse.NodeEndpoint()
@@ -98,12 +100,16 @@ final class ProduceOperation implements DelayedOperation {
         }
     }
 
-    void answerWhenCommitted(long timeoutMs) {
+    /** @param mostInProgress how many Produce requests of the connection may wait at a time */
+    void answerWhenCommitted(long timeoutMs, int mostInProgress) {
         List<TopicPartition> keys = new ArrayList<>();
         for (Write write : writes) {
             keys.add(write.partition.topicPartition());
         }
         partitions.waiting().completeOrWatch(this, keys, timeoutMs);
+        if (!isAnswered && !hasFailed && mostInProgress > 1) {
+            context.admitNextProduce(mostInProgress);
+        }
     }
 
     @Override

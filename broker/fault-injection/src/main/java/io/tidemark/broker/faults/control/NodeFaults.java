@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -95,9 +96,13 @@ public final class NodeFaults {
         };
     }
 
-    /** Wraps the node's host so that faults apply to its links and requests. */
-    public NodeHost wrap(NodeHost real, int connectTimeoutMs) {
-        return links.on(nodeId, wrapDoor(real, SenderNames.CLIENT_IDS), connectTimeoutMs);
+    /**
+     * Wraps the node's host so that faults apply to its links and requests.
+     *
+     * @param isClusterHealthy returns whether all nodes run and no fault is in force in any of them
+     */
+    public NodeHost wrap(NodeHost real, int connectTimeoutMs, BooleanSupplier isClusterHealthy) {
+        return links.on(nodeId, intercept(real, SenderNames.CLIENT_IDS, isClusterHealthy), connectTimeoutMs);
     }
 
     /**
@@ -106,7 +111,11 @@ public final class NodeFaults {
      * @param names recognizes the requests of other nodes
      */
     public NodeHost wrapDoor(NodeHost real, SenderNames names) {
-        return new InterceptingHost(nodeId, new WatchedHost(real, listener, names), requests, names);
+        return intercept(real, names, () -> false);
+    }
+
+    private NodeHost intercept(NodeHost real, SenderNames names, BooleanSupplier isClusterHealthy) {
+        return new InterceptingHost(nodeId, new WatchedHost(real, listener, names), requests, names, isClusterHealthy);
     }
 
     /**

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,12 +30,25 @@ public final class InterceptingHost extends ForwardingHost implements Network {
     private final int nodeId;
     private final RequestFaults faults;
     private final SenderNames names;
+    private final BooleanSupplier isClusterHealthy;
     private final List<InterceptedListener> listeners = new ArrayList<>();
     final ClientChanges changes = new ClientChanges();
     private boolean isRefusing;
 
+    /** Creates a host whose links have one request at a time. */
     public InterceptingHost(int nodeId, NodeHost real, RequestFaults faults, SenderNames names) {
+        this(nodeId, real, faults, names, () -> false);
+    }
+
+    /**
+     * Creates a host whose links may {@linkplain Link#readAhead read ahead}.
+     *
+     * @param isClusterHealthy returns whether all nodes run and no fault is in force; links read ahead only then
+     */
+    public InterceptingHost(
+            int nodeId, NodeHost real, RequestFaults faults, SenderNames names, BooleanSupplier isClusterHealthy) {
         super(real);
+        this.isClusterHealthy = isClusterHealthy;
         this.nodeId = nodeId;
         this.faults = faults;
         this.names = names;
@@ -43,6 +57,10 @@ public final class InterceptingHost extends ForwardingHost implements Network {
 
     public int nodeId() {
         return nodeId;
+    }
+
+    boolean isClusterHealthy() {
+        return isClusterHealthy.getAsBoolean();
     }
 
     /** Returns the client id by which faults select the requests of a link. */

@@ -4,8 +4,6 @@ import io.tidemark.broker.time.Clock;
 import io.tidemark.broker.time.Loop;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -17,7 +15,7 @@ public final class ClusterSleep {
     static final long IDLE_MS = 2_000;
 
     private final Clock clock;
-    private final Map<Integer, BooleanSupplier> busyNodes = new ConcurrentHashMap<>();
+    private final BooleanSupplier isBusy;
 
     /** Guarded by this object. */
     private final List<Runnable> sleepers = new ArrayList<>();
@@ -25,26 +23,14 @@ public final class ClusterSleep {
     private volatile long activeMs;
     private volatile boolean isAsleep;
 
-    public ClusterSleep(Clock clock) {
-        this.clock = clock;
-        this.activeMs = clock.elapsedMs();
-    }
-
     /**
-     * Adds a node, or replaces its previous run.
-     *
-     * @param isBusy returns whether the node keeps the cluster awake; called from any thread. Call {@link #keepAwake}
-     *     after each change to true
+     * @param isBusy returns whether a node keeps the cluster awake; called from any thread. Call {@link #keepAwake} after
+     *     each change to true
      */
-    public void add(int nodeId, BooleanSupplier isBusy) {
-        busyNodes.put(nodeId, isBusy);
-        keepAwake();
-    }
-
-    /** Removes a node that has left the cluster. */
-    public void remove(int nodeId) {
-        keepAwake();
-        busyNodes.remove(nodeId);
+    public ClusterSleep(Clock clock, BooleanSupplier isBusy) {
+        this.clock = clock;
+        this.isBusy = isBusy;
+        this.activeMs = clock.elapsedMs();
     }
 
     /** Wakes the cluster up if it sleeps, and keeps it awake for two seconds. */
@@ -73,7 +59,7 @@ public final class ClusterSleep {
     private synchronized boolean fallAsleep(Runnable onWakeUp) {
         // Set before the checks: a call of keepAwake() then either fails them or sees the flag.
         isAsleep = true;
-        if (!isIdle() || busyNodes.values().stream().anyMatch(BooleanSupplier::getAsBoolean)) {
+        if (!isIdle() || isBusy.getAsBoolean()) {
             keepAwake();
             return false;
         }

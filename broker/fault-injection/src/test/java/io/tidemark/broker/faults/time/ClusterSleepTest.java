@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class ClusterSleepTest {
     private final VirtualTime time = new VirtualTime();
-    private final ClusterSleep sleep = new ClusterSleep(time);
+    private final ClusterSleep sleep = new ClusterSleep(time, () -> this.isBusy);
     private final Loop one = new SleepingLoop(time.newLoop(), sleep);
     private final Loop other = new SleepingLoop(time.newLoop(), sleep);
     private final List<String> ran = new ArrayList<>();
@@ -61,13 +61,12 @@ class ClusterSleepTest {
     }
 
     @Test
-    void aBusyNodeKeepsTheClusterAwakeUntilItIsRemoved() {
-        sleep.add(7, () -> isBusy);
+    void aBusyNodeKeepsTheClusterAwake() {
         isBusy = true;
         one.scheduleWhenAwake(60_000, () -> ran.add("while busy"));
         time.runFor(60_000);
 
-        sleep.remove(7);
+        isBusy = false;
         one.scheduleWhenAwake(60_000, () -> ran.add("afterwards"));
         time.runFor(60_000);
 

@@ -16,7 +16,7 @@ class NodeStallsTest {
     private static final int NODE = 1;
 
     private final HandMachine machine = new HandMachine();
-    private final ClusterSleep sleep = new ClusterSleep(machine);
+    private final ClusterSleep sleep = new ClusterSleep(machine, () -> false);
     private final NodeStalls stalls = new NodeStalls(sleep);
     private final List<Throwable> faults = new ArrayList<>();
     private final NodeHost host = host();
