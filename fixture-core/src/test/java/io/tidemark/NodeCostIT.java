@@ -99,7 +99,7 @@ class NodeCostIT {
     }
 
     @Test
-    void aFollowerGetsASmallBatchAndTheHighWatermarkBeforeItInOneWrite() throws Exception {
+    void aFollowerGetsSeveralSmallBatchesAndTheHighWatermarkInOneWrite() throws Exception {
         Producer<byte[], byte[]> producer =
                 cluster.clients().producer(byte[].class, byte[].class, Map.of("batch.size", "1"));
         ProducerRecord<byte[], byte[]> record = new ProducerRecord<>("orders", new byte[1_000]);
@@ -116,8 +116,8 @@ class NodeCostIT {
         }
 
         assertThat(fewest)
-                .as("three appends, two fetches, their responses, and the acknowledgement")
-                .isBetween(8L, 11L);
+                .as("writes for a batch; alone it needs three appends, two fetches, their responses, and its own")
+                .isBetween(1L, 7L);
     }
 
     @Test
