@@ -51,7 +51,6 @@ final class LoadMeasurement {
             measurement.latency(three);
             measurement.produce(three, 3, SMALL, Figure.REPLICATED_SMALL);
             measurement.produce(three, 3, LARGE, Figure.REPLICATED_LARGE);
-            Turns.next();
             Figure.IDLE_CPU.report(NodeUsage.idleCpuMsPerSecond());
             Figure.THREADS.report(Thread.activeCount() - threadsOfJvm);
         }
