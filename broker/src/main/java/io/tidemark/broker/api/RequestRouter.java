@@ -32,10 +32,11 @@ import org.jspecify.annotations.Nullable;
  * Passes the requests of one kind of listener to the handlers of their API keys, and sends the responses back.
  *
  * <p>A link has one request in progress. The frames behind it stay unread until it is answered, so responses keep the
- * order of requests; {@link ProducePipeline} is the one exception. A malformed frame, or an API or version that is not served, closes the link and logs one warning.
- * The exception is an ApiVersions request with a newer version: the response is UNSUPPORTED_VERSION in the format of
- * version 0 and tells the client which versions to use. If a handler throws, the client receives an error response and
- * the node continues.
+ * order of requests. Only Produce requests may overlap, see {@link ProducePipeline}.
+ *
+ * <p>A malformed frame, or an API or version that is not served, closes the link and logs one warning. The exception is
+ * an ApiVersions request with a newer version: the response is UNSUPPORTED_VERSION in the format of version 0 and tells
+ * the client which versions to use. If a handler throws, the client receives an error response and the node continues.
  *
  * <p>Until {@link #serve} is called, links are accepted but not read, so clients of a node that is still starting wait
  * instead of receiving incomplete answers.

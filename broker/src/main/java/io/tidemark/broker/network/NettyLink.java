@@ -65,7 +65,10 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link, Fram
     private boolean readable = true;
     private boolean answering;
     private boolean hasUnflushed;
+
+    /** Whether Netty calls {@link #checkBeforeRead} before each read of the socket. */
     private boolean checksBeforeRead;
+
     private boolean delivering;
     private boolean deliveryQueued;
     private boolean hasReadSinceCheck = true;
