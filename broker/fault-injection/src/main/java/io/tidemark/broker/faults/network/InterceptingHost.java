@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * nodes alike. It can also refuse connections.
  *
  * <pre>{@code
- * NodeHost host = new InterceptingHost(1, real, faults, SenderNames.CLIENT_IDS);
+ * NodeHost host = new InterceptingHost(1, real, faults, SenderNames.CLIENT_IDS, () -> false);
  * }</pre>
  */
 public final class InterceptingHost extends ForwardingHost implements Network {
@@ -34,11 +34,6 @@ public final class InterceptingHost extends ForwardingHost implements Network {
     private final List<InterceptedListener> listeners = new ArrayList<>();
     final ClientChanges changes = new ClientChanges();
     private boolean isRefusing;
-
-    /** Creates a host whose links have one request at a time. */
-    public InterceptingHost(int nodeId, NodeHost real, RequestFaults faults, SenderNames names) {
-        this(nodeId, real, faults, names, () -> false);
-    }
 
     /**
      * Creates a host whose links may {@linkplain Link#readAhead read ahead}.
