@@ -139,7 +139,8 @@ public final class Gateway {
         if (endings != null) {
             return endings.answered();
         }
-        SessionCleanup ending = new SessionCleanup(all.loop(), all.network(), all.adminAddresses());
+        SessionCleanup ending =
+                new SessionCleanup(all.loop(), all.network(), all.adminAddresses(), all.transactionVersion());
         endings = ending;
         members.forEach((group, ids) -> ids.forEach(id -> ending.leave(group, id)));
         producers.forEach(ending::abort);

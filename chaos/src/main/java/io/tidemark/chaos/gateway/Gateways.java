@@ -9,6 +9,7 @@ import io.tidemark.broker.protocol.message.ApiVersionsResponse;
 import io.tidemark.broker.protocol.message.MetadataResponse.MetadataResponseTopic;
 import io.tidemark.broker.time.Loop;
 import io.tidemark.broker.time.SystemClock;
+import io.tidemark.broker.transaction.TransactionVersion;
 import io.tidemark.broker.transport.Network;
 import io.tidemark.broker.transport.NodeHost;
 import io.tidemark.broker.types.Uuid;
@@ -159,6 +160,16 @@ public final class Gateways implements AutoCloseable {
                 .map(Map.Entry::getKey)
                 .findFirst()
                 .orElse("");
+    }
+
+    /** Returns the cluster's {@code transaction.version}, as the brokers have told it to the application. */
+    TransactionVersion transactionVersion() {
+        return TransactionVersion.ofLevel(apiVersions.values().stream()
+                .flatMap(answer -> answer.finalizedFeatures().stream())
+                .filter(feature -> feature.name().equals(TransactionVersion.FEATURE))
+                .mapToInt(ApiVersionsResponse.FinalizedFeatureKey::maxVersionLevel)
+                .max()
+                .orElse(0));
     }
 
     Loop loop() {

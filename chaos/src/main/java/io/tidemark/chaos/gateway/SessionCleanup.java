@@ -13,6 +13,7 @@ import io.tidemark.broker.protocol.message.LeaveGroupRequest;
 import io.tidemark.broker.protocol.message.LeaveGroupRequest.MemberIdentity;
 import io.tidemark.broker.protocol.message.LeaveGroupResponse;
 import io.tidemark.broker.time.Loop;
+import io.tidemark.broker.transaction.TransactionVersion;
 import io.tidemark.broker.transport.Network;
 import io.tidemark.broker.transport.Network.FrameHandler;
 import io.tidemark.broker.transport.Network.Link;
@@ -32,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 final class SessionCleanup {
     private static final String CLIENT_ID = "session-timeout";
     private static final short LEAVE_GROUP_VERSION = 4;
-    private static final short END_TXN_VERSION = 4;
+    private static final short END_TXN_KEEPING_EPOCH = 4;
+    private static final short END_TXN_RAISING_EPOCH = 5;
     private static final long RETRY_MS = 100;
 
     private static final Set<ErrorCode> NOT_DONE = Set.of(
@@ -44,12 +46,14 @@ final class SessionCleanup {
     private final Loop loop;
     private final Network network;
     private final List<String> brokers;
+    private final short endTxnVersion;
     private final List<CompletableFuture<Void>> answers = new ArrayList<>();
 
-    SessionCleanup(Loop loop, Network network, List<String> brokers) {
+    SessionCleanup(Loop loop, Network network, List<String> brokers, TransactionVersion transactionVersion) {
         this.loop = loop;
         this.network = network;
         this.brokers = brokers;
+        this.endTxnVersion = transactionVersion.bumpsEpochAtEnd() ? END_TXN_RAISING_EPOCH : END_TXN_KEEPING_EPOCH;
     }
 
     /** Removes a member from its group. */
@@ -63,12 +67,16 @@ final class SessionCleanup {
                 .ask();
     }
 
-    /** Aborts the open transaction of a producer, if it has one. */
+    /**
+     * Aborts the open transaction of a producer, if it has one. On transaction version 2, the abort has to raise the
+     * epoch, as a timeout does. A leader would otherwise append a batch that is still being verified after the abort
+     * marker, and the next transaction of the same id would commit it (KIP-890).
+     */
     void abort(String transactionalId, ProducerIdentity producer) {
         if (!transactionalId.isEmpty()) {
             new Ending(
                             ApiKey.END_TXN,
-                            END_TXN_VERSION,
+                            endTxnVersion,
                             new EndTxnRequest()
                                     .setTransactionalId(transactionalId)
                                     .setProducerId(producer.producerId())

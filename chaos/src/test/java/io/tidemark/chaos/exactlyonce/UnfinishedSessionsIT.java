@@ -1,11 +1,14 @@
 package io.tidemark.chaos.exactlyonce;
 
+import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
+import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.exactlyonce.Application.Body;
+import io.tidemark.requests.RequestFault;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -46,6 +49,54 @@ class UnfinishedSessionsIT {
                     .as("time by which the clock was advanced to time a transaction out")
                     .isLessThan(Duration.ofMinutes(1));
         }
+    }
+
+    @ParameterizedTest(name = "transaction.version {0}")
+    @ValueSource(ints = {1, 2})
+    void aBatchThatIsVerifiedAfterTheKillIsNotCommittedByTheNextInstance(int transactionVersion) throws Exception {
+        try (Cluster cluster = Cluster.builder()
+                .feature("transaction.version", transactionVersion)
+                .config("group.min.session.timeout.ms", "1000")
+                .topic("orders")
+                .topic("bills")
+                .start()) {
+            ExactlyOnceVerdict verdict = ExactlyOnce.on(cluster)
+                    .from("orders")
+                    .to("bills")
+                    .group("billing")
+                    .records(10)
+                    .kills(0)
+                    .seed(1)
+                    .withoutAbortedInput()
+                    .patience(PATIENCE)
+                    .pipeline(1, instance -> new Application(instance, RightPipelines.plainTransactionalLoop()))
+                    .during(UnfinishedSessionsIT::killDuringVerification)
+                    .verdict();
+
+            assertThat(verdict.findings()).as(verdict.report()).isEmpty();
+            assertThat(cluster.partition("bills", 0).lastStableOffset())
+                    .isEqualTo(cluster.partition("bills", 0).highWatermark());
+        }
+    }
+
+    private static void killDuringVerification(ExactlyOnceRun run) {
+        Cluster cluster = run.cluster();
+        run.send(1).awaitOutputs(1);
+        assertThat(cluster.transaction("billing-0")).eventually().hasState("CompleteCommit");
+        RequestFault verification = cluster.requests()
+                .on(ApiKey.ADD_PARTITIONS_TO_TXN)
+                .fromNodes(1)
+                .transactionalId("billing-0")
+                .once()
+                .holdAnswer();
+        run.send(1);
+        verification.awaitTriggered(PATIENCE);
+        assertThat(cluster.transaction("billing-0")).eventually().hasState("Ongoing");
+
+        run.kill(0);
+        assertThat(cluster.transaction("billing-0")).eventually().hasState("CompleteAbort");
+        verification.release();
+        run.start(0);
     }
 
     @ParameterizedTest
