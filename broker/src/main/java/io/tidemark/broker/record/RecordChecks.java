@@ -13,7 +13,8 @@ final class RecordChecks {
 
     private final TopicPartition partition;
     private final Rules rules;
-    private final RecordBatch batch;
+    private final long baseTimestamp;
+    private final long batchMaxTimestamp;
     private final boolean bounded;
     private final long nowMs;
     private final boolean hasAppendTime;
@@ -27,7 +28,8 @@ final class RecordChecks {
     RecordChecks(TopicPartition partition, Rules rules, RecordBatch batch, boolean bounded, long nowMs) {
         this.partition = partition;
         this.rules = rules;
-        this.batch = batch;
+        this.baseTimestamp = batch.baseTimestamp();
+        this.batchMaxTimestamp = batch.maxTimestamp();
         this.bounded = bounded;
         this.nowMs = nowMs;
         this.hasAppendTime = batch.timestampType() == TimestampType.LOG_APPEND_TIME;
@@ -37,7 +39,7 @@ final class RecordChecks {
     /** Checks the next record. If a required key is missing, its timestamp is not checked, as in Kafka. */
     void onRecord(long timestampDelta, boolean hasKey) {
         int index = count++;
-        long timestamp = hasAppendTime ? batch.maxTimestamp() : batch.baseTimestamp() + timestampDelta;
+        long timestamp = hasAppendTime ? batchMaxTimestamp : baseTimestamp + timestampDelta;
         maxTimestamp = Math.max(maxTimestamp, timestamp);
         if (keyRequired && !hasKey) {
             errors.add(new RecordError(index, "The record has no key; " + partition + " is compacted and needs one"));

@@ -1,6 +1,7 @@
 package io.tidemark.broker.record;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,19 @@ final class RecordCursor {
     private static final int MIN_HEADER_BYTES = 2;
 
     private final ByteBuf in;
+
+    /** The array behind the buffer, if it has one. Netty checks a buffer's reference count for each byte that it reads. */
+    private final byte @Nullable [] array;
+
+    private final int arrayOffset;
     private final int count;
+
+    /** The index of the next byte. */
+    private int at;
+
+    /** The index at which reads must stop: the end of the current record, or of all. */
+    private int limit;
+
     private int walked;
 
     private long timestampDelta;
@@ -38,12 +51,16 @@ final class RecordCursor {
     private int headersIndex;
 
     /**
-     * @param in the records' bytes; its reader index moves
+     * @param in the records' bytes, which must not be released while the cursor is in use
      * @param count the number of records according to the batch's header
      */
     RecordCursor(ByteBuf in, int count) {
         this.in = in;
+        this.array = in.hasArray() ? in.array() : null;
+        this.arrayOffset = in.hasArray() ? in.arrayOffset() : 0;
         this.count = count;
+        this.at = in.readerIndex();
+        this.limit = in.writerIndex();
     }
 
     boolean hasNext() {
@@ -52,13 +69,13 @@ final class RecordCursor {
 
     /** Returns whether the next record is complete, if only the first bytes of a batch were read. */
     boolean isNextWhole() {
-        int at = in.readerIndex();
+        int start = at;
         try {
-            return VarInts.readInt(in) <= in.readableBytes();
+            return readInt() <= bytesLeft();
         } catch (CorruptBatchException e) {
             return false;
         } finally {
-            in.readerIndex(at);
+            at = start;
         }
     }
 
@@ -68,58 +85,80 @@ final class RecordCursor {
      * @throws CorruptBatchException if it is incomplete or its lengths are inconsistent
      */
     void next() {
-        int length = VarInts.readInt(in);
-        if (length < 0 || length > in.readableBytes()) {
-            throw corrupt("has length " + length + "; expected 0 to the " + in.readableBytes() + " bytes left");
+        int length = readInt();
+        if (length < 0 || length > bytesLeft()) {
+            throw corrupt("has length " + length + "; expected 0 to the " + bytesLeft() + " bytes left");
         }
-        int end = in.readerIndex() + length;
-        int limit = in.writerIndex();
-        in.writerIndex(end);
+        if (length == 0) {
+            throw corrupt("is shorter than its fields");
+        }
+        int endOfAll = limit;
+        limit = at + length;
         try {
-            readFields(end);
-        } catch (IndexOutOfBoundsException e) {
-            throw new CorruptBatchException("Record " + walked + " of a batch is shorter than its fields", e);
+            readFields();
         } finally {
-            in.writerIndex(limit);
+            limit = endOfAll;
         }
         walked++;
     }
 
-    private void readFields(int end) {
-        in.skipBytes(1);
-        timestampDelta = VarInts.readLong(in);
-        offsetDelta = VarInts.readInt(in);
-        keyLength = readLength("key");
-        keyIndex = in.readerIndex();
-        in.skipBytes(Math.max(keyLength, 0));
-        valueLength = readLength("value");
-        valueIndex = in.readerIndex();
-        in.skipBytes(Math.max(valueLength, 0));
-        headerCount = VarInts.readInt(in);
-        if (headerCount < 0 || headerCount > in.readableBytes() / MIN_HEADER_BYTES) {
-            throw corrupt("claims " + headerCount + " headers, in " + in.readableBytes() + " bytes");
+    private void readFields() {
+        at++;
+        timestampDelta = readLong();
+        offsetDelta = readInt();
+        keyLength = skipBytes("key");
+        keyIndex = at - keyLength;
+        valueLength = skipBytes("value");
+        valueIndex = at - valueLength;
+        headerCount = readInt();
+        if (headerCount < 0 || headerCount > bytesLeft() / MIN_HEADER_BYTES) {
+            throw corrupt("claims " + headerCount + " headers, in " + bytesLeft() + " bytes");
         }
-        headersIndex = in.readerIndex();
+        headersIndex = at;
         for (int i = 0; i < headerCount; i++) {
-            int nameLength = readLength("header name");
-            if (nameLength < 0) {
+            if (skipBytes("header name") < 0) {
                 throw corrupt("has a header without a name");
             }
-            in.skipBytes(nameLength);
-            in.skipBytes(Math.max(readLength("header value"), 0));
+            skipBytes("header value");
         }
-        if (in.readerIndex() != end) {
-            throw corrupt("has " + (end - in.readerIndex()) + " bytes after its last field");
+        if (bytesLeft() > 0) {
+            throw corrupt("has " + bytesLeft() + " bytes after its last field");
         }
     }
 
-    private int readLength(String what) {
-        int length = VarInts.readInt(in);
-        if (length > in.readableBytes()) {
-            throw corrupt("has a " + what + " of length " + length + "; expected at most the " + in.readableBytes()
-                    + " bytes left");
+    /** Skips a length and as many bytes. Returns the length, or -1 for null. */
+    private int skipBytes(String what) {
+        int length = readInt();
+        if (length > bytesLeft()) {
+            throw corrupt(
+                    "has a " + what + " of length " + length + "; expected at most the " + bytesLeft() + " bytes left");
         }
+        at += Math.max(length, 0);
         return Math.max(length, -1);
+    }
+
+    private int readInt() {
+        int value = (int) readUnsigned(VarInts.MAX_INT_BITS);
+        return (value >>> 1) ^ -(value & 1);
+    }
+
+    private long readLong() {
+        long value = readUnsigned(VarInts.MAX_LONG_BITS);
+        return (value >>> 1) ^ -(value & 1);
+    }
+
+    private long readUnsigned(int maxBits) {
+        long value = 0;
+        for (int shift = 0; shift < maxBits && at < limit; shift += 7) {
+            byte next = array != null ? array[arrayOffset + at] : in.getByte(at);
+            at++;
+            value |= (next & 0x7fL) << shift;
+            if (next >= 0) {
+                return value;
+            }
+        }
+        throw new CorruptBatchException("Number at byte " + at + " of a batch's records is invalid; expected at most "
+                + maxBits / 7 + " bytes");
     }
 
     private CorruptBatchException corrupt(String problem) {
@@ -128,7 +167,7 @@ final class RecordCursor {
 
     /** Returns the number of bytes after the last record. */
     int bytesLeft() {
-        return in.readableBytes();
+        return limit - at;
     }
 
     long timestampDelta() {
@@ -157,19 +196,14 @@ final class RecordCursor {
         if (headerCount == 0) {
             return List.of();
         }
-        ByteBuf at = in.duplicate().readerIndex(headersIndex);
         List<LogRecord.Header> headers = new ArrayList<>(headerCount);
+        // The headers are the last field, so reading them again ends where the cursor stood.
+        at = headersIndex;
         for (int i = 0; i < headerCount; i++) {
-            int nameLength = VarInts.readInt(at);
-            String name =
-                    at.readCharSequence(nameLength, StandardCharsets.UTF_8).toString();
-            int length = VarInts.readInt(at);
-            byte[] value = null;
-            if (length >= 0) {
-                value = new byte[length];
-                at.readBytes(value);
-            }
-            headers.add(new LogRecord.Header(name, value));
+            int nameLength = skipBytes("header name");
+            String name = in.toString(at - nameLength, nameLength, StandardCharsets.UTF_8);
+            int length = skipBytes("header value");
+            headers.add(new LogRecord.Header(name, length < 0 ? null : ByteBufUtil.getBytes(in, at - length, length)));
         }
         return headers;
     }

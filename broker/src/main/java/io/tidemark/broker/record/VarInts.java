@@ -9,34 +9,6 @@ final class VarInts {
 
     private VarInts() {}
 
-    /** @throws CorruptBatchException if the number is longer than five bytes or reaches past the buffer's end */
-    static int readInt(ByteBuf in) {
-        int value = 0;
-        for (int shift = 0; shift < MAX_INT_BITS && in.isReadable(); shift += 7) {
-            byte next = in.readByte();
-            value |= (next & 0x7f) << shift;
-            if (next >= 0) {
-                return (value >>> 1) ^ -(value & 1);
-            }
-        }
-        throw new CorruptBatchException(
-                "Number at byte " + in.readerIndex() + " of a batch's records is invalid; expected at most 5 bytes");
-    }
-
-    /** @throws CorruptBatchException if the number is longer than ten bytes or reaches past the buffer's end */
-    static long readLong(ByteBuf in) {
-        long value = 0;
-        for (int shift = 0; shift < MAX_LONG_BITS && in.isReadable(); shift += 7) {
-            byte next = in.readByte();
-            value |= (next & 0x7fL) << shift;
-            if (next >= 0) {
-                return (value >>> 1) ^ -(value & 1);
-            }
-        }
-        throw new CorruptBatchException(
-                "Number at byte " + in.readerIndex() + " of a batch's records is invalid; expected at most 10 bytes");
-    }
-
     static void writeInt(ByteBuf out, int value) {
         writeUnsigned(out, ((value << 1) ^ (value >> 31)) & 0xffffffffL);
     }
