@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 /**
  * Decides when a leader answers the followers that lack only a new high watermark (KIP-1166). They wait until the next
  * turn of the loop, because a producer that is acknowledged now has often sent its next request already. They then get
- * both in one response. Under sustained load, they wait until the high watermark has stood still for a millisecond. On
+ * both in one response. Under sustained load, they wait until the high watermark has stood still for 5 ms. On
  * the node's loop only.
  */
 public final class HighWatermarkAnnouncements {
@@ -62,7 +62,7 @@ public final class HighWatermarkAnnouncements {
             timed.addAll(advanced);
             advanced.clear();
             // Unlike a task, a timer without a delay runs after the loop has read its sockets once more.
-            loop.schedule(advancesInRow > SUSTAINED_ADVANCES ? 1 : 0, this::announce);
+            loop.schedule(advancesInRow > SUSTAINED_ADVANCES ? MOST_GAP_MS : 0, this::announce);
         }
     }
 

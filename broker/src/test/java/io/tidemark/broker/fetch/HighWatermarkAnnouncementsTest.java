@@ -35,10 +35,22 @@ class HighWatermarkAnnouncementsTest {
 
         advanceEachTurn(1_000);
         assertThat(announced).isEmpty();
-        time.runFor(2);
+        time.runFor(10);
 
         assertThat(announced).containsExactly(BUSY);
         assertThat(announcements.isDue(BUSY)).isTrue();
+    }
+
+    @Test
+    void aShortGapInTheLoadCostsNoAnnouncement() {
+        beginLoad();
+
+        for (int gap = 0; gap < 10; gap++) {
+            time.runFor(4);
+            advance(BUSY);
+        }
+
+        assertThat(announced).isEmpty();
     }
 
     @Test
@@ -46,7 +58,7 @@ class HighWatermarkAnnouncementsTest {
         beginLoad();
 
         advance(OTHER);
-        for (int ms = 0; ms < 2; ms++) {
+        for (int ms = 0; ms < 10; ms++) {
             advance(BUSY);
             time.runFor(1);
         }
@@ -57,7 +69,7 @@ class HighWatermarkAnnouncementsTest {
     @Test
     void aPauseEndsTheLoad() {
         beginLoad();
-        time.runFor(10);
+        time.runFor(20);
         announced.clear();
 
         advanceEachTurn(1);
