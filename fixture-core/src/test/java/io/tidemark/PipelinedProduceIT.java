@@ -9,6 +9,7 @@ import io.tidemark.broker.protocol.message.ListOffsetsRequest;
 import io.tidemark.broker.protocol.message.ListOffsetsResponse;
 import io.tidemark.broker.protocol.message.ProduceRequest;
 import io.tidemark.broker.protocol.message.ProduceResponse;
+import io.tidemark.broker.quota.QuotaKey;
 import io.tidemark.broker.record.RecordBatchBuilder;
 import io.tidemark.settings.BackendType;
 import java.io.IOException;
@@ -47,6 +48,25 @@ class PipelinedProduceIT {
     @CsvSource({"tidemark.max.pipelined.produce.requests,1", "replica.fetch.min.bytes,2"})
     void eachRequestWaitsForItsOwnFetchWith(String config, String value) throws IOException {
         try (Cluster cluster = builder().config(config, value).start()) {
+            assertThat(fetchesForAllRequests(cluster)).isGreaterThanOrEqualTo(REQUESTS);
+        }
+    }
+
+    @Test
+    void eachRequestWaitsForItsOwnFetchIfItsRightsAreChecked() throws IOException {
+        try (Cluster cluster = builder()
+                .authorizer()
+                .config("allow.everyone.if.no.acl.found", "true")
+                .start()) {
+            assertThat(fetchesForAllRequests(cluster)).isGreaterThanOrEqualTo(REQUESTS);
+        }
+    }
+
+    @Test
+    void eachRequestWaitsForItsOwnFetchIfItsClientHasAQuota() throws IOException {
+        try (Cluster cluster = builder().start()) {
+            cluster.quotas().limit("ANONYMOUS", QuotaKey.PRODUCER_BYTE_RATE, 1e9);
+
             assertThat(fetchesForAllRequests(cluster)).isGreaterThanOrEqualTo(REQUESTS);
         }
     }
