@@ -24,6 +24,7 @@ final class Benchmark {
     private static final List<String> CONTENDERS = List.of("tidemark", "same-settings", "kafka-test-kit");
 
     private static final int FULL_MEGABYTES = 100;
+    private static final int LATENCY_MS_PER_MEGABYTE = 15;
 
     private Benchmark() {}
 
@@ -38,6 +39,9 @@ final class Benchmark {
         int megabytes = Integer.parseInt(args[3]);
         if (megabytes > 0) {
             // The settings are those of groups, and make no difference here.
+            // The latency comes first, because the system writes the gigabytes of the load to disk for a long time.
+            String roundMs = Integer.toString(LATENCY_MS_PER_MEGABYTE * megabytes);
+            run(results, LatencyMeasurement.class, CONTENDERS.subList(0, 2), args[1], roundMs);
             run(results, LoadMeasurement.class, CONTENDERS.subList(0, 2), args[1], args[3]);
         }
         if (megabytes >= FULL_MEGABYTES) {

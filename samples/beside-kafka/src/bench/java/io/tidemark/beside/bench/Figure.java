@@ -15,7 +15,10 @@ enum Figure {
     SINGLE_SMALL("produce 100 B, acks=1, one broker", "MB/s"),
     SINGLE_LARGE("produce 1 KiB, acks=1, one broker", "MB/s"),
     PRODUCE_CPU("nodes' CPU for a million records of 100 B, three replicas", "ms"),
+    PRODUCE_STOLEN("steal time in the rounds that produce", "% of the cores"),
+    MEDIAN_LATENCY("one record with acks=all, median", "ms"),
     LATENCY("one record with acks=all, 99th percentile", "ms"),
+    LATENCY_STOLEN("steal time in these rounds", "% of the cores"),
     RAW_FETCH("fetch without decoding", "MB/s"),
     BARE_SENDFILE("sendfile without a broker, in the same JVM", "MB/s"),
     RAW_FETCH_PART("fetch without decoding, as a part of that sendfile", "%"),
@@ -56,6 +59,11 @@ enum Figure {
             String[] words = line.split(" ");
             take.accept(valueOf(words[1]), Double.parseDouble(words[2]));
         }
+    }
+
+    /** Returns false for a figure that describes the machine, so that a ratio says nothing about the clusters. */
+    boolean isCompared() {
+        return this != PRODUCE_STOLEN && this != LATENCY_STOLEN;
     }
 
     boolean isHigherBetter() {

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
@@ -23,8 +22,8 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * Measures a cluster under load and at rest, in a separate JVM. Arguments: the name of the cluster, the number of rounds,
- * and the megabytes that each round writes. As many rounds come first and do not count, since the JVM compiles then.
- * The clusters take {@link Turns} round by round.
+ * and the megabytes that each round writes. The clusters take {@link Turns} round by round. They run more rounds, of
+ * which the {@link QuietRounds} count.
  */
 final class LoadMeasurement {
     private static final int SMALL = 100;
@@ -33,6 +32,9 @@ final class LoadMeasurement {
 
     /** Apache Kafka needs many seconds to close a cluster with that many partitions. */
     private static final int MOST_TOPIC_ROUNDS = 3;
+
+    /** How many rounds are measured for each one that counts. More would fill the disk. */
+    private static final int PATIENCE_FACTOR = 2;
 
     private final int rounds;
     private final int megabytes;
@@ -47,8 +49,6 @@ final class LoadMeasurement {
         LoadMeasurement measurement = new LoadMeasurement(Integer.parseInt(args[1]), Integer.parseInt(args[2]));
         int threadsOfJvm = Thread.activeCount();
         try (Contender.Running three = contender.start(3)) {
-            // First, because the system writes the gigabytes of the next measurements to disk for a long time.
-            measurement.latency(three);
             measurement.produce(three, 3, SMALL, Figure.REPLICATED_SMALL);
             measurement.produce(three, 3, LARGE, Figure.REPLICATED_LARGE);
             Figure.IDLE_CPU.report(NodeUsage.idleCpuMsPerSecond());
@@ -83,9 +83,13 @@ final class LoadMeasurement {
                 producer.send(new ProducerRecord<>(figure.name(), partition, null, value))
                         .get();
             }
-            for (int round = 1 - rounds; round <= rounds; round++) {
+            QuietRounds measured = new QuietRounds(rounds);
+            // Large records follow small ones, and run the same code.
+            int warmUpRounds = recordBytes == SMALL ? measured.warmUpRounds() : 0;
+            for (int round = -warmUpRounds; round < PATIENCE_FACTOR * rounds; round++) {
                 Turns.next();
                 touchPageCache(replicas * megabytes);
+                measured.begin();
                 NodeUsage cpu = new NodeUsage();
                 long start = System.nanoTime();
                 for (long record = 0; record < records; record++) {
@@ -95,13 +99,18 @@ final class LoadMeasurement {
                 if (failure.get() != null) {
                     throw failure.get();
                 }
-                if (round > 0) {
-                    figure.report(Figure.rateSince(start, records * recordBytes));
-                }
-                if (round > 0 && figure == Figure.REPLICATED_SMALL) {
-                    Figure.PRODUCE_CPU.report(cpu.usedMs() * 1_000_000 / records);
+                double rate = Figure.rateSince(start, records * recordBytes);
+                double cpuMs = cpu.usedMs() * 1_000_000 / records;
+                if (round >= 0) {
+                    measured.end(() -> {
+                        figure.report(rate);
+                        if (figure == Figure.REPLICATED_SMALL) {
+                            Figure.PRODUCE_CPU.report(cpuMs);
+                        }
+                    });
                 }
             }
+            measured.report(Figure.PRODUCE_STOLEN);
         }
     }
 
@@ -116,26 +125,6 @@ final class LoadMeasurement {
             ByteBuffer megabyte = ByteBuffer.allocate(1024 * 1024);
             for (int written = 0; written < megabytes; written++) {
                 channel.write(megabyte.clear());
-            }
-        }
-    }
-
-    private void latency(Contender.Running cluster) throws Exception {
-        cluster.createTopic("latency", 1, 3);
-        long[] nanos = new long[Math.max(100, 40 * megabytes)];
-        try (KafkaProducer<byte[], byte[]> producer = cluster.producer("all", 0)) {
-            for (int round = 1 - rounds; round <= rounds; round++) {
-                Turns.next();
-                for (int record = 0; record < nanos.length; record++) {
-                    long start = System.nanoTime();
-                    producer.send(new ProducerRecord<>("latency", new byte[SMALL]))
-                            .get();
-                    nanos[record] = System.nanoTime() - start;
-                }
-                Arrays.sort(nanos);
-                if (round > 0) {
-                    Figure.LATENCY.report(nanos[nanos.length * 99 / 100 - 1] / 1e6);
-                }
             }
         }
     }

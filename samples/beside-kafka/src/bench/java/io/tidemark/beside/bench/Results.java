@@ -46,7 +46,8 @@ final class Results {
             text.append(String.format("%-66s", figure));
             contenders.forEach(
                     contender -> text.append(String.format("%-24s", Objects.toString(values.get(contender), "-"))));
-            text.append(values.size() > 1 ? rounded(timesBetter(figure)) : "-").append('\n');
+            text.append(values.size() > 1 && figure.isCompared() ? rounded(timesBetter(figure)) : "-")
+                    .append('\n');
         });
         return text.toString();
     }

@@ -1,0 +1,58 @@
+package io.tidemark.beside.bench;
+
+import java.util.stream.LongStream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+
+/**
+ * Measures how long a producer waits for one record through three brokers, in a separate JVM. Arguments: the name of the
+ * cluster, the number of rounds, and the milliseconds of each. All clusters get the same time, so that the host is as
+ * likely to disturb their rounds. They take {@link Turns} until they have enough {@link QuietRounds}.
+ */
+final class LatencyMeasurement {
+    /** How many rounds are measured at most for each one that counts. */
+    private static final int PATIENCE_FACTOR = 10;
+
+    private static final int LEAST_RECORDS = 100;
+    private static final int RECORD_BYTES = 100;
+
+    private LatencyMeasurement() {}
+
+    public static void main(String[] args) throws Exception {
+        int rounds = Integer.parseInt(args[1]);
+        long roundNanos = Long.parseLong(args[2]) * 1_000_000;
+        QuietRounds measured = new QuietRounds(rounds);
+        try (Contender.Running cluster = Contender.named(args[0]).start(3);
+                KafkaProducer<byte[], byte[]> producer = cluster.producer("all", 0)) {
+            cluster.createTopic("latency", 1, 3);
+            for (int round = -measured.warmUpRounds();
+                    round < PATIENCE_FACTOR * rounds && !measured.hasEnough();
+                    round++) {
+                Turns.next();
+                measured.begin();
+                long[] nanos = sortedLatencies(producer, roundNanos);
+                if (round >= 0) {
+                    measured.end(() -> {
+                        Figure.MEDIAN_LATENCY.report(nanos[nanos.length / 2] / 1e6);
+                        Figure.LATENCY.report(nanos[nanos.length * 99 / 100 - 1] / 1e6);
+                    });
+                }
+            }
+            measured.report(Figure.LATENCY_STOLEN);
+        }
+        // Exit even if a cluster has left a thread behind.
+        System.exit(0);
+    }
+
+    private static long[] sortedLatencies(KafkaProducer<byte[], byte[]> producer, long roundNanos) throws Exception {
+        LongStream.Builder nanos = LongStream.builder();
+        long end = System.nanoTime() + roundNanos;
+        for (int record = 0; record < LEAST_RECORDS || System.nanoTime() - end < 0; record++) {
+            long start = System.nanoTime();
+            producer.send(new ProducerRecord<>("latency", new byte[RECORD_BYTES]))
+                    .get();
+            nanos.add(System.nanoTime() - start);
+        }
+        return nanos.build().sorted().toArray();
+    }
+}
