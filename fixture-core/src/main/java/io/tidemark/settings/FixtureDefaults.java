@@ -70,6 +70,8 @@ public final class FixtureDefaults {
 
         // Followers fetch the records of several requests at once. Five is what an idempotent producer has in flight.
         values.put("tidemark.max.pipelined.produce.requests", "5");
+        // A test that waits for each of many records otherwise spends half its time on waking the nodes up.
+        values.put("tidemark.socket.busy.poll.us", "500");
         // If more clients than this connect at once, the system drops some connections, and their clients only retry a
         // second later.
         values.put("socket.listen.backlog.size", "1024");

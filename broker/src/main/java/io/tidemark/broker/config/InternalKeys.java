@@ -51,6 +51,7 @@ final class InternalKeys {
             "tidemark.log.eager.files.max.partitions",
             "tidemark.max.pipelined.produce.requests",
             "tidemark.share.auto.offset.reset",
+            "tidemark.socket.busy.poll.us",
             "unclean.leader.election.interval.ms",
             "unstable.api.versions.enable",
             "unstable.feature.versions.enable")));

@@ -165,11 +165,6 @@ final class BatchScanner {
         return batch;
     }
 
-    /** Returns the bytes of {@link #header}; valid until the next move. */
-    ByteBuffer headerBytes() {
-        return headerBytes.slice(0, RecordBatch.HEADER_BYTES);
-    }
-
     /** Returns the position of the current batch or, after the last one, the end of the batches. */
     int position() {
         return position;

@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.tidemark.broker.disk.Disk;
 import io.tidemark.broker.disk.DiskFile;
-import io.tidemark.broker.log.producer.ProducerBatches;
+import io.tidemark.broker.log.index.BatchHeaders;
 import io.tidemark.broker.record.CorruptBatchException;
 import io.tidemark.broker.record.RecordBatch;
 import java.io.IOException;
@@ -39,7 +39,7 @@ final class LogSegment {
 
     private @Nullable EarlyWrite earlyWrite;
 
-    private @Nullable ProducerBatches producerBatches;
+    private @Nullable BatchHeaders producerBatches;
     private int truncations;
     private int leastTruncatedSize = Integer.MAX_VALUE;
 
@@ -224,14 +224,14 @@ final class LogSegment {
     }
 
     /** Keeps what a recovery has read for {@link #takeProducerBatches}. */
-    void keepProducerBatches(@Nullable ProducerBatches batches) {
+    void keepProducerBatches(@Nullable BatchHeaders batches) {
         producerBatches = batches;
     }
 
     /** Returns all batches with a producer id once after a recovery, or null if the file has to be read for them. */
     @Nullable
-    ProducerBatches takeProducerBatches() {
-        ProducerBatches batches = producerBatches;
+    BatchHeaders takeProducerBatches() {
+        BatchHeaders batches = producerBatches;
         producerBatches = null;
         return batches;
     }

@@ -3,8 +3,8 @@ package io.tidemark.broker.log;
 import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.disk.Disk;
 import io.tidemark.broker.journal.NodeLog;
+import io.tidemark.broker.log.index.BatchHeaders;
 import io.tidemark.broker.log.producer.CompletedTransaction;
-import io.tidemark.broker.log.producer.ProducerBatches;
 import io.tidemark.broker.log.producer.ProducerSnapshot;
 import io.tidemark.broker.log.producer.ProducerState;
 import io.tidemark.broker.log.producer.ProducerStates;
@@ -219,7 +219,7 @@ public final class ProducerSnapshots {
             if (fillsIndex) {
                 segment.indexes().restartTransactions();
             }
-            ProducerBatches recovered = segment.takeProducerBatches();
+            BatchHeaders recovered = segment.takeProducerBatches();
             if (recovered != null) {
                 recovered.forEach((batch, position) -> apply(segment, batch, position, fillsIndex));
             } else if (from < segment.nextOffset() || fillsIndex) {

@@ -23,7 +23,7 @@ public final class NettyHost implements NodeHost {
      */
     public NettyHost(
             String threadName, Clock clock, SocketSettings sockets, Consumer<Throwable> onFault, NodeJournal journal) {
-        loop = new NettyLoop(threadName, clock, onFault, journal);
+        loop = new NettyLoop(threadName, clock, sockets.busyPollMicros(), onFault, journal);
         network = new NettyNetwork(loop, sockets);
     }
 

@@ -50,13 +50,16 @@ final class NettyLoop implements Loop {
     /**
      * Creates the loop and starts its thread on first use.
      *
+     * @param busyPollMicros see {@link BusyPolling}
      * @param onFault called on the loop, after it was halted, with an exception that a task threw
      */
-    NettyLoop(String threadName, Clock clock, Consumer<Throwable> onFault, NodeJournal journal) {
+    NettyLoop(String threadName, Clock clock, int busyPollMicros, Consumer<Throwable> onFault, NodeJournal journal) {
         this.clock = clock;
         this.onFault = onFault;
         this.lanes = new BackgroundLanes(this, threadName, journal, logLevels);
-        this.eventLoop = new QuietEventLoopGroup(task -> newThread(task, threadName, journal)).eventLoop();
+        this.eventLoop = new QuietEventLoopGroup(
+                        task -> newThread(task, threadName, journal), BusyPolling.of(busyPollMicros))
+                .eventLoop();
         clock.addPushListener(pushListener);
     }
 

@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The settings of a node's sockets, and the limits for incoming requests and connections. Each one has a Kafka
+ * The settings of a node's sockets, and the limits for incoming requests and connections. Each one has a
  * property.
  *
  * @param maxFrameBytes {@code socket.request.max.bytes}: the maximum size of a request
@@ -24,6 +24,7 @@ import java.util.Map;
  * @param connectTimeoutMs {@code socket.connection.setup.timeout.ms}: the timeout for connecting to another node
  * @param maxIdleMs {@code connections.max.idle.ms}: a connection without traffic for this long is closed; never if
  *     negative
+ * @param busyPollMicros {@code tidemark.socket.busy.poll.us}: how long a busy node polls its sockets before it sleeps
  * @param connections the limits for the connections of each listener, until they are changed
  * @param tls the TLS configuration of each listener that uses it, by its name. The map may change; it then applies to new
  *     connections
@@ -36,6 +37,7 @@ public record SocketSettings(
         int backlog,
         int connectTimeoutMs,
         long maxIdleMs,
+        int busyPollMicros,
         ConnectionLimits connections,
         Map<String, TlsContext> tls) {
     /** Uses the system's default size for a socket buffer. */
@@ -65,6 +67,7 @@ public record SocketSettings(
                 values.intValue(BrokerConfigs.SOCKET_LISTEN_BACKLOG_SIZE),
                 (int) values.longValue(BrokerConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MS),
                 values.longValue(BrokerConfigs.CONNECTIONS_MAX_IDLE_MS),
+                values.intValue(BrokerConfigs.SOCKET_BUSY_POLL_US),
                 connectionLimits(values),
                 Map.of());
     }
@@ -93,6 +96,7 @@ public record SocketSettings(
                 backlog,
                 connectTimeoutMs,
                 maxIdleMs,
+                busyPollMicros,
                 connections,
                 contexts);
     }

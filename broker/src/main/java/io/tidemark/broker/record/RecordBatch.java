@@ -248,6 +248,11 @@ public final class RecordBatch {
         return buffer.slice(start, sizeInBytes());
     }
 
+    /** Returns the first {@link #HEADER_BYTES} bytes, without a copy. */
+    public ByteBuf headerBytes() {
+        return buffer.slice(start, HEADER_BYTES);
+    }
+
     /** Sets the base offset and the leader epoch. The checksum does not cover them. */
     public void stamp(long baseOffset, int partitionLeaderEpoch) {
         buffer.setLong(start + BASE_OFFSET, baseOffset);

@@ -34,7 +34,7 @@ final class Doors {
     static final Ban THREADS = Ban.ofTypes(
                     "threads, sleeps and pools",
                     REASON + ", and a node has one loop whose state needs no locks",
-                    "Loop.execute, Loop.schedule or Loop.runBeside",
+                    "Loop.execute, Loop.schedule or Loop.runOffLoop",
                     "java.lang.Thread",
                     "java.lang.ThreadLocal",
                     "java.util.Timer",
@@ -153,11 +153,17 @@ final class Doors {
 
     /**
      * Single classes that are exempt from a ban. {@code Platform} detects the operating system and the Java version for
-     * the disk door, {@code FrameMemory} bounds requests by the size of the heap, and {@code NodeLog} finds the node on
-     * whose thread a line is logged.
+     * the disk door, and {@code BackgroundRead} is the thread of that door. {@code BusyPolling} counts cores and measures
+     * how long the real loop waits. {@code FrameMemory} bounds requests by the size of the heap, and {@code NodeLog}
+     * finds the node on whose thread a line is logged.
      */
-    private static final Map<Ban, Set<String>> DOOR_CLASSES =
-            Map.of(PROCESS, Set.of("disk.Platform", "network.FrameMemory"), THREADS, Set.of("journal.NodeLog"));
+    private static final Map<Ban, Set<String>> DOOR_CLASSES = Map.of(
+            SYSTEM_TIME,
+            Set.of("network.BusyPolling"),
+            PROCESS,
+            Set.of("disk.Platform", "network.BusyPolling", "network.FrameMemory"),
+            THREADS,
+            Set.of("disk.BackgroundRead", "journal.NodeLog"));
 
     static final List<Ban> BANS =
             List.of(SYSTEM_TIME, THREADS, FILES, SOCKETS, NETTY_TRANSPORT, PROCESS, UNSEEDED_RANDOM, NATIVE_CODE);

@@ -263,6 +263,11 @@ public final class FileSystemDisk implements Disk {
     }
 
     @Override
+    public BackgroundRead readInBackground(BackgroundRead.Reads reads) {
+        return BackgroundRead.start(reads);
+    }
+
+    @Override
     public DiskSpace space(Path directory) throws IOException {
         try {
             FileStore volume = Files.getFileStore(directory);

@@ -1,5 +1,6 @@
 package io.tidemark.broker.faults.disk;
 
+import io.tidemark.broker.disk.BackgroundRead;
 import io.tidemark.broker.disk.Disk;
 import io.tidemark.broker.disk.DiskFile;
 import io.tidemark.broker.disk.DiskSpace;
@@ -267,6 +268,11 @@ public final class PowerLossDisk implements Disk {
                 aside.onForced(tree);
             }
         }
+    }
+
+    @Override
+    public @Nullable BackgroundRead readInBackground(BackgroundRead.Reads reads) {
+        return under.readInBackground(reads);
     }
 
     @Override

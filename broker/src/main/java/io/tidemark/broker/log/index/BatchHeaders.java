@@ -1,26 +1,25 @@
-package io.tidemark.broker.log.producer;
+package io.tidemark.broker.log.index;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.tidemark.broker.record.RecordBatch;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 
 /**
- * The headers of a segment's batches that have a producer id, as its recovery has read them. The state of the producers
- * is then rebuilt without a second pass over the file. They take at most a hundredth of the segment's size.
+ * The headers and positions of some batches of a segment, in memory. Recovery keeps them for work that would otherwise
+ * need a second pass over the file.
  */
-public final class ProducerBatches {
+public final class BatchHeaders {
     private static final int ENTRY_BYTES = Integer.BYTES + RecordBatch.HEADER_BYTES;
-    private static final int PART_OF_SEGMENT = 100;
 
     /** The position and the header of each batch. */
     private final ByteBuf entries;
 
     private boolean isComplete = true;
 
-    public ProducerBatches(int segmentBytes) {
-        this.entries = Unpooled.buffer(0, segmentBytes / PART_OF_SEGMENT);
+    /** @param maxBytes how much memory the headers may take */
+    public BatchHeaders(int maxBytes) {
+        this.entries = Unpooled.buffer(0, maxBytes);
     }
 
     /** Receives the header of a batch, which is valid only during the call. */
@@ -29,14 +28,19 @@ public final class ProducerBatches {
         void visit(RecordBatch header, int position) throws IOException;
     }
 
-    public void add(ByteBuffer header, int position) {
-        isComplete = isComplete && entries.maxWritableBytes() >= ENTRY_BYTES;
+    public boolean hasRoom() {
+        return entries.maxWritableBytes() >= ENTRY_BYTES;
+    }
+
+    /** Adds a copy of a header if there is room for it. */
+    public void add(RecordBatch header, int position) {
+        isComplete = hasRoom();
         if (isComplete) {
-            entries.writeInt(position).writeBytes(header);
+            entries.writeInt(position).writeBytes(header.headerBytes());
         }
     }
 
-    /** Returns false if the batches were too small for all their headers to fit. */
+    /** Returns false if a header did not fit. */
     public boolean isComplete() {
         return isComplete;
     }
