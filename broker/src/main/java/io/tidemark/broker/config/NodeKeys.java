@@ -46,7 +46,7 @@ final class NodeKeys {
         keys.add("num.network.threads", INT, "3", atLeast(1)).with(MissingFeatures.THREAD_POOLS);
         keys.add("process.roles", LIST, null, oneOf("broker", "controller"));
         keys.add("queued.max.request.bytes", LONG, "-1");
-        keys.add("tidemark.max.pipelined.produce.requests", INT, "1", between(1, 5));
+        keys.add(BrokerConfigs.MAX_PIPELINED_PRODUCE_REQUESTS, INT, "1", between(1, 5));
         keys.add(BrokerConfigs.SOCKET_BUSY_POLL_US, INT, "0", between(0, 1_000));
         keys.add("queued.max.requests", INT, "500", atLeast(1))
                 .with(new ConfigEffect.None("requests are handled as soon as they are read, without a queue"));

@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 /**
  * Decides when a leader answers the followers that lack only a new high watermark (KIP-1166). They wait until the next
  * turn of the loop, because a producer that is acknowledged now has often sent its next request already. They then get
- * both in one response. Under sustained load, they wait until the high watermark has stood still for 5 ms. On
- * the node's loop only.
+ * both in one response. Under sustained load, they wait until the high watermark has stood still for 5 ms. On the node's
+ * loop only.
  */
 public final class HighWatermarkAnnouncements {
     /** Load is sustained after this many advances, each at most {@link #MOST_GAP_MS} after the previous one. */

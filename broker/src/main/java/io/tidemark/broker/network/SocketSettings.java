@@ -12,8 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The settings of a node's sockets, and the limits for incoming requests and connections. Each one has a
- * property.
+ * The settings of a node's sockets, and the limits for incoming requests and connections. Each one has a property.
  *
  * @param maxFrameBytes {@code socket.request.max.bytes}: the maximum size of a request
  * @param maxFramesBytes {@code queued.max.request.bytes}: the maximum memory for the requests of all clients; -1 for

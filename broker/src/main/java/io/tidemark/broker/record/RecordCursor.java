@@ -27,7 +27,7 @@ final class RecordCursor {
 
     private final ByteBuf in;
 
-    /** The array behind the buffer, if it has one. Netty checks a buffer's reference count for each byte that it reads. */
+    /** The buffer's array, if it has one. Reading the buffer would check its reference count for each byte. */
     private final byte @Nullable [] array;
 
     private final int arrayOffset;

@@ -3,6 +3,7 @@ package io.tidemark.broker.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.SelectStrategy;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class BusyPollingTest {
@@ -51,7 +52,7 @@ class BusyPollingTest {
 
     @Test
     void aLoopDoesNotPollWithoutAFreeCore() throws Exception {
-        assertThat(cores.tryAcquire(0) && cores.tryAcquire(0)).isTrue();
+        assertThat(List.of(cores.tryAcquire(0), cores.tryAcquire(0))).containsOnly(true);
 
         assertThat(sleepsBetween(100, 200)).isEqualTo(100);
     }

@@ -7,7 +7,8 @@
  * It is the only place with native code, which is loaded on first use.
  *
  * <p>Thread rule: a {@code Disk} is used from its node's loop, from that loop's background pool, and for a {@link
- * io.tidemark.broker.disk.BackgroundRead}. A single file is not used from two of them at the same time, except for positional reads and {@code force}, which are safe from any thread.
+ * io.tidemark.broker.disk.BackgroundRead}. A single file is not used from two of them at the same time, except
+ * for positional reads and {@code force}, which are safe from any thread.
  */
 @NullMarked
 package io.tidemark.broker.disk;
