@@ -1,5 +1,6 @@
 package io.tidemark.lifecycle;
 
+import io.tidemark.broker.time.Threads;
 import io.tidemark.errors.Closing;
 import io.tidemark.files.ClusterFiles;
 import io.tidemark.node.Node;
@@ -32,26 +33,7 @@ final class ClusterShutdown {
     static void of(List<Node> nodes, Closing closing) {
         ClusterShutdown end = new ClusterShutdown(nodes);
         end.threads.forEach(Thread::start);
-        boolean isInterrupted = false;
-        for (Thread thread : end.threads) {
-            isInterrupted |= joinFully(thread);
-        }
+        end.threads.forEach(Threads::joinUninterruptibly);
         end.tasks.forEach(task -> closing.run(task::get));
-        if (isInterrupted) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Waits for the thread to end and returns true if the caller was interrupted meanwhile. */
-    private static boolean joinFully(Thread thread) {
-        boolean isInterrupted = false;
-        while (true) {
-            try {
-                thread.join();
-                return isInterrupted;
-            } catch (InterruptedException e) {
-                isInterrupted = true;
-            }
-        }
     }
 }

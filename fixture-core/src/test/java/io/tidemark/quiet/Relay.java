@@ -1,6 +1,7 @@
 package io.tidemark.quiet;
 
 import io.tidemark.Cluster;
+import io.tidemark.broker.time.Threads;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -133,16 +134,6 @@ final class Relay implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        boolean isInterrupted = false;
-        while (thread.isAlive()) {
-            try {
-                thread.join();
-            } catch (InterruptedException e) {
-                isInterrupted = true;
-            }
-        }
-        if (isInterrupted) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.joinUninterruptibly(thread);
     }
 }

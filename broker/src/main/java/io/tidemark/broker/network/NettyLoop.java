@@ -6,6 +6,7 @@ import io.tidemark.broker.journal.NodeJournal;
 import io.tidemark.broker.journal.NodeLog;
 import io.tidemark.broker.time.Clock;
 import io.tidemark.broker.time.Loop;
+import io.tidemark.broker.time.Threads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -248,8 +249,9 @@ final class NettyLoop implements Loop {
         halted = true;
         gate.open();
         end();
-        if (!inLoop()) {
-            join();
+        Thread ending = thread;
+        if (ending != null && !inLoop()) {
+            Threads.joinUninterruptibly(ending);
         }
     }
 
@@ -274,21 +276,6 @@ final class NettyLoop implements Loop {
             LOG.trace("The loop has ended already", e);
         }
         eventLoop.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS);
-    }
-
-    private void join() {
-        Thread ending = thread;
-        boolean interrupted = false;
-        while (ending != null && ending.isAlive()) {
-            try {
-                ending.join();
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     private static long saturatedAdd(long one, long other) {

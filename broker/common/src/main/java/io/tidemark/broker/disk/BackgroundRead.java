@@ -1,5 +1,6 @@
 package io.tidemark.broker.disk;
 
+import io.tidemark.broker.time.Threads;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -49,16 +50,6 @@ public final class BackgroundRead {
 
     /** Waits until the reads have ended, and ignores their failure. An interrupt is kept for the caller. */
     public void discard() {
-        boolean wasInterrupted = false;
-        while (thread.isAlive()) {
-            try {
-                thread.join();
-            } catch (InterruptedException e) {
-                wasInterrupted = true;
-            }
-        }
-        if (wasInterrupted) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.joinUninterruptibly(thread);
     }
 }
