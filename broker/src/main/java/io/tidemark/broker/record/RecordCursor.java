@@ -138,13 +138,11 @@ final class RecordCursor {
     }
 
     private int readInt() {
-        int value = (int) readUnsigned(VarInts.MAX_INT_BITS);
-        return (value >>> 1) ^ -(value & 1);
+        return VarInts.decodeInt(readUnsigned(VarInts.MAX_INT_BITS));
     }
 
     private long readLong() {
-        long value = readUnsigned(VarInts.MAX_LONG_BITS);
-        return (value >>> 1) ^ -(value & 1);
+        return VarInts.decodeLong(readUnsigned(VarInts.MAX_LONG_BITS));
     }
 
     private long readUnsigned(int maxBits) {
@@ -197,7 +195,7 @@ final class RecordCursor {
             return List.of();
         }
         List<LogRecord.Header> headers = new ArrayList<>(headerCount);
-        // The headers are the last field, so reading them again ends where the cursor stood.
+        int end = at;
         at = headersIndex;
         for (int i = 0; i < headerCount; i++) {
             int nameLength = skipBytes("header name");
@@ -205,6 +203,7 @@ final class RecordCursor {
             int length = skipBytes("header value");
             headers.add(new LogRecord.Header(name, length < 0 ? null : ByteBufUtil.getBytes(in, at - length, length)));
         }
+        at = end;
         return headers;
     }
 }

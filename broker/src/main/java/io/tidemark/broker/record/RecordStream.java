@@ -101,14 +101,11 @@ final class RecordStream implements AutoCloseable {
     }
 
     private int readInt() {
-        long value = readUnsigned(VarInts.MAX_INT_BITS);
-        int bits = (int) value;
-        return (bits >>> 1) ^ -(bits & 1);
+        return VarInts.decodeInt(readUnsigned(VarInts.MAX_INT_BITS));
     }
 
     private long readLong() {
-        long value = readUnsigned(VarInts.MAX_LONG_BITS);
-        return (value >>> 1) ^ -(value & 1);
+        return VarInts.decodeLong(readUnsigned(VarInts.MAX_LONG_BITS));
     }
 
     private long readUnsigned(int maxBits) {

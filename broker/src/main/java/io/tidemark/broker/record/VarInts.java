@@ -26,6 +26,17 @@ final class VarInts {
         out.writeByte((int) rest);
     }
 
+    /** Returns the number that the bits of a varint stand for. */
+    static int decodeInt(long unsigned) {
+        int bits = (int) unsigned;
+        return (bits >>> 1) ^ -(bits & 1);
+    }
+
+    /** Returns the number that the bits of a varlong stand for. */
+    static long decodeLong(long unsigned) {
+        return (unsigned >>> 1) ^ -(unsigned & 1);
+    }
+
     static int sizeOfInt(int value) {
         return sizeOfUnsigned(((value << 1) ^ (value >> 31)) & 0xffffffffL);
     }
