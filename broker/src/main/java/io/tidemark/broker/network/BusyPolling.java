@@ -1,5 +1,6 @@
 package io.tidemark.broker.network;
 
+import io.netty.channel.DefaultSelectStrategyFactory;
 import io.netty.channel.SelectStrategy;
 import io.netty.util.IntSupplier;
 import java.util.concurrent.TimeUnit;
@@ -41,8 +42,10 @@ final class BusyPolling implements SelectStrategy {
 
     /** @param pollMicros how long the loop polls after an event; 0 for never */
     @SuppressWarnings("ThreadPriorityCheck") // Nothing but speed depends on the yield.
-    static BusyPolling of(int pollMicros) {
-        return new BusyPolling(pollMicros, CORES, System::nanoTime, Thread::yield);
+    static SelectStrategy of(int pollMicros) {
+        return pollMicros == 0
+                ? DefaultSelectStrategyFactory.INSTANCE.newSelectStrategy()
+                : new BusyPolling(pollMicros, CORES, System::nanoTime, Thread::yield);
     }
 
     @Override

@@ -1,9 +1,19 @@
 package io.tidemark.broker.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.netty.channel.SelectStrategy;
+import io.tidemark.broker.config.BrokerConfigs;
+import io.tidemark.broker.journal.NodeJournal;
+import io.tidemark.broker.time.Loop;
+import io.tidemark.broker.time.SystemClock;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class BusyPollingTest {
@@ -75,9 +85,38 @@ class BusyPollingTest {
 
     @Test
     void zeroTurnsPollingOff() throws Exception {
-        polling = withPollMicros(0);
+        SelectStrategy off = BusyPolling.of(0);
 
-        assertThat(sleepsBetween(100, 1)).isEqualTo(100);
+        for (int turn = 0; turn < 100; turn++) {
+            assertThat(off.calculateStrategy(() -> 0, false)).isEqualTo(SelectStrategy.SELECT);
+        }
+    }
+
+    @Test
+    void theSettingMakesTheLoopOfANodePoll() {
+        assumeTrue(Runtime.getRuntime().availableProcessors() > 1, "A JVM with a single core does not poll");
+        SocketSettings sockets =
+                SocketSettings.of(BrokerConfigs.DEFINITION.parse(Map.of(BrokerConfigs.SOCKET_BUSY_POLL_US, "1000")));
+        NettyHost host = new NettyHost("tidemark-polling", new SystemClock(), sockets, fault -> {}, NodeJournal.NONE);
+        try {
+            await("a thread dump that shows the loop polling")
+                    .pollInSameThread()
+                    .pollInterval(Duration.ofMillis(1))
+                    .atMost(Duration.ofSeconds(30))
+                    .until(() -> isPollingAfterQuickTasks(host.loop()));
+        } finally {
+            host.halt();
+        }
+    }
+
+    private static boolean isPollingAfterQuickTasks(Loop loop) {
+        Thread thread = Thread.currentThread();
+        for (int task = 0; task < 100; task++) {
+            thread = CompletableFuture.supplyAsync(Thread::currentThread, loop::execute)
+                    .join();
+        }
+        return Arrays.stream(thread.getStackTrace())
+                .anyMatch(frame -> frame.getMethodName().equals("yield"));
     }
 
     @Test
