@@ -34,13 +34,9 @@ class UnfinishedSessionsIT {
                 .topic("orders", topic -> topic.partitions(2))
                 .topic("bills")
                 .start()) {
-            ExactlyOnceVerdict verdict = ExactlyOnce.on(cluster)
-                    .from("orders")
-                    .to("bills")
-                    .group("billing")
+            ExactlyOnceVerdict verdict = billing(cluster)
                     .records(30)
                     .kills(2)
-                    .patience(PATIENCE)
                     .pipeline(1, instance -> new Application(instance, newTransactionalIdInEachLife()))
                     .verdict();
 
@@ -60,15 +56,11 @@ class UnfinishedSessionsIT {
                 .topic("orders")
                 .topic("bills")
                 .start()) {
-            ExactlyOnceVerdict verdict = ExactlyOnce.on(cluster)
-                    .from("orders")
-                    .to("bills")
-                    .group("billing")
+            ExactlyOnceVerdict verdict = billing(cluster)
                     .records(10)
                     .kills(0)
                     .seed(1)
                     .withoutAbortedInput()
-                    .patience(PATIENCE)
                     .pipeline(1, instance -> new Application(instance, RightPipelines.plainTransactionalLoop()))
                     .during(UnfinishedSessionsIT::killDuringVerification)
                     .verdict();
@@ -103,11 +95,7 @@ class UnfinishedSessionsIT {
     @ValueSource(booleans = {false, true})
     void failedScriptLeavesNoMemberForTheNextTest(boolean isCoordinatorDown) {
         try (Cluster cluster = Cluster.builder().topic("orders").topic("bills").start()) {
-            ExactlyOnce test = ExactlyOnce.on(cluster)
-                    .from("orders")
-                    .to("bills")
-                    .group("billing")
-                    .patience(PATIENCE)
+            ExactlyOnce test = billing(cluster)
                     .pipeline(1, instance -> new Application(instance, newTransactionalIdInEachLife()))
                     .during(run -> {
                         run.send(30).awaitOutputs(1);
@@ -121,6 +109,14 @@ class UnfinishedSessionsIT {
 
             assertThat(cluster.group("billing").snapshot().members()).isEmpty();
         }
+    }
+
+    private static ExactlyOnce billing(Cluster cluster) {
+        return ExactlyOnce.on(cluster)
+                .from("orders")
+                .to("bills")
+                .group("billing")
+                .patience(PATIENCE);
     }
 
     /**
