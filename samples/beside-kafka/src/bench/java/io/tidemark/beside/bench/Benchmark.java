@@ -39,7 +39,6 @@ final class Benchmark {
         int megabytes = Integer.parseInt(args[3]);
         if (megabytes > 0) {
             // The settings are those of groups, and make no difference here.
-            // The latency comes first, because the system writes the gigabytes of the load to disk for a long time.
             String roundMs = Integer.toString(LATENCY_MS_PER_MEGABYTE * megabytes);
             run(results, LatencyMeasurement.class, CONTENDERS.subList(0, 2), args[1], roundMs);
             run(results, LoadMeasurement.class, CONTENDERS.subList(0, 2), args[1], args[3]);

@@ -22,6 +22,7 @@ enum Figure {
     RAW_FETCH("fetch without decoding", "MB/s"),
     BARE_SENDFILE("sendfile without a broker, in the same JVM", "MB/s"),
     RAW_FETCH_PART("fetch without decoding, as a part of that sendfile", "%"),
+    FETCH_STOLEN("steal time in the rounds that fetch", "% of the cores"),
     MANY_PARTITIONS("1,000 partitions with three replicas until all are led", "ms"),
     OPEN_FILES("open files and sockets with these partitions", "files"),
     IDLE_CPU("CPU of a cluster in the 5 s after its load, per second", "ms"),
@@ -49,8 +50,8 @@ enum Figure {
     }
 
     /** Returns megabytes per second. */
-    static double rateSince(long startNanos, long bytes) {
-        return bytes * 1e3 / (System.nanoTime() - startNanos);
+    static double rate(long bytes, long nanos) {
+        return bytes * 1e3 / nanos;
     }
 
     /** Passes on the value in a line of {@link #report}, and ignores other lines. */
@@ -63,7 +64,7 @@ enum Figure {
 
     /** Returns false for a figure that describes the machine, so that a ratio says nothing about the clusters. */
     boolean isCompared() {
-        return this != PRODUCE_STOLEN && this != LATENCY_STOLEN;
+        return this != PRODUCE_STOLEN && this != LATENCY_STOLEN && this != FETCH_STOLEN;
     }
 
     boolean isHigherBetter() {

@@ -10,8 +10,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
  * likely to disturb their rounds. They take {@link Turns} until they have enough {@link QuietRounds}.
  */
 final class LatencyMeasurement {
-    /** How many rounds are measured at most for each one that counts. */
-    private static final int PATIENCE_FACTOR = 10;
+    private static final int MOST_ROUNDS_PER_COUNTED = 10;
 
     private static final int LEAST_RECORDS = 100;
     private static final int RECORD_BYTES = 100;
@@ -26,7 +25,7 @@ final class LatencyMeasurement {
                 KafkaProducer<byte[], byte[]> producer = cluster.producer("all", 0)) {
             cluster.createTopic("latency", 1, 3);
             for (int round = -measured.warmUpRounds();
-                    round < PATIENCE_FACTOR * rounds && !measured.hasEnough();
+                    round < MOST_ROUNDS_PER_COUNTED * rounds && !measured.hasEnough();
                     round++) {
                 Turns.next();
                 measured.begin();

@@ -33,8 +33,8 @@ final class LoadMeasurement {
     /** Apache Kafka needs many seconds to close a cluster with that many partitions. */
     private static final int MOST_TOPIC_ROUNDS = 3;
 
-    /** How many rounds are measured for each one that counts. More would fill the disk. */
-    private static final int PATIENCE_FACTOR = 2;
+    /** More would fill the disk. */
+    private static final int ROUNDS_PER_COUNTED = 2;
 
     private final int rounds;
     private final int megabytes;
@@ -63,7 +63,6 @@ final class LoadMeasurement {
         try (Contender.Running one = contender.start(1)) {
             measurement.produce(one, 1, SMALL, Figure.SINGLE_SMALL);
             measurement.produce(one, 1, LARGE, Figure.SINGLE_LARGE);
-            Turns.next();
             RawFetch.measure(
                     one.bootstrapServers(), Figure.SINGLE_LARGE.name(), measurement.rounds, 5 * measurement.megabytes);
         }
@@ -86,7 +85,7 @@ final class LoadMeasurement {
             QuietRounds measured = new QuietRounds(rounds);
             // Large records follow small ones, and run the same code.
             int warmUpRounds = recordBytes == SMALL ? measured.warmUpRounds() : 0;
-            for (int round = -warmUpRounds; round < PATIENCE_FACTOR * rounds; round++) {
+            for (int round = -warmUpRounds; round < ROUNDS_PER_COUNTED * rounds; round++) {
                 Turns.next();
                 touchPageCache(replicas * megabytes);
                 measured.begin();
@@ -99,7 +98,7 @@ final class LoadMeasurement {
                 if (failure.get() != null) {
                     throw failure.get();
                 }
-                double rate = Figure.rateSince(start, records * recordBytes);
+                double rate = Figure.rate(records * recordBytes, System.nanoTime() - start);
                 double cpuMs = cpu.usedMs() * 1_000_000 / records;
                 if (round >= 0) {
                     measured.end(() -> {

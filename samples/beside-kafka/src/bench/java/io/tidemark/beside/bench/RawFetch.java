@@ -25,16 +25,22 @@ final class RawFetch {
     private static final short VERSION = 12;
     private static final int ANSWER_BYTES = 8 * 1024 * 1024;
 
+    /** The speed of a virtual machine changes by a third within a second, so each server gets only about 30 ms at a time. */
+    private static final int ANSWERS_IN_A_ROW = 20;
+
+    private static final int MOST_ROUNDS_PER_COUNTED = 2;
+
     private RawFetch() {}
 
     /**
-     * Measures both servers in turn, so that a change of the machine's speed affects both. As many rounds come first and
-     * do not count.
+     * Measures both servers alternately, so that a change of the machine's speed affects both. Each round is one of the
+     * JVM's {@link Turns}, and the {@link QuietRounds} count.
      *
      * @param topic has one partition
      * @param answers how many answers are read in each round
      */
-    static void measure(String address, String topic, int rounds, int answers) throws IOException {
+    static void measure(String address, String topic, int rounds, int answers)
+            throws IOException, InterruptedException {
         ByteBuffer request = request(topic);
         ByteBuffer buffer = ByteBuffer.allocateDirect(1024 * 1024);
         Path file = Files.createTempFile("answer", null);
@@ -46,20 +52,34 @@ final class RawFetch {
             writeAnswer(file, dropAnswer(broker, buffer));
             CompletableFuture<Void> served = CompletableFuture.runAsync(() -> serve(server, file));
             try (SocketChannel bare = SocketChannel.open(server.getLocalAddress())) {
-                for (int round = 1 - rounds; round <= rounds; round++) {
-                    double ofBroker = rate(broker, request, answers, buffer);
-                    double ofBare = rate(bare, ByteBuffer.allocate(1), answers, buffer);
-                    if (round > 0) {
-                        Figure.RAW_FETCH.report(ofBroker);
-                        Figure.BARE_SENDFILE.report(ofBare);
-                        Figure.RAW_FETCH_PART.report(100 * ofBroker / ofBare);
+                QuietRounds measured = new QuietRounds(rounds);
+                for (int round = -measured.warmUpRounds();
+                        round < MOST_ROUNDS_PER_COUNTED * rounds && !measured.hasEnough();
+                        round++) {
+                    Turns.next();
+                    measured.begin();
+                    Reads ofBroker = new Reads(broker, request, buffer);
+                    Reads ofBare = new Reads(bare, ByteBuffer.allocate(1), buffer);
+                    for (int done = 0; done < answers; done += ANSWERS_IN_A_ROW) {
+                        ofBroker.add(ANSWERS_IN_A_ROW);
+                        ofBare.add(ANSWERS_IN_A_ROW);
+                    }
+                    if (round >= 0) {
+                        measured.end(() -> report(ofBroker.rate(), ofBare.rate()));
                     }
                 }
+                measured.report(Figure.FETCH_STOLEN);
             }
             served.join();
         } finally {
             Files.delete(file);
         }
+    }
+
+    private static void report(double ofBroker, double ofBare) {
+        Figure.RAW_FETCH.report(ofBroker);
+        Figure.BARE_SENDFILE.report(ofBare);
+        Figure.RAW_FETCH_PART.report(100 * ofBroker / ofBare);
     }
 
     private static void writeAnswer(Path file, int answerBytes) throws IOException {
@@ -88,15 +108,32 @@ final class RawFetch {
                 .flip();
     }
 
-    private static double rate(SocketChannel socket, ByteBuffer request, int answers, ByteBuffer buffer)
-            throws IOException {
-        long bytes = 0;
-        long start = System.nanoTime();
-        for (int answer = 0; answer < answers; answer++) {
-            socket.write(request.duplicate());
-            bytes += dropAnswer(socket, buffer);
+    /** The answers that one server has sent in a round. */
+    private static final class Reads {
+        private final SocketChannel socket;
+        private final ByteBuffer request;
+        private final ByteBuffer buffer;
+        private long bytes;
+        private long nanos;
+
+        Reads(SocketChannel socket, ByteBuffer request, ByteBuffer buffer) {
+            this.socket = socket;
+            this.request = request;
+            this.buffer = buffer;
         }
-        return Figure.rateSince(start, bytes);
+
+        void add(int answers) throws IOException {
+            long start = System.nanoTime();
+            for (int answer = 0; answer < answers; answer++) {
+                socket.write(request.duplicate());
+                bytes += dropAnswer(socket, buffer);
+            }
+            nanos += System.nanoTime() - start;
+        }
+
+        double rate() {
+            return Figure.rate(bytes, nanos);
+        }
     }
 
     private static int dropAnswer(SocketChannel socket, ByteBuffer buffer) throws IOException {

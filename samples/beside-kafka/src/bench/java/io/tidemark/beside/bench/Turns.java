@@ -22,10 +22,11 @@ final class Turns {
     private Turns() {}
 
     /**
-     * In a forked JVM: ends its turn and waits for the next one. The turn ends when its compilers and collectors have
-     * finished, or after five seconds, because they would otherwise slow the next JVM down.
+     * In a forked JVM: ends its turn and waits for the next one. The turn ends when its files are on disk, and when its
+     * compilers and collectors have finished or five seconds have passed. They would otherwise slow a later round down.
      */
     static void next() throws IOException, InterruptedException {
+        writeDirtyPages();
         OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         for (int sample = 0; sample < MOST_SAMPLES; sample++) {
             long before = system.getProcessCpuTime();
@@ -37,6 +38,13 @@ final class Turns {
         System.out.println(WAITING);
         if (System.in.read() < 0) {
             throw new EOFException("The benchmark that started this JVM has ended");
+        }
+    }
+
+    /** Linux would write the logs of several rounds at once, and halve the speed of the round that runs then. */
+    private static void writeDirtyPages() throws IOException, InterruptedException {
+        if (System.getProperty("os.name").equals("Linux")) {
+            new ProcessBuilder("sync").start().waitFor();
         }
     }
 
