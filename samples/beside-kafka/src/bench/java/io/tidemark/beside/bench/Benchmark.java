@@ -29,7 +29,7 @@ final class Benchmark {
     private Benchmark() {}
 
     public static void main(String[] args) throws Exception {
-        Results results = new Results();
+        Results results = new Results(CONTENDERS);
         for (int fork = 0; fork < Integer.parseInt(args[0]); fork++) {
             for (String contender : CONTENDERS) {
                 run(results, StartMeasurement.class, List.of(contender), args[1]);
@@ -56,8 +56,8 @@ final class Benchmark {
                 Runtime.getRuntime().availableProcessors(),
                 LocalDate.now(ZoneOffset.UTC));
         Path page = Files.writeString(Path.of("target", "benchmark.html"), results.page(conditions));
-        System.out.println(conditions + "\n" + results.table(CONTENDERS) + "\n" + Target.summary(results) + "Plots: "
-                + page.toUri());
+        System.out.println(
+                conditions + "\n" + results.table() + "\n" + Target.summary(results) + "Plots: " + page.toUri());
     }
 
     /** Runs a measurement in one JVM for each contender. The JVMs take {@link Turns} until all have ended. */

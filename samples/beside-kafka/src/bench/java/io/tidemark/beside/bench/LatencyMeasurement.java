@@ -12,6 +12,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 final class LatencyMeasurement {
     private static final int MOST_ROUNDS_PER_COUNTED = 10;
 
+    /** Apache Kafka writes few records in its first rounds, so its compiler is busy for about 25 of them. */
+    private static final int WARM_UP_FACTOR = 3;
+
     private static final int LEAST_RECORDS = 100;
     private static final int RECORD_BYTES = 100;
 
@@ -24,7 +27,7 @@ final class LatencyMeasurement {
         try (Contender.Running cluster = Contender.named(args[0]).start(3);
                 KafkaProducer<byte[], byte[]> producer = cluster.producer("all", 0)) {
             cluster.createTopic("latency", 1, 3);
-            for (int round = -measured.warmUpRounds();
+            for (int round = -WARM_UP_FACTOR * measured.warmUpRounds();
                     round < MOST_ROUNDS_PER_COUNTED * rounds && !measured.hasEnough();
                     round++) {
                 Turns.next();

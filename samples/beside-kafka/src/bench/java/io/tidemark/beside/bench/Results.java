@@ -3,19 +3,26 @@ package io.tidemark.beside.bench;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The measured values of each figure, for each contender. Tidemark is the first contender. */
+/** The measured values of each figure, for each contender. */
 final class Results {
     private static final int PLOT_WIDTH = 600;
 
+    private final List<String> contenders;
     private final Map<Figure, Map<String, Values>> figures = new EnumMap<>(Figure.class);
+
+    /** @param contenders the names of the clusters, Tidemark's first. They may report in any order */
+    Results(List<String> contenders) {
+        this.contenders = contenders;
+    }
 
     private record Values(List<Double> all) {
         double median() {
@@ -31,14 +38,14 @@ final class Results {
     }
 
     void add(String contender, Figure figure, double value) {
-        figures.computeIfAbsent(figure, key -> new LinkedHashMap<>())
+        figures.computeIfAbsent(figure, key -> new TreeMap<>(Comparator.comparingInt(contenders::indexOf)))
                 .computeIfAbsent(contender, key -> new Values(new ArrayList<>()))
                 .all()
                 .add(value);
     }
 
     /** Returns a line for each figure. Its last column says how many times better Tidemark is than the best other one. */
-    String table(List<String> contenders) {
+    String table() {
         StringBuilder text = new StringBuilder(String.format("%-66s", "median (min to max)"));
         contenders.forEach(contender -> text.append(String.format("%-24s", contender)));
         text.append("times better\n");
