@@ -85,12 +85,14 @@ final class KafkaLog implements LogContender {
 
     @Override
     public void close() throws IOException {
-        log.close();
-        stats.close();
         try {
+            // As in Kafka's broker. The flush of a rolled segment would fail if the log were closed first.
             scheduler.shutdown();
         } catch (InterruptedException e) {
             throw new IOException(e);
+        } finally {
+            log.close();
+            stats.close();
         }
     }
 
