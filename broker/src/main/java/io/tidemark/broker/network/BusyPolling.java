@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Lets a loop poll its sockets for a moment before it sleeps, while its events come in quick succession. Waking threads
- * up takes about half the time of a replicated write whose producer waits for each response.
+ * up can take half the time of a replicated write whose producer waits for each response.
  *
  * <p>The loop yields its core before each poll. If another thread then keeps the core, all loops stop polling for a
  * while, because the system prefers a thread that wakes up to one that has yielded. On the loop only.
