@@ -2,6 +2,7 @@ package io.tidemark.broker.record;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.tidemark.broker.protocol.ZigZag;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,11 +139,11 @@ final class RecordCursor {
     }
 
     private int readInt() {
-        return VarInts.decodeInt(readUnsigned(VarInts.MAX_INT_BITS));
+        return ZigZag.decode((int) readUnsigned(VarInts.MAX_INT_BITS));
     }
 
     private long readLong() {
-        return VarInts.decodeLong(readUnsigned(VarInts.MAX_LONG_BITS));
+        return ZigZag.decode(readUnsigned(VarInts.MAX_LONG_BITS));
     }
 
     private long readUnsigned(int maxBits) {

@@ -1,6 +1,7 @@
 package io.tidemark.broker.record;
 
 import io.netty.buffer.ByteBuf;
+import io.tidemark.broker.protocol.ZigZag;
 import java.io.InputStream;
 
 /**
@@ -101,11 +102,11 @@ final class RecordStream implements AutoCloseable {
     }
 
     private int readInt() {
-        return VarInts.decodeInt(readUnsigned(VarInts.MAX_INT_BITS));
+        return ZigZag.decode((int) readUnsigned(VarInts.MAX_INT_BITS));
     }
 
     private long readLong() {
-        return VarInts.decodeLong(readUnsigned(VarInts.MAX_LONG_BITS));
+        return ZigZag.decode(readUnsigned(VarInts.MAX_LONG_BITS));
     }
 
     private long readUnsigned(int maxBits) {

@@ -1,6 +1,7 @@
 package io.tidemark.broker.record;
 
 import io.netty.buffer.ByteBuf;
+import io.tidemark.broker.protocol.ZigZag;
 
 /** Zigzag varints as in Kafka's records: seven bits per byte, the lowest first. */
 final class VarInts {
@@ -10,11 +11,11 @@ final class VarInts {
     private VarInts() {}
 
     static void writeInt(ByteBuf out, int value) {
-        writeUnsigned(out, ((value << 1) ^ (value >> 31)) & 0xffffffffL);
+        writeUnsigned(out, Integer.toUnsignedLong(ZigZag.encode(value)));
     }
 
     static void writeLong(ByteBuf out, long value) {
-        writeUnsigned(out, (value << 1) ^ (value >> 63));
+        writeUnsigned(out, ZigZag.encode(value));
     }
 
     private static void writeUnsigned(ByteBuf out, long value) {
@@ -26,23 +27,12 @@ final class VarInts {
         out.writeByte((int) rest);
     }
 
-    /** Returns the number that the bits of a varint stand for. */
-    static int decodeInt(long unsigned) {
-        int bits = (int) unsigned;
-        return (bits >>> 1) ^ -(bits & 1);
-    }
-
-    /** Returns the number that the bits of a varlong stand for. */
-    static long decodeLong(long unsigned) {
-        return (unsigned >>> 1) ^ -(unsigned & 1);
-    }
-
     static int sizeOfInt(int value) {
-        return sizeOfUnsigned(((value << 1) ^ (value >> 31)) & 0xffffffffL);
+        return sizeOfUnsigned(Integer.toUnsignedLong(ZigZag.encode(value)));
     }
 
     static int sizeOfLong(long value) {
-        return sizeOfUnsigned((value << 1) ^ (value >> 63));
+        return sizeOfUnsigned(ZigZag.encode(value));
     }
 
     private static int sizeOfUnsigned(long value) {

@@ -120,8 +120,7 @@ public final class MessageReader {
 
     /** Reads a zig-zag varint, as used in records. */
     public int readVarint(String field) {
-        int raw = readUnsignedVarint(field);
-        return (raw >>> 1) ^ -(raw & 1);
+        return ZigZag.decode(readUnsignedVarint(field));
     }
 
     /** Reads a zig-zag varint of up to 64 bits, as used in records. */
@@ -131,7 +130,7 @@ public final class MessageReader {
             byte next = readByte(field);
             raw |= (next & 0x7fL) << (7 * i);
             if (next >= 0) {
-                return (raw >>> 1) ^ -(raw & 1);
+                return ZigZag.decode(raw);
             }
         }
         throw unexpected(field, position() - MAX_VARLONG_BYTES, "a varlong of up to 10 bytes", "a longer one");

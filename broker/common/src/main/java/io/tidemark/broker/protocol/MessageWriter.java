@@ -94,12 +94,12 @@ public final class MessageWriter {
 
     /** Writes a zig-zag varint, as used in records. */
     public void writeVarint(int value) {
-        writeUnsignedVarint((value << 1) ^ (value >> 31));
+        writeUnsignedVarint(ZigZag.encode(value));
     }
 
     /** Writes a zig-zag varint of up to 64 bits, as used in records. */
     public void writeVarlong(long value) {
-        long rest = (value << 1) ^ (value >> 63);
+        long rest = ZigZag.encode(value);
         while ((rest & ~0x7fL) != 0) {
             buffer.writeByte((int) (rest & 0x7f) | 0x80);
             rest >>>= 7;
