@@ -13,7 +13,7 @@ final class LatencyMeasurement {
     private static final int MOST_ROUNDS_PER_COUNTED = 10;
 
     /** Apache Kafka writes few records in its first rounds, so its compiler is busy for about 25 of them. */
-    private static final int WARM_UP_FACTOR = 3;
+    private static final int WARM_UP_ROUNDS_PER_COUNTED = 6;
 
     private static final int LEAST_RECORDS = 100;
     private static final int RECORD_BYTES = 100;
@@ -23,24 +23,19 @@ final class LatencyMeasurement {
     public static void main(String[] args) throws Exception {
         int rounds = Integer.parseInt(args[1]);
         long roundNanos = Long.parseLong(args[2]) * 1_000_000;
-        QuietRounds measured = new QuietRounds(rounds);
         try (Contender.Running cluster = Contender.named(args[0]).start(3);
                 KafkaProducer<byte[], byte[]> producer = cluster.producer("all", 0)) {
             cluster.createTopic("latency", 1, 3);
-            for (int round = -WARM_UP_FACTOR * measured.warmUpRounds();
-                    round < MOST_ROUNDS_PER_COUNTED * rounds && !measured.hasEnough();
-                    round++) {
-                Turns.next();
-                measured.begin();
-                long[] nanos = sortedLatencies(producer, roundNanos);
-                if (round >= 0) {
-                    measured.end(() -> {
-                        Figure.MEDIAN_LATENCY.report(nanos[nanos.length / 2] / 1e6);
-                        Figure.LATENCY.report(nanos[nanos.length * 99 / 100 - 1] / 1e6);
+            new QuietRounds(rounds)
+                    .afterWarmUp(WARM_UP_ROUNDS_PER_COUNTED * rounds)
+                    .outOf(rounds, MOST_ROUNDS_PER_COUNTED * rounds)
+                    .measure(Figure.LATENCY_STOLEN, () -> {
+                        long[] nanos = sortedLatencies(producer, roundNanos);
+                        return () -> {
+                            Figure.MEDIAN_LATENCY.report(nanos[nanos.length / 2] / 1e6);
+                            Figure.LATENCY.report(nanos[nanos.length * 99 / 100 - 1] / 1e6);
+                        };
                     });
-                }
-            }
-            measured.report(Figure.LATENCY_STOLEN);
         }
         // Exit even if a cluster has left a thread behind.
         System.exit(0);

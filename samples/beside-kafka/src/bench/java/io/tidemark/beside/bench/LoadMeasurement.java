@@ -33,7 +33,10 @@ final class LoadMeasurement {
     /** Apache Kafka needs many seconds to close a cluster with that many partitions. */
     private static final int MOST_TOPIC_ROUNDS = 3;
 
-    /** More would fill the disk. */
+    /** On two cores, the optimizing compiler is busy for up to ten rounds of a new kind of load. */
+    private static final int WARM_UP_ROUNDS_PER_COUNTED = 2;
+
+    /** How many rounds are measured for each one that counts. The logs of more rounds would fill the disk. */
     private static final int ROUNDS_PER_COUNTED = 2;
 
     private final int rounds;
@@ -63,8 +66,7 @@ final class LoadMeasurement {
         try (Contender.Running one = contender.start(1)) {
             measurement.produce(one, 1, SMALL, Figure.SINGLE_SMALL);
             measurement.produce(one, 1, LARGE, Figure.SINGLE_LARGE);
-            RawFetch.measure(
-                    one.bootstrapServers(), Figure.SINGLE_LARGE.name(), measurement.rounds, 5 * measurement.megabytes);
+            measurement.fetch(one, Figure.SINGLE_LARGE.name());
         }
         // Exit even if a cluster has left a thread behind.
         System.exit(0);
@@ -72,45 +74,51 @@ final class LoadMeasurement {
 
     private void produce(Contender.Running cluster, int replicas, int recordBytes, Figure figure) throws Exception {
         cluster.createTopic(figure.name(), replicas, replicas);
-        long records = megabytes * 1_000_000L / recordBytes;
         byte[] value = new byte[recordBytes];
-        AtomicReference<Exception> failure = new AtomicReference<>();
-        Callback keepFailure = (written, exception) -> failure.compareAndSet(null, exception);
         try (KafkaProducer<byte[], byte[]> producer = cluster.producer(replicas == 1 ? "1" : "all", 5)) {
             // A first batch that comes before its leader is ready could be overtaken, and would never be written.
             for (int partition = 0; partition < replicas; partition++) {
                 producer.send(new ProducerRecord<>(figure.name(), partition, null, value))
                         .get();
             }
-            QuietRounds measured = new QuietRounds(rounds);
-            // Large records follow small ones, and run the same code.
-            int warmUpRounds = recordBytes == SMALL ? measured.warmUpRounds() : 0;
-            for (int round = -warmUpRounds; round < ROUNDS_PER_COUNTED * rounds; round++) {
-                Turns.next();
-                touchPageCache(replicas * megabytes);
-                measured.begin();
-                NodeUsage cpu = new NodeUsage();
-                long start = System.nanoTime();
-                for (long record = 0; record < records; record++) {
-                    producer.send(new ProducerRecord<>(figure.name(), value), keepFailure);
-                }
-                producer.flush();
-                if (failure.get() != null) {
-                    throw failure.get();
-                }
-                double rate = Figure.rate(records * recordBytes, System.nanoTime() - start);
-                double cpuMs = cpu.usedMs() * 1_000_000 / records;
-                if (round >= 0) {
-                    measured.end(() -> {
-                        figure.report(rate);
-                        if (figure == Figure.REPLICATED_SMALL) {
-                            Figure.PRODUCE_CPU.report(cpuMs);
-                        }
-                    });
-                }
-            }
-            measured.report(Figure.PRODUCE_STOLEN);
+            new QuietRounds(rounds)
+                    // Large records follow small ones, and run the same code.
+                    .afterWarmUp(recordBytes == SMALL ? WARM_UP_ROUNDS_PER_COUNTED * rounds : 0)
+                    .outOf(ROUNDS_PER_COUNTED * rounds, ROUNDS_PER_COUNTED * rounds)
+                    .eachAfter(() -> touchPageCache(replicas * megabytes))
+                    .measure(Figure.PRODUCE_STOLEN, () -> produceRound(producer, value, figure));
         }
+    }
+
+    private Runnable produceRound(KafkaProducer<byte[], byte[]> producer, byte[] value, Figure figure)
+            throws Exception {
+        long records = megabytes * 1_000_000L / value.length;
+        AtomicReference<Exception> failure = new AtomicReference<>();
+        Callback keepFailure = (written, exception) -> failure.compareAndSet(null, exception);
+        NodeUsage cpu = new NodeUsage();
+        long start = System.nanoTime();
+        for (long record = 0; record < records; record++) {
+            producer.send(new ProducerRecord<>(figure.name(), value), keepFailure);
+        }
+        producer.flush();
+        if (failure.get() != null) {
+            throw failure.get();
+        }
+        double rate = Figure.rate(records * value.length, System.nanoTime() - start);
+        double cpuMs = cpu.usedMs() * 1_000_000 / records;
+        return () -> {
+            figure.report(rate);
+            if (figure == Figure.REPLICATED_SMALL) {
+                Figure.PRODUCE_CPU.report(cpuMs);
+            }
+        };
+    }
+
+    private void fetch(Contender.Running cluster, String topic) throws Exception {
+        QuietRounds measured = new QuietRounds(rounds)
+                .afterWarmUp(WARM_UP_ROUNDS_PER_COUNTED * rounds)
+                .outOf(rounds, ROUNDS_PER_COUNTED * rounds);
+        RawFetch.measure(cluster.bootstrapServers(), topic, measured, 5 * megabytes);
     }
 
     /**

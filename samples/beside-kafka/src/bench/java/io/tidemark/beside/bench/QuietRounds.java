@@ -17,53 +17,82 @@ final class QuietRounds {
     private static final int STEAL_COLUMN = 8;
     private static final double QUIET_PERCENT = 1;
 
-    /** On two cores, the optimizing compiler is busy for up to ten rounds, and takes a core from the cluster. */
-    private static final int WARM_UP_FACTOR = 2;
-
     private final int count;
-    private final List<Round> newestFirst = new ArrayList<>();
-    private long startNanos;
-    private long stolenAtStart;
+    private final List<Result> newestFirst = new ArrayList<>();
+    private Preparation preparation = () -> {};
+    private int warmUpRounds;
+    private int leastRounds;
+    private int mostRounds;
 
-    private record Round(double stolenPercent, Runnable report) {}
+    /** One round of a measurement. */
+    @FunctionalInterface
+    interface Round {
+        /** Runs the round, and returns what reports its results if it counts. */
+        Runnable run() throws Exception;
+    }
+
+    /** Work before each round that is not a part of it. */
+    @FunctionalInterface
+    interface Preparation {
+        void run() throws IOException;
+    }
+
+    private record Result(double stolenPercent, Runnable report) {}
 
     /** @param count how many rounds are reported */
     QuietRounds(int count) {
         this.count = count;
+        this.leastRounds = count;
+        this.mostRounds = count;
     }
 
-    /** Returns how many rounds have to precede the measured ones when a JVM gets a new kind of load. */
-    int warmUpRounds() {
-        return WARM_UP_FACTOR * count;
+    /** Runs this many rounds first, which do not count. A busy compiler takes a core from the cluster. */
+    QuietRounds afterWarmUp(int rounds) {
+        warmUpRounds = rounds;
+        return this;
     }
 
-    /** Returns whether enough rounds had next to no steal time. */
-    boolean hasEnough() {
+    /** Measures more rounds than are reported: {@code least}, and up to {@code most} while too few were quiet. */
+    QuietRounds outOf(int least, int most) {
+        leastRounds = least;
+        mostRounds = most;
+        return this;
+    }
+
+    QuietRounds eachAfter(Preparation beforeRound) {
+        preparation = beforeRound;
+        return this;
+    }
+
+    /**
+     * Runs each round in one of the JVM's {@link Turns}. Reports the results of the rounds that count, and their steal
+     * time as this figure.
+     */
+    void measure(Figure stolen, Round round) throws Exception {
+        for (int done = -warmUpRounds; done < leastRounds || (done < mostRounds && !hasEnough()); done++) {
+            Turns.next();
+            preparation.run();
+            long stolenAtStart = stolenCentiseconds();
+            long start = System.nanoTime();
+            Runnable report = round.run();
+            double coreSeconds =
+                    (System.nanoTime() - start) / 1e9 * Runtime.getRuntime().availableProcessors();
+            if (done >= 0) {
+                newestFirst.add(0, new Result((stolenCentiseconds() - stolenAtStart) / coreSeconds, report));
+            }
+        }
+        newestFirst.sort(Comparator.comparingDouble(Result::stolenPercent));
+        for (Result result : newestFirst.subList(0, count)) {
+            result.report().run();
+            stolen.report(result.stolenPercent());
+        }
+    }
+
+    private boolean hasEnough() {
         return newestFirst.stream()
-                        .filter(round -> round.stolenPercent() <= QUIET_PERCENT)
+                        .filter(result -> result.stolenPercent() <= QUIET_PERCENT)
                         .count()
                 >= count;
-    }
-
-    void begin() throws IOException {
-        stolenAtStart = stolenCentiseconds();
-        startNanos = System.nanoTime();
-    }
-
-    /** @param report reports the round's results, if it counts */
-    void end(Runnable report) throws IOException {
-        double coreSeconds =
-                (System.nanoTime() - startNanos) / 1e9 * Runtime.getRuntime().availableProcessors();
-        newestFirst.add(0, new Round((stolenCentiseconds() - stolenAtStart) / coreSeconds, report));
-    }
-
-    /** Reports the results of the rounds that count, and their steal time as this figure. */
-    void report(Figure stolen) {
-        newestFirst.sort(Comparator.comparingDouble(Round::stolenPercent));
-        for (Round round : newestFirst.subList(0, count)) {
-            round.report().run();
-            stolen.report(round.stolenPercent());
-        }
     }
 
     private static long stolenCentiseconds() throws IOException {

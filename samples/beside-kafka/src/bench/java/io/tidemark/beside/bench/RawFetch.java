@@ -28,19 +28,15 @@ final class RawFetch {
     /** The speed of a virtual machine changes by a third within a second, so each server gets only about 30 ms at a time. */
     private static final int ANSWERS_IN_A_ROW = 20;
 
-    private static final int MOST_ROUNDS_PER_COUNTED = 2;
-
     private RawFetch() {}
 
     /**
-     * Measures both servers alternately, so that a change of the machine's speed affects both. Each round is one of the
-     * JVM's {@link Turns}, and the {@link QuietRounds} count.
+     * Measures both servers alternately, so that a change of the machine's speed affects both.
      *
      * @param topic has one partition
      * @param answers how many answers are read in each round
      */
-    static void measure(String address, String topic, int rounds, int answers)
-            throws IOException, InterruptedException {
+    static void measure(String address, String topic, QuietRounds rounds, int answers) throws Exception {
         ByteBuffer request = request(topic);
         ByteBuffer buffer = ByteBuffer.allocateDirect(1024 * 1024);
         Path file = Files.createTempFile("answer", null);
@@ -52,23 +48,15 @@ final class RawFetch {
             writeAnswer(file, dropAnswer(broker, buffer));
             CompletableFuture<Void> served = CompletableFuture.runAsync(() -> serve(server, file));
             try (SocketChannel bare = SocketChannel.open(server.getLocalAddress())) {
-                QuietRounds measured = new QuietRounds(rounds);
-                for (int round = -measured.warmUpRounds();
-                        round < MOST_ROUNDS_PER_COUNTED * rounds && !measured.hasEnough();
-                        round++) {
-                    Turns.next();
-                    measured.begin();
+                rounds.measure(Figure.FETCH_STOLEN, () -> {
                     Reads ofBroker = new Reads(broker, request, buffer);
                     Reads ofBare = new Reads(bare, ByteBuffer.allocate(1), buffer);
                     for (int done = 0; done < answers; done += ANSWERS_IN_A_ROW) {
                         ofBroker.add(ANSWERS_IN_A_ROW);
                         ofBare.add(ANSWERS_IN_A_ROW);
                     }
-                    if (round >= 0) {
-                        measured.end(() -> report(ofBroker.rate(), ofBare.rate()));
-                    }
-                }
-                measured.report(Figure.FETCH_STOLEN);
+                    return () -> report(ofBroker.rate(), ofBare.rate());
+                });
             }
             served.join();
         } finally {
