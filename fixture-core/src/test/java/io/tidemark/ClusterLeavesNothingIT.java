@@ -72,6 +72,16 @@ class ClusterLeavesNothingIT {
     }
 
     @Test
+    void afterACloseByAnInterruptedThread() throws Exception {
+        ProcessResources before = ProcessResources.now(parent);
+
+        useAndClose(cluster -> Thread.currentThread().interrupt());
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertNothingIsLeft(before);
+    }
+
+    @Test
     void afterAStopAndAClose() throws Exception {
         ProcessResources before = ProcessResources.now(parent);
 

@@ -16,7 +16,12 @@ import org.jspecify.annotations.Nullable;
 public final class Closing {
     private @Nullable Throwable failure;
 
+    /**
+     * Closes a resource. An earlier interrupt, such as that of a test's timeout, is put off until afterwards, because
+     * Kafka's clients would not wait for their threads to end.
+     */
     public void run(AutoCloseable resource) {
+        boolean wasInterrupted = Thread.interrupted();
         try {
             resource.close();
         } catch (Exception | AssertionError e) {
@@ -24,6 +29,10 @@ public final class Closing {
                 failure = e;
             } else {
                 failure.addSuppressed(e);
+            }
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
             }
         }
     }
