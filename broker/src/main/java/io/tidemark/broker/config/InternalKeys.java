@@ -50,6 +50,7 @@ final class InternalKeys {
             "tidemark.group.disconnect.timeout.ms",
             "tidemark.log.eager.files.max.partitions",
             "tidemark.max.pipelined.produce.requests",
+            "tidemark.replica.fetch.in.memory.enable",
             "tidemark.share.auto.offset.reset",
             "tidemark.socket.busy.poll.us",
             "unclean.leader.election.interval.ms",

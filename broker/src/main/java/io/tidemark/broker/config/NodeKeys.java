@@ -4,6 +4,7 @@ import static io.tidemark.broker.config.ConfigRule.atLeast;
 import static io.tidemark.broker.config.ConfigRule.between;
 import static io.tidemark.broker.config.ConfigRule.notEmpty;
 import static io.tidemark.broker.config.ConfigRule.oneOf;
+import static io.tidemark.broker.config.ConfigType.BOOLEAN;
 import static io.tidemark.broker.config.ConfigType.CLASS;
 import static io.tidemark.broker.config.ConfigType.INT;
 import static io.tidemark.broker.config.ConfigType.LIST;
@@ -47,6 +48,7 @@ final class NodeKeys {
         keys.add("process.roles", LIST, null, oneOf("broker", "controller"));
         keys.add("queued.max.request.bytes", LONG, "-1");
         keys.add(BrokerConfigs.MAX_PIPELINED_PRODUCE_REQUESTS, INT, "1", between(1, 5));
+        keys.add(BrokerConfigs.REPLICA_FETCH_IN_MEMORY_ENABLE, BOOLEAN, "false");
         keys.add(BrokerConfigs.SOCKET_BUSY_POLL_US, INT, "0", between(0, 1_000));
         keys.add("queued.max.requests", INT, "500", atLeast(1))
                 .with(new ConfigEffect.None("requests are handled as soon as they are read, without a queue"));

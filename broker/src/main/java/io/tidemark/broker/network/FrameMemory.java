@@ -21,6 +21,9 @@ final class FrameMemory {
      */
     static final int ORDINARY_BYTES = 2 * 1024 * 1024;
 
+    /** A node reads responses of this size from its peers: the default of {@code socket.request.max.bytes}. */
+    private static final int RESPONSE_BYTES = 100 * 1024 * 1024;
+
     /** An eighth of the heap, because several nodes and the test itself may share it. */
     private static final int PART_OF_HEAP = 8;
 
@@ -33,7 +36,7 @@ final class FrameMemory {
     /** One read for the start of a frame and one for its rest, without a turn of the loop between them. */
     private static final int READS_PER_FRAME = 2;
 
-    private final int maxFrameBytes;
+    private final int maxRequestBytes;
     private final FrameBudget unbounded;
     private final FrameBudget ordinary;
     private final FrameBudget large;
@@ -41,19 +44,24 @@ final class FrameMemory {
     /**
      * Creates the limits.
      *
-     * @param maxFrameBytes the maximum size of a frame
+     * @param maxRequestBytes the maximum size of a request
      * @param wantedBytes the maximum memory for the frames of clients; below 1 for an eighth of the heap
      */
-    FrameMemory(Loop loop, int maxFrameBytes, long wantedBytes) {
+    FrameMemory(Loop loop, int maxRequestBytes, long wantedBytes) {
         long limitBytes = wantedBytes > 0 ? wantedBytes : Runtime.getRuntime().maxMemory() / PART_OF_HEAP;
-        this.maxFrameBytes = maxFrameBytes;
+        this.maxRequestBytes = maxRequestBytes;
         this.unbounded = new FrameBudget(loop, Long.MAX_VALUE);
         this.ordinary = new FrameBudget(loop, limitBytes / 4);
         this.large = new FrameBudget(loop, limitBytes - limitBytes / 4);
     }
 
-    int maxFrameBytes() {
-        return maxFrameBytes;
+    int maxRequestBytes() {
+        return maxRequestBytes;
+    }
+
+    /** A low limit for requests must not keep a follower from reading the response to its fetch. */
+    int maxResponseBytes() {
+        return Math.max(maxRequestBytes, RESPONSE_BYTES);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.tidemark.broker.network;
 
 import io.tidemark.broker.journal.LogLevels;
 import io.tidemark.broker.journal.NodeJournal;
+import io.tidemark.broker.network.memory.MemoryNetwork;
 import io.tidemark.broker.time.Clock;
 import io.tidemark.broker.time.Loop;
 import io.tidemark.broker.transport.Network;
@@ -11,7 +12,7 @@ import java.util.function.Consumer;
 /** The real host of a node: a Netty event loop and the network on it. */
 public final class NettyHost implements NodeHost {
     private final NettyLoop loop;
-    private final NettyNetwork network;
+    private final Network network;
 
     /**
      * Creates the host.
@@ -24,7 +25,14 @@ public final class NettyHost implements NodeHost {
     public NettyHost(
             String threadName, Clock clock, SocketSettings sockets, Consumer<Throwable> onFault, NodeJournal journal) {
         loop = new NettyLoop(threadName, clock, sockets.busyPollMicros(), onFault, journal);
-        network = new NettyNetwork(loop, sockets);
+        Network tcp = new NettyNetwork(loop, sockets);
+        network = sockets.replicatesInMemory() ? withMemoryLinks(tcp, sockets) : tcp;
+    }
+
+    private Network withMemoryLinks(Network tcp, SocketSettings sockets) {
+        MemoryNetwork memory = new MemoryNetwork(tcp, loop, loop::mayRun, sockets.maxFrameBytes());
+        loop.closeAtEnd(memory::closeAll);
+        return memory;
     }
 
     @Override

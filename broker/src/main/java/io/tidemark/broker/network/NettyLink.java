@@ -98,7 +98,8 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link, Fram
         this.listenerName = listenerName;
         this.principal = principal;
         this.handler = handler;
-        this.frames = new FrameAssembler(channel.alloc(), memory.maxFrameBytes(), bytes -> claim(memory, bytes));
+        int maxFrameBytes = isAccepted() ? memory.maxRequestBytes() : memory.maxResponseBytes();
+        this.frames = new FrameAssembler(channel.alloc(), maxFrameBytes, bytes -> claim(memory, bytes));
     }
 
     /**

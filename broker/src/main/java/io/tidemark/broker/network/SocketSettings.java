@@ -24,6 +24,8 @@ import java.util.Map;
  * @param maxIdleMs {@code connections.max.idle.ms}: a connection without traffic for this long is closed; never if
  *     negative
  * @param busyPollMicros {@code tidemark.socket.busy.poll.us}: how long a busy node polls its sockets before it sleeps
+ * @param replicatesInMemory {@code tidemark.replica.fetch.in.memory.enable}: whether followers and leaders in one JVM
+ *     bypass their sockets
  * @param connections the limits for the connections of each listener, until they are changed
  * @param tls the TLS configuration of each listener that uses it, by its name. The map may change; it then applies to new
  *     connections
@@ -37,6 +39,7 @@ public record SocketSettings(
         int connectTimeoutMs,
         long maxIdleMs,
         int busyPollMicros,
+        boolean replicatesInMemory,
         ConnectionLimits connections,
         Map<String, TlsContext> tls) {
     /** Uses the system's default size for a socket buffer. */
@@ -67,6 +70,7 @@ public record SocketSettings(
                 (int) values.longValue(BrokerConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MS),
                 values.longValue(BrokerConfigs.CONNECTIONS_MAX_IDLE_MS),
                 values.intValue(BrokerConfigs.SOCKET_BUSY_POLL_US),
+                values.booleanValue(BrokerConfigs.REPLICA_FETCH_IN_MEMORY_ENABLE),
                 connectionLimits(values),
                 Map.of());
     }
@@ -96,6 +100,7 @@ public record SocketSettings(
                 connectTimeoutMs,
                 maxIdleMs,
                 busyPollMicros,
+                replicatesInMemory,
                 connections,
                 contexts);
     }

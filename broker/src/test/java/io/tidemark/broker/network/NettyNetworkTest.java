@@ -132,7 +132,8 @@ class NettyNetworkTest {
 
     @Test
     void closesALinkWhoseRecordsAreGone() throws Exception {
-        Listener listener = listen((link, frame) -> link.send(new OutboundFrame(List.of(new RecordBytes(new Gone())))));
+        Listener listener =
+                listen((link, frame) -> link.send(new OutboundFrame(List.of(new RecordBytes(new TruncatedRecords())))));
         try (Socket socket = new Socket(HOST, listener.port())) {
             new DataOutputStream(socket.getOutputStream()).writeInt(0);
 
@@ -598,23 +599,6 @@ class NettyNetworkTest {
         @Override
         public ByteBuf toByteBuf() {
             throw new AssertionError("copied");
-        }
-    }
-
-    private static final class Gone implements Records {
-        @Override
-        public int sizeInBytes() {
-            return 100;
-        }
-
-        @Override
-        public long transferTo(WritableByteChannel target, long position, long count) throws IOException {
-            throw new IOException("truncated meanwhile");
-        }
-
-        @Override
-        public ByteBuf toByteBuf() throws IOException {
-            throw new IOException("truncated meanwhile");
         }
     }
 }

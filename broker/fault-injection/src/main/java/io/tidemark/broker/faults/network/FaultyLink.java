@@ -82,6 +82,11 @@ final class FaultyLink implements Link, FrameHandler {
     }
 
     @Override
+    public String purpose() {
+        return handler.purpose();
+    }
+
+    @Override
     public void onOpen(Link opened) {
         if (isHeldFrom()) {
             isOpenHeld = true;
