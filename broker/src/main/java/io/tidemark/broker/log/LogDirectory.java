@@ -51,6 +51,11 @@ public final class LogDirectory {
     private final CleanShutdownFile lastShutdown;
     private final TreeMap<TopicPartition, PartitionLog> logs = new TreeMap<>();
     private final FutureReplicas futureReplicas;
+
+    /** The spelling of each topic name that has had a log here, ignoring case in the keys. Empty if there were several. */
+    private final Map<String, String> spellings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+    private boolean hasOpenedAllFolders;
     private boolean closed;
 
     private LogDirectory(Disk disk, Path path, Closeable lock, Loop loop, LogFlushes flushes) throws IOException {
@@ -159,6 +164,7 @@ public final class LogDirectory {
                 attempt = "open " + folder;
                 openFound(folder, configs, nowMs);
             }
+            hasOpenedAllFolders = true;
         } catch (IOException e) {
             health.fail(attempt, e);
         }
@@ -177,7 +183,7 @@ public final class LogDirectory {
                 && !partition.equals(METADATA_PARTITION)
                 && !logs.containsKey(partition)
                 && disk.isDirectory(folder)) {
-            logs.put(partition, load(partition, folder, configs.apply(partition), nowMs));
+            add(partition, load(partition, folder, configs.apply(partition), nowMs));
         }
     }
 
@@ -232,10 +238,10 @@ public final class LogDirectory {
         if (log == null) {
             takeCleanShutdownFileAway();
             Path folder = path.resolve(partition.toString());
-            log = disk.isDirectory(folder)
+            log = mayHaveFolder(partition) && disk.isDirectory(folder)
                     ? load(partition, folder, config, nowMs)
                     : create(ifNew, partition, folder, topicId, config, nowMs);
-            logs.put(partition, log);
+            add(partition, log);
         }
         if (!topicId.isZero() && log.topicId().isZero()) {
             log.adoptTopicId(topicId);
@@ -245,6 +251,20 @@ public final class LogDirectory {
                     + topicId + ": delete the partition before its namesake is created");
         }
         return log;
+    }
+
+    private void add(TopicPartition partition, PartitionLog log) {
+        logs.put(partition, log);
+        spellings.merge(partition.topic(), partition.topic(), (known, name) -> known.equals(name) ? known : "");
+    }
+
+    /**
+     * Returns false if a partition that is not open cannot have a folder, which saves a system call for each partition of
+     * a new topic. On a file system that ignores case, it can have the folder of a topic with another spelling.
+     */
+    private boolean mayHaveFolder(TopicPartition partition) {
+        return !hasOpenedAllFolders
+                || !spellings.getOrDefault(partition.topic(), partition.topic()).equals(partition.topic());
     }
 
     private PartitionLog create(
@@ -293,7 +313,7 @@ public final class LogDirectory {
         disk.forceDirectory(path);
         future.moved(folder);
         futureReplicas.remove(partition);
-        logs.put(partition, future);
+        add(partition, future);
     }
 
     /**

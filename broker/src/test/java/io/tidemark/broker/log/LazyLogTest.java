@@ -2,9 +2,11 @@ package io.tidemark.broker.log;
 
 import static io.tidemark.broker.log.LogBench.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.tidemark.broker.record.AppendOrigin;
 import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.broker.types.Uuid;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +39,25 @@ class LazyLogTest {
 
     private static PartitionLog lazyLog(LogBench bench) throws IOException {
         return bench.directory.openPartitionLazily(LAZY, bench.topicId, bench.config(), NOW);
+    }
+
+    @Test
+    void aNewLogOnlyLooksForAFolderThatAnotherSpellingOfItsTopicMayHave() throws IOException {
+        try (LogBench bench = bench(path, false)) {
+            for (String folder : List.of("Orders-0", "lazy-0")) {
+                // A file system that ignores case has the first one already, as the folder of orders-0.
+                if (Files.notExists(path.resolve(folder))) {
+                    Path metadata = Files.createDirectory(path.resolve(folder)).resolve("partition.metadata");
+                    Files.copy(bench.file("partition.metadata"), metadata);
+                }
+            }
+
+            assertThat(lazyLog(bench).hasFolder()).isFalse();
+            assertThatIOException()
+                    .isThrownBy(() -> bench.directory.openPartitionLazily(
+                            new TopicPartition("Orders", 0), new Uuid(1, 2), bench.config(), NOW))
+                    .withMessageContaining("belongs to topic id");
+        }
     }
 
     @Test
