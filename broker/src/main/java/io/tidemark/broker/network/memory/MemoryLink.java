@@ -93,11 +93,8 @@ final class MemoryLink implements Link {
                 ByteBuf buffer = inMemory.buffer();
                 buffer.getBytes(buffer.readerIndex(), bytes, position, part.sizeInBytes());
             } else if (part instanceof OutboundFrame.RecordBytes records) {
-                records.records()
-                        .copyTo(
-                                ByteBuffer.wrap(bytes, position, part.sizeInBytes())
-                                        .slice(),
-                                0);
+                ByteBuffer target = ByteBuffer.wrap(bytes, position, part.sizeInBytes());
+                records.records().copyTo(target.slice(), 0);
             }
             position += part.sizeInBytes();
         }
