@@ -89,7 +89,8 @@ final class DirectoryCheckpoints {
         Map<TopicPartition, Long> starts = new TreeMap<>();
         for (PartitionLog log : logs) {
             points.put(log.topicPartition(), log.recoveryPoint());
-            if (log.logStartOffset() > log.firstSegmentOffset() || log.config().tiered()) {
+            if (log.logStartOffset() > log.segments().firstOffset()
+                    || log.config().tiered()) {
                 starts.put(log.topicPartition(), log.logStartOffset());
             }
         }

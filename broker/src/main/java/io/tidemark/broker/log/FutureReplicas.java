@@ -70,11 +70,8 @@ public final class FutureReplicas {
             throws IOException {
         Path folder = directory.resolve(PartitionFolder.futureName(partition, topicId));
         PartitionLog future = new PartitionLog(
-                environment,
-                partition,
-                folder,
-                config,
-                LoadedLog.create(environment.disk(), folder, topicId, config, nowMs));
+                environment, partition, folder, config, LoadedLog.empty(environment, folder, topicId, nowMs));
+        future.createFiles();
         replicas.put(partition, future);
         return future;
     }

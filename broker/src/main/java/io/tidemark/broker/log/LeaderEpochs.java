@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The start offset of each leader epoch in a log (KIP-101). Epochs and start offsets are strictly increasing. Stored in
@@ -25,21 +26,23 @@ final class LeaderEpochs {
 
     private final Disk disk;
     private final TreeMap<Integer, Long> startOffsets = new TreeMap<>();
-    private Path path;
+
+    /** Null while the log has no folder. */
+    private @Nullable Path path;
 
     /** Whether the file contains all entries. */
     private boolean isWritten = true;
 
     private boolean isDurable;
 
-    private LeaderEpochs(Disk disk, Path path) {
+    private LeaderEpochs(Disk disk, @Nullable Path path) {
         this.disk = disk;
         this.path = path;
     }
 
-    /** Creates the epochs of a new log, without a file. */
-    static LeaderEpochs empty(Disk disk, Path path) {
-        return new LeaderEpochs(disk, path);
+    /** Creates the epochs of a new log. They stay in memory until {@link #storeIn} names their file. */
+    static LeaderEpochs withoutFolder(Disk disk) {
+        return new LeaderEpochs(disk, null);
     }
 
     /** Reads the file. If it is unreadable or its entries are not increasing, the result is empty. */
@@ -212,6 +215,10 @@ final class LeaderEpochs {
     }
 
     void write() throws IOException {
+        if (path == null) {
+            isWritten = false;
+            return;
+        }
         List<String> lines = new ArrayList<>(startOffsets.size());
         for (Map.Entry<Integer, Long> entry : startOffsets.entrySet()) {
             lines.add(entry.getKey() + " " + entry.getValue());
@@ -231,6 +238,12 @@ final class LeaderEpochs {
         if (!isWritten) {
             write();
         }
+    }
+
+    /** Starts to use a file, and writes the epochs that were assigned while the log had no folder. */
+    void storeIn(Path file) throws IOException {
+        path = file;
+        writeIfChanged();
     }
 
     void moved(Path newPath) {

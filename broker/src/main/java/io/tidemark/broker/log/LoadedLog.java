@@ -1,18 +1,13 @@
 package io.tidemark.broker.log;
 
-import io.tidemark.broker.disk.Disk;
-import io.tidemark.broker.log.directory.PartitionMetadata;
 import io.tidemark.broker.types.Uuid;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 
 /**
  * The open files of a log, and the offsets read from them.
  *
  * @param topicId the id in {@code partition.metadata}; zero for none
- * @param segments the segments by base offset; at least one
+ * @param segments none for a new log
  * @param epochs the leader epochs
  * @param snapshots the producer snapshots
  * @param logStartOffset the first offset that can be read
@@ -22,7 +17,7 @@ import java.util.TreeMap;
  */
 record LoadedLog(
         Uuid topicId,
-        NavigableMap<Long, LogSegment> segments,
+        LogSegments segments,
         LeaderEpochs epochs,
         ProducerSnapshots snapshots,
         long logStartOffset,
@@ -30,19 +25,13 @@ record LoadedLog(
         long recoveryPoint,
         boolean folderUnforced) {
 
-    /** Creates the files of a new log. Forces nothing and maps nothing. */
-    static LoadedLog create(Disk disk, Path directory, Uuid topicId, LogConfig config, long nowMs) throws IOException {
-        disk.createDirectories(directory);
-        if (!topicId.isZero()) {
-            PartitionMetadata.write(disk, directory.resolve(LogFiles.PARTITION_METADATA), topicId);
-        }
-        NavigableMap<Long, LogSegment> segments = new TreeMap<>();
-        segments.put(0L, LogSegment.create(disk, directory, 0, config, nowMs));
+    /** Returns a new log that has nothing on disk until {@link PartitionLog#createFiles}. */
+    static LoadedLog empty(LogEnvironment environment, Path directory, Uuid topicId, long nowMs) {
         return new LoadedLog(
                 topicId,
-                segments,
-                LeaderEpochs.empty(disk, directory.resolve(LogFiles.LEADER_EPOCHS)),
-                new ProducerSnapshots(disk, directory),
+                LogSegments.none(environment, nowMs),
+                LeaderEpochs.withoutFolder(environment.disk()),
+                new ProducerSnapshots(environment.disk(), directory),
                 0,
                 0,
                 0,

@@ -52,8 +52,11 @@ public final class LocalTier {
         this.setEndOffset = setEndOffset;
     }
 
-    /** Returns all segments in order; there is at least one. */
+    /** Returns all segments in order; there is at least one. A log without files returns the one that it will get. */
     public List<Segment> segments() {
+        if (segments.isEmpty()) {
+            return List.of(new Segment(0, 0, 0, segments.createdMs(), true));
+        }
         return segments.byBaseOffset().values().stream()
                 .map(segment -> new Segment(
                         segment.baseOffset(),
@@ -129,7 +132,7 @@ public final class LocalTier {
 
     /** Empties the log, and continues it at the first local segment of another log of the same partition. */
     public void restartLike(PartitionLog original) throws IOException {
-        long start = original.firstSegmentOffset();
+        long start = original.segments().firstOffset();
         restartAt(
                 original.logStartOffset(),
                 start,

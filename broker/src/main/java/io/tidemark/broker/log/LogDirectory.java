@@ -2,7 +2,6 @@ package io.tidemark.broker.log;
 
 import io.tidemark.broker.disk.Disk;
 import io.tidemark.broker.disk.DiskSpace;
-import io.tidemark.broker.disk.LazyDisk;
 import io.tidemark.broker.journal.NodeLog;
 import io.tidemark.broker.log.directory.CleanShutdownFile;
 import io.tidemark.broker.log.directory.DelayedDeletions;
@@ -52,10 +51,9 @@ public final class LogDirectory {
     private final TreeMap<TopicPartition, PartitionLog> logs = new TreeMap<>();
     private final FutureReplicas futureReplicas;
 
-    /** The spelling of each topic name that has had a log here, ignoring case in the keys. Empty if there were several. */
-    private final Map<String, String> spellings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-
+    /** If true, a partition that is not open has no folder, and the disk need not be asked. */
     private boolean hasOpenedAllFolders;
+
     private boolean closed;
 
     private LogDirectory(Disk disk, Path path, Closeable lock, Loop loop, LogFlushes flushes) throws IOException {
@@ -183,7 +181,7 @@ public final class LogDirectory {
                 && !partition.equals(METADATA_PARTITION)
                 && !logs.containsKey(partition)
                 && disk.isDirectory(folder)) {
-            add(partition, load(partition, folder, configs.apply(partition), nowMs));
+            logs.put(partition, load(partition, folder, configs.apply(partition), nowMs));
         }
     }
 
@@ -222,26 +220,31 @@ public final class LogDirectory {
      */
     public PartitionLog openPartition(TopicPartition partition, Uuid topicId, LogConfig config, long nowMs)
             throws IOException {
-        return open(partition, topicId, config, environment, nowMs);
+        return open(partition, topicId, config, false, nowMs);
     }
 
-    /** Like {@link #openPartition}, but a new log gets its folder with its first record or at a clean shutdown. */
+    /**
+     * Like {@link #openPartition}, but a new log gets its folder with its first record or at a clean shutdown. Most
+     * partitions of a large topic in a test never get a record. A crash loses only the leader epochs of such a log.
+     */
     public PartitionLog openPartitionLazily(TopicPartition partition, Uuid topicId, LogConfig config, long nowMs)
             throws IOException {
-        return open(partition, topicId, config, environment.withDisk(new LazyDisk(disk)), nowMs);
+        return open(partition, topicId, config, true, nowMs);
     }
 
-    private PartitionLog open(
-            TopicPartition partition, Uuid topicId, LogConfig config, LogEnvironment ifNew, long nowMs)
+    private PartitionLog open(TopicPartition partition, Uuid topicId, LogConfig config, boolean isLazy, long nowMs)
             throws IOException {
         PartitionLog log = logs.get(partition);
         if (log == null) {
             takeCleanShutdownFileAway();
             Path folder = path.resolve(partition.toString());
-            log = mayHaveFolder(partition) && disk.isDirectory(folder)
+            log = !hasOpenedAllFolders && disk.isDirectory(folder)
                     ? load(partition, folder, config, nowMs)
-                    : create(ifNew, partition, folder, topicId, config, nowMs);
-            add(partition, log);
+                    : create(partition, folder, topicId, config, nowMs);
+            if (!isLazy) {
+                log.createFiles();
+            }
+            logs.put(partition, log);
         }
         if (!topicId.isZero() && log.topicId().isZero()) {
             log.adoptTopicId(topicId);
@@ -253,26 +256,11 @@ public final class LogDirectory {
         return log;
     }
 
-    private void add(TopicPartition partition, PartitionLog log) {
-        logs.put(partition, log);
-        spellings.merge(partition.topic(), partition.topic(), (known, name) -> known.equals(name) ? known : "");
-    }
-
-    /**
-     * Returns false if a partition that is not open cannot have a folder, which saves a system call for each partition of
-     * a new topic. On a file system that ignores case, it can have the folder of a topic with another spelling.
-     */
-    private boolean mayHaveFolder(TopicPartition partition) {
-        return !hasOpenedAllFolders
-                || !spellings.getOrDefault(partition.topic(), partition.topic()).equals(partition.topic());
-    }
-
-    private PartitionLog create(
-            LogEnvironment with, TopicPartition partition, Path folder, Uuid topicId, LogConfig config, long nowMs)
+    private PartitionLog create(TopicPartition partition, Path folder, Uuid topicId, LogConfig config, long nowMs)
             throws IOException {
         checkpoints.onCreate(partition);
         return new PartitionLog(
-                with, partition, folder, config, LoadedLog.create(with.disk(), folder, topicId, config, nowMs));
+                environment, partition, folder, config, LoadedLog.empty(environment, folder, topicId, nowMs));
     }
 
     /**
@@ -313,7 +301,7 @@ public final class LogDirectory {
         disk.forceDirectory(path);
         future.moved(folder);
         futureReplicas.remove(partition);
-        add(partition, future);
+        logs.put(partition, future);
     }
 
     /**

@@ -78,11 +78,12 @@ final class LogDurability {
         }
     }
 
-    /**
-     * Returns whether the active segment's indexes must be forced before a clean shutdown. A flush does not force them.
-     */
-    boolean indexesUnforced() {
-        return indexesUnforced;
+    /** Forces the active segment's indexes, which a flush leaves out. The start after a clean shutdown trusts them. */
+    void forceIndexes(Path directory) throws IOException {
+        if (indexesUnforced) {
+            segments.active().indexes().force();
+            environment.disk().forceDirectory(directory);
+        }
     }
 
     void onAppended(long nowMs) {

@@ -20,10 +20,6 @@ record LogEnvironment(
         RecoveryPoints recoveryPoints,
         CompactedLogs compactedLogs,
         LogFlushes flushes) {
-    LogEnvironment withDisk(Disk other) {
-        return new LogEnvironment(other, deletions, recoveryPoints, compactedLogs, flushes);
-    }
-
     /** The checkpointed recovery points. */
     interface RecoveryPoints {
         /**

@@ -72,7 +72,7 @@ final class LogLoader {
             segments.lastEntry().getValue().extendForAppends(config);
             return new LoadedLog(
                     PartitionMetadata.read(disk, directory.resolve(LogFiles.PARTITION_METADATA)),
-                    segments,
+                    LogSegments.of(environment, segments),
                     epochs,
                     snapshots,
                     Math.max(lastStop.logStartOffset(), firstKnownOffset()),

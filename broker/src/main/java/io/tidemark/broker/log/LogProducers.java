@@ -91,8 +91,10 @@ public final class LogProducers {
 
     /** Rebuilds the state from the log after it was opened or truncated. */
     void rebuild(long logEndOffset) throws IOException {
-        snapshots.deleteAbove(logEndOffset);
-        snapshots.rebuild(states, segments.byBaseOffset());
+        if (!segments.isEmpty()) {
+            snapshots.deleteAbove(logEndOffset);
+            snapshots.rebuild(states, segments.byBaseOffset());
+        }
     }
 
     /** Forgets all producers, because the log is about to be emptied. */

@@ -2,33 +2,87 @@ package io.tidemark.broker.log;
 
 import io.tidemark.broker.disk.Disk;
 import io.tidemark.broker.log.LogSegment.BatchLocation;
+import io.tidemark.broker.log.directory.PartitionMetadata;
 import io.tidemark.broker.log.index.AbortedTransaction;
+import io.tidemark.broker.types.Uuid;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The segments of a log, ordered by base offset. There is always at least one; the last one is active. */
+/**
+ * The segments of a log, ordered by base offset. The last one is active. A new log has none until {@link #createFirst};
+ * from then on there is always at least one.
+ */
 final class LogSegments {
     private final LogEnvironment environment;
     private final NavigableMap<Long, LogSegment> segments;
-    private LogSegment active;
+    private final long createdMs;
+    private @Nullable LogSegment active;
 
-    LogSegments(LogEnvironment environment, NavigableMap<Long, LogSegment> segments) {
+    private LogSegments(LogEnvironment environment, NavigableMap<Long, LogSegment> segments, long createdMs) {
         this.environment = environment;
         this.segments = segments;
-        this.active = segments.lastEntry().getValue();
+        this.createdMs = createdMs;
+        this.active = segments.isEmpty() ? null : segments.lastEntry().getValue();
+    }
+
+    /** @param segments at least one */
+    static LogSegments of(LogEnvironment environment, NavigableMap<Long, LogSegment> segments) {
+        return new LogSegments(
+                environment, segments, segments.firstEntry().getValue().createdMs());
+    }
+
+    static LogSegments none(LogEnvironment environment, long nowMs) {
+        return new LogSegments(environment, new TreeMap<>(), nowMs);
+    }
+
+    boolean isEmpty() {
+        return active == null;
+    }
+
+    /** Returns when the log was created or opened. */
+    long createdMs() {
+        return createdMs;
+    }
+
+    /** Creates the folder of a new log, with its topic id and its first segment. Forces nothing and maps nothing. */
+    void createFirst(Path directory, Uuid topicId, LogConfig config) throws IOException {
+        Disk disk = environment.disk();
+        if (disk.isDirectory(directory)) {
+            throw new IOException(
+                    "Folder " + directory + " of a new log exists already; expected none. On a file system"
+                            + " that ignores case, the names of two topics must differ in more than their case");
+        }
+        disk.createDirectories(directory);
+        if (!topicId.isZero()) {
+            PartitionMetadata.write(disk, directory.resolve(LogFiles.PARTITION_METADATA), topicId);
+        }
+        add(directory, 0, config, createdMs);
+    }
+
+    private void add(Path directory, long baseOffset, LogConfig config, long nowMs) throws IOException {
+        LogSegment segment = LogSegment.create(environment.disk(), directory, baseOffset, config, nowMs);
+        segments.put(baseOffset, segment);
+        active = segment;
     }
 
     LogSegment first() {
         return segments.firstEntry().getValue();
     }
 
+    /** Returns the base offset of the first segment, or 0 if there is none yet. */
+    long firstOffset() {
+        return isEmpty() ? 0 : segments.firstKey();
+    }
+
     LogSegment active() {
-        return active;
+        return Objects.requireNonNull(active, "The log has no files yet");
     }
 
     int count() {
@@ -132,20 +186,18 @@ final class LogSegments {
 
     /** Starts a new active segment. If the current one is empty, it is deleted. */
     void roll(Path directory, long baseOffset, LogConfig config, long nowMs) throws IOException {
-        if (active.sizeInBytes() == 0) {
-            deleteNow(active);
+        if (active().sizeInBytes() == 0) {
+            deleteNow(active());
         } else {
-            active.seal();
+            active().seal();
         }
-        active = LogSegment.create(environment.disk(), directory, baseOffset, config, nowMs);
-        segments.put(baseOffset, active);
+        add(directory, baseOffset, config, nowMs);
     }
 
     /** Deletes all segments and starts an empty one. */
     void restartAt(Path directory, long baseOffset, LogConfig config, long nowMs) throws IOException {
         deleteDurably(segments, directory);
-        active = LogSegment.create(environment.disk(), directory, baseOffset, config, nowMs);
-        segments.put(baseOffset, active);
+        add(directory, baseOffset, config, nowMs);
         environment.disk().forceDirectory(directory);
     }
 
@@ -157,11 +209,12 @@ final class LogSegments {
      */
     long truncateTo(long offset, Path directory, LogConfig config) throws IOException {
         deleteDurably(segments.tailMap(offset, false), directory);
-        active = segments.lastEntry().getValue();
-        active.truncateTo(offset);
-        active.extendForAppends(config);
-        active.file().force(true);
-        return active.sizeInBytes() == 0 ? active.baseOffset() : active.nextOffset();
+        LogSegment last = segments.lastEntry().getValue();
+        active = last;
+        last.truncateTo(offset);
+        last.extendForAppends(config);
+        last.file().force(true);
+        return last.sizeInBytes() == 0 ? last.baseOffset() : last.nextOffset();
     }
 
     /** Deletes segments from the last to the first, so that a process killed in between leaves a log without a gap. */

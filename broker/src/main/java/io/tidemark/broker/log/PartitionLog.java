@@ -1,7 +1,6 @@
 package io.tidemark.broker.log;
 
 import io.netty.buffer.ByteBuf;
-import io.tidemark.broker.disk.LazyDisk;
 import io.tidemark.broker.log.directory.PartitionMetadata;
 import io.tidemark.broker.log.producer.ProducerState;
 import io.tidemark.broker.record.AppendOrigin;
@@ -52,7 +51,7 @@ public final class PartitionLog {
         this.validator = new ProduceValidator(partition, config.recordRules());
         this.topicId = files.topicId();
         this.epochs = files.epochs();
-        this.segments = new LogSegments(environment, files.segments());
+        this.segments = files.segments();
         this.reader = new LogReader(this, segments);
         this.producers = new LogProducers(partition, segments, files.snapshots());
         this.compaction = new LogCompaction(environment, this, segments, producers.states());
@@ -72,10 +71,9 @@ public final class PartitionLog {
         return topicId;
     }
 
-    /**
-     * Writes the topic id of a log that has none, for example because a power loss took {@code partition.metadata}.
-     */
+    /** Writes the topic id of a log that has none, for example after a power loss took {@code partition.metadata}. */
     void adoptTopicId(Uuid id) throws IOException {
+        createFiles();
         PartitionMetadata.force(environment.disk(), directory.resolve(LogFiles.PARTITION_METADATA), id);
         topicId = id;
     }
@@ -85,9 +83,17 @@ public final class PartitionLog {
         return directory;
     }
 
-    /** Returns false for a new log whose folder and files are not created yet; see {@link LazyDisk}. */
+    /** Returns false for a new log until {@link #createFiles}. */
     boolean hasFolder() {
-        return !(environment.disk() instanceof LazyDisk lazy) || lazy.isUsed();
+        return !segments.isEmpty();
+    }
+
+    /** Creates the folder and the files of a new log, unless it has them. Every method that needs them calls this. */
+    void createFiles() throws IOException {
+        if (!hasFolder()) {
+            segments.createFirst(directory, topicId, config);
+            epochs.storeIn(directory.resolve(LogFiles.LEADER_EPOCHS));
+        }
     }
 
     public LogConfig config() {
@@ -109,7 +115,7 @@ public final class PartitionLog {
 
     /** Returns the first offset on this disk. The records from the log start offset to it are only in remote storage. */
     public long localStartOffset() {
-        return config.tiered() ? Math.max(logStartOffset, firstSegmentOffset()) : logStartOffset;
+        return config.tiered() ? Math.max(logStartOffset, segments.firstOffset()) : logStartOffset;
     }
 
     /** Returns the operations that tiered storage needs. */
@@ -132,13 +138,9 @@ public final class PartitionLog {
         return segments.sizeInBytes();
     }
 
-    /** Returns the number of segments. */
+    /** Returns the number of segments; 0 for a log without files. */
     public int segmentCount() {
         return segments.count();
-    }
-
-    long firstSegmentOffset() {
-        return segments.first().baseOffset();
     }
 
     LogSegments segments() {
@@ -200,6 +202,7 @@ public final class PartitionLog {
         if (bytes > config.segmentBytes() || !validator.storesUnchanged(new RecordBatch(batch, batch.readerIndex()))) {
             return null;
         }
+        createFiles();
         if (segments.active().sizeInBytes() > config.segmentBytes() - bytes) {
             roll(nowMs);
         }
@@ -244,6 +247,7 @@ public final class PartitionLog {
             return new AppendResult(
                     logEndOffset, logEndOffset - 1, appendTimeMs, logStartOffset, RecordBatch.NO_TIMESTAMP, 0, false);
         }
+        createFiles();
         long firstOffset = batches.get(0).baseOffset();
         long lastOffset = batches.get(batches.size() - 1).lastOffset();
         long maxTimestamp = RecordBatch.NO_TIMESTAMP;
@@ -319,7 +323,7 @@ public final class PartitionLog {
             epochs.truncateTo(logEndOffset);
             return false;
         }
-        if (offset < segments.first().baseOffset()) {
+        if (offset < segments.firstOffset()) {
             // A tiered log keeps its start offset, and is then rebuilt from remote storage.
             truncateFullyAndStartAt(config.tiered() ? Math.min(offset, logStartOffset) : offset);
             return true;
@@ -338,9 +342,10 @@ public final class PartitionLog {
 
     /** Deletes all records and restarts the log at an offset. */
     public void truncateFullyAndStartAt(long offset) throws IOException {
+        createFiles();
         compaction.end();
         compaction.onTruncated(offset);
-        durability.onTruncated(Math.min(offset, segments.first().baseOffset()));
+        durability.onTruncated(Math.min(offset, segments.firstOffset()));
         // Delete the snapshots before the segments: a snapshot left at the new start offset would be taken for valid.
         producers.clear();
         segments.restartAt(directory, offset, config, segments.active().createdMs());
@@ -381,6 +386,7 @@ public final class PartitionLog {
 
     /** Makes the whole log durable and moves the recovery point to the log end offset. Blocks. */
     public void flush() throws IOException {
+        createFiles();
         if (!durability.isDurableUpTo(logEndOffset)) {
             flushed(durability.flushWork(directory, logEndOffset).call());
         }
@@ -400,16 +406,14 @@ public final class PartitionLog {
         return durability.waitedMs(logEndOffset, nowMs) >= config.flushMs();
     }
 
-    /**
-     * Moves the recovery point to an offset that {@link #flushWork} returned, or lower if the log was truncated since.
-     */
+    /** Moves the recovery point to an offset that {@link #flushWork} returned, or lower after a truncation. */
     public void flushed(long offset) {
         durability.flushed(offset, logEndOffset);
     }
 
     /** Starts a new segment, unless the active one is empty. */
     public void roll(long nowMs) throws IOException {
-        if (segments.active().sizeInBytes() > 0) {
+        if (hasFolder() && segments.active().sizeInBytes() > 0) {
             rollAt(logEndOffset, nowMs);
         }
     }
@@ -437,14 +441,14 @@ public final class PartitionLog {
         }
         Retention retention = new Retention(config, highWatermark, nowMs);
         int removed = 0;
-        while (retention.isOver(segments, logStartOffset, logEndOffset)) {
+        while (hasFolder() && retention.isOver(segments, logStartOffset, logEndOffset)) {
             if (segments.count() == 1) {
                 rollAt(logEndOffset, nowMs);
             }
             durability.forceSegmentNames(directory);
             durability.onSegmentNamesChanged();
             segments.removeFirst(config.fileDeleteDelayMs());
-            incrementLogStartOffset(Math.max(logStartOffset, segments.first().baseOffset()));
+            incrementLogStartOffset(Math.max(logStartOffset, segments.firstOffset()));
             removed++;
         }
         if (removed > 0) {
@@ -462,11 +466,7 @@ public final class PartitionLog {
             producers.pruneSnapshots();
         }
         segments.active().seal();
-        if (durability.indexesUnforced()) {
-            // After a clean shutdown the next start trusts the indexes without a check.
-            segments.active().indexes().force();
-            environment.disk().forceDirectory(directory);
-        }
+        durability.forceIndexes(directory);
         release();
     }
 

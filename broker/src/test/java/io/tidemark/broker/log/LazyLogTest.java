@@ -3,7 +3,9 @@ package io.tidemark.broker.log;
 import static io.tidemark.broker.log.LogBench.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.junit.jupiter.api.Named.named;
 
+import io.netty.buffer.Unpooled;
 import io.tidemark.broker.record.AppendOrigin;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.broker.types.Uuid;
@@ -15,9 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LazyLogTest {
@@ -42,21 +46,77 @@ class LazyLogTest {
     }
 
     @Test
-    void aNewLogOnlyLooksForAFolderThatAnotherSpellingOfItsTopicMayHave() throws IOException {
+    void aNewLogNeverWritesIntoAFolderThatExists() throws IOException {
         try (LogBench bench = bench(path, false)) {
-            for (String folder : List.of("Orders-0", "lazy-0")) {
-                // A file system that ignores case has the first one already, as the folder of orders-0.
-                if (Files.notExists(path.resolve(folder))) {
-                    Path metadata = Files.createDirectory(path.resolve(folder)).resolve("partition.metadata");
-                    Files.copy(bench.file("partition.metadata"), metadata);
-                }
+            PartitionLog log = lazyLog(bench);
+            // On a file system that ignores case, this is the folder of a topic with another spelling.
+            Path segment = Files.createDirectory(path.resolve("lazy-0")).resolve("00000000000000000000.log");
+            Files.writeString(segment, "of Lazy-0");
+
+            assertThatIOException()
+                    .isThrownBy(() -> log.appendAsLeader(LogBench.batch(NOW, "first"), 0, AppendOrigin.CLIENT, NOW))
+                    .withMessageContaining("lazy-0 of a new log exists already");
+            assertThat(segment).hasContent("of Lazy-0");
+            bench.directory.abandon();
+        }
+    }
+
+    @Test
+    void aLogWithoutFilesAnswersLikeAnyEmptyLog() throws IOException {
+        try (LogBench bench = bench(path, false)) {
+            PartitionLog lazy = lazyLog(bench);
+
+            assertThat(answersOf(lazy)).isEqualTo(answersOf(bench.log));
+
+            bench.directory.writeCheckpoints();
+            assertThat(path.resolve("lazy-0")).doesNotExist();
+        }
+    }
+
+    private static List<Object> answersOf(PartitionLog log) throws IOException {
+        log.assignEpochStart(2, 0);
+        log.roll(NOW);
+        log.producers().expire(NOW, 0);
+        return Arrays.asList(
+                log.sizeInBytes(),
+                log.localStartOffset(),
+                log.lastStableOffset(0),
+                log.endOffsetForEpoch(2),
+                log.incrementLogStartOffset(0),
+                log.isFlushDue(Long.MAX_VALUE),
+                log.applyRetention(0, Long.MAX_VALUE),
+                log.appendAsFollower(Unpooled.EMPTY_BUFFER, 2, NOW),
+                log.reader().sizeInBytesFrom(0),
+                log.reader().maxTimestampOffset(),
+                log.reader().abortedTransactions(0, LogSlice.EMPTY),
+                log.localTier().segments(),
+                log.producers().active());
+    }
+
+    @FunctionalInterface
+    private interface Change {
+        void apply(PartitionLog log) throws IOException;
+    }
+
+    static Stream<Named<Change>> changes() {
+        return Stream.of(
+                named("a follower's append", log -> log.appendAsFollower(LogBench.batch(NOW, "first"), 3, NOW)),
+                named("an early write", log -> log.writeEarly(LogBench.batch(NOW, "first"), 3, NOW)),
+                named("a restart at another offset", log -> log.truncateFullyAndStartAt(7)),
+                named("another topic id", log -> log.adoptTopicId(new Uuid(1, 2))),
+                named("a flush", PartitionLog::flush));
+    }
+
+    @ParameterizedTest
+    @MethodSource("changes")
+    void anyOtherChangeBringsTheFilesOfAnyOtherLog(Change change) throws IOException {
+        try (LogBench bench = bench(path, false)) {
+            for (PartitionLog log : List.of(bench.log, lazyLog(bench))) {
+                log.assignEpochStart(3, 0);
+                change.apply(log);
             }
 
-            assertThat(lazyLog(bench).hasFolder()).isFalse();
-            assertThatIOException()
-                    .isThrownBy(() -> bench.directory.openPartitionLazily(
-                            new TopicPartition("Orders", 0), new Uuid(1, 2), bench.config(), NOW))
-                    .withMessageContaining("belongs to topic id");
+            assertThat(files("lazy-0")).hasSize(5).isEqualTo(files("orders-0"));
         }
     }
 

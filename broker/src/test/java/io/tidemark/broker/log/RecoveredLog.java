@@ -251,13 +251,14 @@ final class RecoveredLog {
                 known.add(entry);
             }
         }
-        if (compacts || (forgot && log.firstSegmentOffset() > 0)) {
+        if (compacts || (forgot && log.segments().firstOffset() > 0)) {
             checkWhoIsCovered(expected, known);
         } else {
             assertThat(known)
                     .as("aborted transactions")
                     .isEqualTo(expected.aborted().stream()
-                            .filter(aborted -> aborted.lastOffset() >= log.firstSegmentOffset())
+                            .filter(aborted ->
+                                    aborted.lastOffset() >= log.segments().firstOffset())
                             .toList());
             long openSince = expected.openSince().stream().min(Long::compare).orElse(log.logEndOffset());
             assertThat(log.lastStableOffset(log.logEndOffset()))

@@ -1,7 +1,6 @@
 /**
  * The disk door: a node opens, reads, writes, maps, forces, renames and deletes files only through {@link
- * io.tidemark.broker.disk.Disk}. A simulated disk can fail, and can lose what was not forced. {@link
- * io.tidemark.broker.disk.LazyDisk} creates the folder of an empty log only when the log needs it.
+ * io.tidemark.broker.disk.Disk}. A simulated disk can fail, and can lose what was not forced.
  *
  * <p>{@link io.tidemark.broker.disk.PageCache} controls which parts of the files the operating system keeps in memory.
  * It is the only place with native code, which is loaded on first use.
