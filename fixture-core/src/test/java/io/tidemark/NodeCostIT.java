@@ -102,10 +102,31 @@ class NodeCostIT {
     void aFollowerGetsSeveralSmallBatchesAndTheHighWatermarkInOneWrite() throws Exception {
         Producer<byte[], byte[]> producer =
                 cluster.clients().producer(byte[].class, byte[].class, Map.of("batch.size", "1"));
-        ProducerRecord<byte[], byte[]> record = new ProducerRecord<>("orders", new byte[1_000]);
+
+        assertThat(fewestWrites(producer, new ProducerRecord<>("orders", new byte[1_000])))
+                .as("writes for a batch; alone it needs three appends, two fetches, their responses, and its own")
+                .isBetween(1L, 7L);
+    }
+
+    @Test
+    void aProducerWithOneAckGetsSeveralResponsesInOneWrite() throws Exception {
+        cluster.createTopic("single", topic -> topic.replicationFactor(1));
+        Producer<byte[], byte[]> producer = cluster.clients()
+                .producer(
+                        byte[].class,
+                        byte[].class,
+                        Map.of("batch.size", "1", "acks", "1", "enable.idempotence", "false"));
+
+        assertThat(fewestWrites(producer, new ProducerRecord<>("single", new byte[16_000])))
+                .as("writes for a batch, rounded down; alone it needs its append and its response")
+                .isOne();
+    }
+
+    /** Returns the nodes' writes for each batch in the best of three rounds, in which the producer does not wait. */
+    private long fewestWrites(Producer<byte[], byte[]> producer, ProducerRecord<byte[], byte[]> record)
+            throws Exception {
         producer.send(record).get();
         long fewest = Long.MAX_VALUE;
-
         for (int round = 0; round < 3; round++) {
             long before = counter("io", "syscw");
             for (int batch = 0; batch < BATCHES; batch++) {
@@ -114,10 +135,7 @@ class NodeCostIT {
             producer.flush();
             fewest = Math.min(fewest, (counter("io", "syscw") - before) / BATCHES);
         }
-
-        assertThat(fewest)
-                .as("writes for a batch; alone it needs three appends, two fetches, their responses, and its own")
-                .isBetween(1L, 7L);
+        return fewest;
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.tidemark.broker.journal.NodeLog;
 import io.tidemark.broker.metrics.RequestCounter;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
+import io.tidemark.broker.protocol.OutboundFrame;
 import io.tidemark.broker.protocol.ResponseFrames;
 import io.tidemark.broker.transport.Network.Link;
 import io.tidemark.broker.types.KafkaPrincipal;
@@ -26,6 +27,7 @@ final class LinkRequest extends PendingRequest {
     private @Nullable ProducePipeline pipeline;
     private @Nullable ApiMessage response;
     private boolean closesLink;
+    private boolean respondsWithNext;
 
     /** @param counter counts the request when it is answered */
     LinkRequest(
@@ -124,6 +126,11 @@ final class LinkRequest extends PendingRequest {
     }
 
     @Override
+    public void respondWithNext() {
+        respondsWithNext = true;
+    }
+
+    @Override
     void onResponse(@Nullable ApiMessage given) {
         counter.onAnswered(apiVersion(), services.clock().elapsedMs() - startMs);
         response = given;
@@ -160,7 +167,12 @@ final class LinkRequest extends PendingRequest {
      */
     private boolean send(ApiMessage message) {
         try {
-            link.send(ResponseFrames.encode(apiKey(), apiVersion(), correlationId, message));
+            OutboundFrame frame = ResponseFrames.encode(apiKey(), apiVersion(), correlationId, message);
+            if (respondsWithNext) {
+                link.sendWithNext(frame);
+            } else {
+                link.send(frame);
+            }
             return true;
         } catch (RuntimeException e) {
             LOG.error(

@@ -88,6 +88,12 @@ public interface RequestContext {
     default void admitNextProduce(int mostInProgress) {}
 
     /**
+     * Permits the response to wait until the requests that have already arrived on the connection are served, so that one
+     * system call sends all their responses. Has no effect for clients with a login, a quota or checked rights.
+     */
+    default void respondWithNext() {}
+
+    /**
      * Delays the next request on the connection by this time after the response (KIP-219). The longest time counts. Has no
      * effect on requests from this process.
      */

@@ -343,6 +343,18 @@ class RequestRouterTest {
                 .rejects(encode(ApiKey.HEARTBEAT, 4, 1, new HeartbeatRequest()), Unpooled.wrappedBuffer(new byte[1]));
     }
 
+    @Test
+    void onlyAResponseThatMayWaitIsSentWithTheNext() {
+        send(ApiKey.HEARTBEAT, 4, 0, new HeartbeatRequest());
+        heartbeats.get(0).respondWithNext();
+        heartbeats.get(0).respond(new HeartbeatResponse());
+        send(ApiKey.HEARTBEAT, 4, 1, new HeartbeatRequest());
+        heartbeats.get(1).respond(new HeartbeatResponse());
+
+        assertThat(link.sent).hasSize(2);
+        assertThat(link.sentWithNext).containsExactly(link.sent.get(0));
+    }
+
     /** Delivers requests that each admit the next one, as a link does that reads ahead. */
     private void pipeline(int requests, int mostInProgress) {
         for (int id = 0; id < requests; id++) {
@@ -360,19 +372,11 @@ class RequestRouterTest {
     }
 
     private static ByteBuf join(OutboundFrame frame) {
-        ByteBuf whole = Unpooled.buffer();
-        for (OutboundFrame.Part part : frame.parts()) {
-            if (part instanceof OutboundFrame.Bytes bytes) {
-                whole.writeBytes(bytes.buffer());
-            } else if (part instanceof OutboundFrame.RecordBytes records) {
-                try {
-                    whole.writeBytes(records.records().toByteBuf());
-                } catch (IOException e) {
-                    throw new AssertionError(e);
-                }
-            }
+        try {
+            return Unpooled.copiedBuffer(frame.toByteArray());
+        } catch (IOException e) {
+            throw new AssertionError(e);
         }
-        return whole;
     }
 
     private static final class Unwritable implements ApiMessage {
@@ -445,6 +449,7 @@ class RequestRouterTest {
 
     private static final class RecordingLink implements Link {
         final List<OutboundFrame> sent = new ArrayList<>();
+        final List<OutboundFrame> sentWithNext = new ArrayList<>();
         final List<Predicate<ByteBuf>> readAheads = new ArrayList<>();
         boolean readable = true;
         private boolean open = true;
@@ -457,6 +462,12 @@ class RequestRouterTest {
         @Override
         public void send(OutboundFrame frame) {
             sent.add(frame);
+        }
+
+        @Override
+        public void sendWithNext(OutboundFrame frame) {
+            sentWithNext.add(frame);
+            send(frame);
         }
 
         @Override

@@ -1,6 +1,8 @@
 package io.tidemark.broker.protocol;
 
 import io.netty.buffer.ByteBuf;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
@@ -20,6 +22,26 @@ public record OutboundFrame(List<Part> parts) {
             size = Math.addExact(size, part.sizeInBytes());
         }
         return size;
+    }
+
+    /**
+     * Returns a copy of the frame's bytes, without the length. The frame keeps its buffers.
+     *
+     * @throws IOException if records in a file cannot be read
+     */
+    public byte[] toByteArray() throws IOException {
+        byte[] all = new byte[sizeInBytes()];
+        int position = 0;
+        for (Part part : parts) {
+            if (part instanceof Bytes bytes) {
+                bytes.buffer().getBytes(bytes.buffer().readerIndex(), all, position, part.sizeInBytes());
+            } else if (part instanceof RecordBytes records) {
+                ByteBuffer target = ByteBuffer.wrap(all, position, part.sizeInBytes());
+                records.records().copyTo(target.slice(), 0);
+            }
+            position += part.sizeInBytes();
+        }
+        return all;
     }
 
     /** Releases every buffer of a frame that will not be sent. */

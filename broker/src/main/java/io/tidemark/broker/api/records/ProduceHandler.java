@@ -184,6 +184,9 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
         if (acks == ACKS_ALL) {
             operation.answerWhenCommitted(request.timeoutMs(), mostInProgress);
         } else if (acks == ACKS_LEADER) {
+            if (mostInProgress > 1) {
+                context.respondWithNext();
+            }
             operation.answer();
         } else {
             operation.endUnanswered();

@@ -32,6 +32,7 @@ final class InterceptedLink implements Link {
     private boolean isWanted = true;
     private boolean isMute;
     private boolean isReadingAhead;
+    private boolean isSendingWithNext;
 
     /** The number of unanswered requests before the current one. */
     private int earlierRequests;
@@ -87,6 +88,14 @@ final class InterceptedLink implements Link {
         }
     }
 
+    /** In a cluster with a fault, the response is sent at once, because a fault may kill the node right after it. */
+    @Override
+    public void sendWithNext(OutboundFrame frame) {
+        isSendingWithNext = host.isClusterHealthy();
+        send(frame);
+        isSendingWithNext = false;
+    }
+
     @Override
     public void readable(boolean wanted) {
         isWanted = wanted;
@@ -132,7 +141,9 @@ final class InterceptedLink implements Link {
         }
         current = null;
         isReadingAhead = false;
-        if (answer != null) {
+        if (answer != null && isSendingWithNext) {
+            real.sendWithNext(answer);
+        } else if (answer != null) {
             real.send(answer);
         }
         apply();

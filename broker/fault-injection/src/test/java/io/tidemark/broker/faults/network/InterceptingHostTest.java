@@ -232,6 +232,26 @@ class InterceptingHostTest {
         assertThat(wire.isReadable).isFalse();
     }
 
+    @Test
+    void aResponseWaitsForTheNextOnesOnlyWithoutFaults() {
+        faults.isActive = false;
+        node.isSlow = true;
+        OutboundFrame response = ResponseFrames.encode(ApiKey.HEARTBEAT, VERSION, 5, new HeartbeatResponse());
+        ask("healthy");
+        node.waiting.get(0).sendWithNext(response);
+        assertThat(wire.waitingFrames).isOne();
+
+        node.isSlow = false;
+        ask("urgent");
+        node.isSlow = true;
+        ask("before a fault");
+        faults.isActive = true;
+        node.waiting.get(0).sendWithNext(ResponseFrames.encode(ApiKey.HEARTBEAT, VERSION, 6, new HeartbeatResponse()));
+
+        assertThat(wire.correlationIds).containsExactly(5, 5, 6);
+        assertThat(wire.waitingFrames).isOne();
+    }
+
     private Link beginToReadAhead() {
         faults.isActive = false;
         node.isSlow = true;
@@ -325,7 +345,14 @@ class InterceptingHostTest {
         final List<Integer> correlationIds = new ArrayList<>();
         boolean isReadable = true;
         boolean isOpen = true;
+        int waitingFrames;
         Consumer<ByteBuf> lookout = frame -> {};
+
+        @Override
+        public void sendWithNext(OutboundFrame frame) {
+            waitingFrames++;
+            send(frame);
+        }
 
         @Override
         public void onNextFrame(Consumer<ByteBuf> arrived) {
