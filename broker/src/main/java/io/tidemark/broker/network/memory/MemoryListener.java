@@ -21,6 +21,7 @@ final class MemoryListener implements Listener {
     private final Listener socket;
     private final String name;
     private final Endpoint bound;
+    private final InetSocketAddress address;
     private final FrameHandler handler;
 
     // Guarded by this.
@@ -32,6 +33,7 @@ final class MemoryListener implements Listener {
         this.socket = socket;
         this.name = address.listener();
         this.bound = Endpoint.plaintext(address.host(), socket.port());
+        this.address = new InetSocketAddress(bound.host(), bound.port());
         this.handler = handler;
     }
 
@@ -50,7 +52,7 @@ final class MemoryListener implements Listener {
     }
 
     InetSocketAddress address() {
-        return new InetSocketAddress(bound.host(), bound.port());
+        return address;
     }
 
     /** Opens a link to this listener. Returns false if the listener is closed. On the loop of that link. */
@@ -58,7 +60,8 @@ final class MemoryListener implements Listener {
         if (isClosed) {
             return false;
         }
-        MemoryLink link = new MemoryLink(network, name, new InetSocketAddress(bound.host(), 0), handler, this::forget);
+        MemoryLink link =
+                new MemoryLink(network, name, new InetSocketAddress(address.getAddress(), 0), handler, this::forget);
         accepted.add(link);
         MemoryLink.join(client, link);
         return true;
@@ -76,6 +79,7 @@ final class MemoryListener implements Listener {
     @Override
     public void close() {
         OPEN.remove(bound, this);
+        network.forget(this);
         socket.close();
         stopAccepting().forEach(MemoryLink::close);
     }

@@ -71,8 +71,12 @@ public final class MemoryNetwork implements Network {
     /** Closes every listener and every link in memory. On the loop, also after it was halted. */
     public void closeAll() {
         isClosed = true;
-        listeners.forEach(MemoryListener::close);
+        List.copyOf(listeners).forEach(MemoryListener::close);
         List.copyOf(opened).forEach(MemoryLink::close);
+    }
+
+    void forget(MemoryListener closed) {
+        listeners.remove(closed);
     }
 
     Loop loop() {

@@ -3,7 +3,7 @@
  * system calls for sockets take half of the brokers' time for a small replicated write.
  *
  * <p>Facts: the frames have the same bytes as on a socket, and each link keeps their order. Faults of links and requests
- * apply as to any other link. The links are no sockets, so they do not count for the limits of connections, and are not
+ * apply as to any other link. The links are not sockets, so they do not count for the limits of connections, and are not
  * closed when they are idle. Listeners with TLS or SASL have none.
  *
  * <p>Thread rule: each end of a link belongs to the loop of its node, and reaches the other end only through a task on that
