@@ -169,6 +169,7 @@
         <!-- The samples for backends on which all take long. -->
         <samples.on.kafka>*IT</samples.on.kafka>
         <samples.in.containers>*IT</samples.in.containers>
+        <samples.on.kafka.in.containers>*IT</samples.on.kafka.in.containers>
       </properties>
       <dependencies>
         <dependency>
@@ -246,7 +247,7 @@
                   <goal>verify</goal>
                 </goals>
                 <configuration>
-                  <test>${samples.in.containers}</test>
+                  <test>${samples.on.kafka.in.containers}</test>
                   <reportsDirectory>${project.build.directory}/backends/apache-kafka-containers</reportsDirectory>
                   <systemPropertyVariables>
                     <tidemark.backend>apache-kafka-containers</tidemark.backend>
