@@ -29,7 +29,7 @@ final class RawConnection implements AutoCloseable {
     void send(int correlationId, ApiKey apiKey, short version, ApiMessage request) throws IOException {
         OutboundFrame frame = RequestFrames.encode(apiKey, version, correlationId, "test", request);
         ByteBuf bytes = Unpooled.buffer().writeInt(frame.sizeInBytes());
-        frame.parts().forEach(part -> bytes.writeBytes(((OutboundFrame.Bytes) part).buffer()));
+        bytes.writeBytes(frame.toByteArray());
         bytes.readBytes(out, bytes.readableBytes());
     }
 

@@ -1,12 +1,10 @@
 package io.tidemark.requests;
 
-import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.InvalidMessageException;
 import io.tidemark.broker.protocol.MessageReader;
-import io.tidemark.broker.protocol.OutboundFrame;
 import io.tidemark.broker.protocol.RequestFrames;
 import io.tidemark.broker.protocol.ResponseFrames;
 import io.tidemark.broker.security.tls.TlsContext;
@@ -99,7 +97,8 @@ public final class NodeConnection implements Closeable {
      * again.
      */
     public ApiMessage ask(ApiKey api, short version, String clientId, ApiMessage request) throws IOException {
-        byte[] frame = bytesOf(RequestFrames.encode(api, version, ++lastCorrelationId, clientId, request));
+        byte[] frame = RequestFrames.encode(api, version, ++lastCorrelationId, clientId, request)
+                .toByteArray();
         out.writeInt(frame.length);
         out.write(frame);
         out.flush();
@@ -128,20 +127,6 @@ public final class NodeConnection implements Closeable {
     public boolean isExpiring() {
         Long end = sessionEndNanos;
         return end != null && System.nanoTime() - end > 0;
-    }
-
-    private static byte[] bytesOf(OutboundFrame frame) throws IOException {
-        byte[] bytes = new byte[frame.sizeInBytes()];
-        int position = 0;
-        for (OutboundFrame.Part part : frame.parts()) {
-            ByteBuf buffer = part instanceof OutboundFrame.RecordBytes records
-                    ? records.records().toByteBuf()
-                    : ((OutboundFrame.Bytes) part).buffer();
-            int length = buffer.readableBytes();
-            buffer.getBytes(buffer.readerIndex(), bytes, position, length);
-            position += length;
-        }
-        return bytes;
     }
 
     /** Closes the connection. A request in progress fails. */

@@ -33,13 +33,7 @@ public final class RawClient implements AutoCloseable {
     public static byte[] wire(ApiKey apiKey, int version, ApiMessage request) throws IOException {
         OutboundFrame frame = RequestFrames.encode(apiKey, (short) version, 7, "raw", request);
         ByteBuf bytes = Unpooled.buffer(4 + frame.sizeInBytes()).writeInt(frame.sizeInBytes());
-        for (OutboundFrame.Part part : frame.parts()) {
-            bytes.writeBytes(
-                    part instanceof OutboundFrame.RecordBytes records
-                            ? records.records().toByteBuf()
-                            : ((OutboundFrame.Bytes) part).buffer());
-        }
-        return ByteBufUtil.getBytes(bytes);
+        return ByteBufUtil.getBytes(bytes.writeBytes(frame.toByteArray()));
     }
 
     public void send(byte[] wire) throws IOException {

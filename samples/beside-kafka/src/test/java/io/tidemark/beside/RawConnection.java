@@ -1,10 +1,8 @@
 package io.tidemark.beside;
 
-import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
-import io.tidemark.broker.protocol.BufferRecords;
 import io.tidemark.broker.protocol.MessageReader;
 import io.tidemark.broker.protocol.OutboundFrame;
 import io.tidemark.broker.protocol.RequestFrames;
@@ -36,15 +34,7 @@ final class RawConnection implements AutoCloseable {
     ApiMessage ask(ApiKey apiKey, int version, ApiMessage request) throws IOException {
         short apiVersion = (short) version;
         OutboundFrame frame = RequestFrames.encode(apiKey, apiVersion, ++correlationId, "raw", request);
-        ByteBuf bytes = Unpooled.buffer();
-        for (OutboundFrame.Part part : frame.parts()) {
-            bytes.writeBytes(
-                    part instanceof OutboundFrame.RecordBytes records
-                            ? ((BufferRecords) records.records()).toByteBuf()
-                            : ((OutboundFrame.Bytes) part).buffer());
-        }
-        byte[] sent = new byte[bytes.readableBytes()];
-        bytes.readBytes(sent);
+        byte[] sent = frame.toByteArray();
         out.writeInt(sent.length);
         out.write(sent);
         out.flush();

@@ -8,7 +8,6 @@ import io.tidemark.broker.transport.Network.Link;
 import io.tidemark.broker.types.KafkaPrincipal;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Queue;
@@ -74,7 +73,7 @@ final class MemoryLink implements Link {
     public void send(OutboundFrame frame) {
         try {
             if (!isClosed && network.mayRun()) {
-                byte[] bytes = copyOf(frame);
+                byte[] bytes = frame.toByteArray();
                 MemoryLink receiver = Objects.requireNonNull(otherEnd);
                 receiver.onLoop(() -> receiver.onArrived(bytes));
             }
@@ -83,22 +82,6 @@ final class MemoryLink implements Link {
         } finally {
             frame.release();
         }
-    }
-
-    private static byte[] copyOf(OutboundFrame frame) throws IOException {
-        byte[] bytes = new byte[frame.sizeInBytes()];
-        int position = 0;
-        for (OutboundFrame.Part part : frame.parts()) {
-            if (part instanceof OutboundFrame.Bytes inMemory) {
-                ByteBuf buffer = inMemory.buffer();
-                buffer.getBytes(buffer.readerIndex(), bytes, position, part.sizeInBytes());
-            } else if (part instanceof OutboundFrame.RecordBytes records) {
-                ByteBuffer target = ByteBuffer.wrap(bytes, position, part.sizeInBytes());
-                records.records().copyTo(target.slice(), 0);
-            }
-            position += part.sizeInBytes();
-        }
-        return bytes;
     }
 
     private void onArrived(byte[] frame) {

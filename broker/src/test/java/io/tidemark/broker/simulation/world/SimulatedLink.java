@@ -3,9 +3,6 @@ package io.tidemark.broker.simulation.world;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.tidemark.broker.protocol.OutboundFrame;
-import io.tidemark.broker.protocol.OutboundFrame.Bytes;
-import io.tidemark.broker.protocol.OutboundFrame.Part;
-import io.tidemark.broker.protocol.OutboundFrame.RecordBytes;
 import io.tidemark.broker.transport.Network.FrameHandler;
 import io.tidemark.broker.transport.Network.Link;
 import io.tidemark.broker.types.KafkaPrincipal;
@@ -126,11 +123,13 @@ final class SimulatedLink implements Link {
         }
         ByteBuf bytes;
         try {
-            bytes = bytes(frame);
+            bytes = Unpooled.wrappedBuffer(frame.toByteArray());
         } catch (IOException e) {
             // The records have been deleted. A part of the frame is already sent, so the link can only be closed.
             broken(e);
             return;
+        } finally {
+            frame.release();
         }
         Arrival arrival = new Arrival(bytes, note(bytes));
         if (network.fabric().breaksNow()) {
@@ -141,19 +140,6 @@ final class SimulatedLink implements Link {
             return;
         }
         pipe.send("frame", () -> target.arrived(arrival));
-    }
-
-    private static ByteBuf bytes(OutboundFrame frame) throws IOException {
-        ByteBuf bytes = Unpooled.buffer(frame.sizeInBytes());
-        for (Part part : frame.parts()) {
-            if (part instanceof Bytes some) {
-                bytes.writeBytes(some.buffer());
-                some.buffer().release();
-            } else if (part instanceof RecordBytes records) {
-                bytes.writeBytes(records.records().toByteBuf());
-            }
-        }
-        return bytes;
     }
 
     /** Adds a frame to the trace and returns the request that it responds to; null if the frame is a request. */

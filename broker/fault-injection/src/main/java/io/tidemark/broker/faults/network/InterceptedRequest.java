@@ -190,23 +190,12 @@ public final class InterceptedRequest {
     /** Returns the content of a response to this request. */
     ApiMessage bodyOf(OutboundFrame given) {
         try {
-            MessageReader in = new MessageReader(bytesOf(given));
+            MessageReader in = new MessageReader(Unpooled.wrappedBuffer(given.toByteArray()));
             ResponseFrames.readHeader(in, apiKey, version());
             return ResponseFrames.readBody(in, apiKey, version());
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read the records of the response to " + apiKey, e);
         }
-    }
-
-    private static ByteBuf bytesOf(OutboundFrame frame) throws IOException {
-        ByteBuf all = Unpooled.buffer(frame.sizeInBytes());
-        for (OutboundFrame.Part part : frame.parts()) {
-            ByteBuf bytes = part instanceof OutboundFrame.RecordBytes records
-                    ? records.records().toByteBuf()
-                    : ((OutboundFrame.Bytes) part).buffer();
-            all.writeBytes(bytes, bytes.readerIndex(), bytes.readableBytes());
-        }
-        return all;
     }
 
     /** Sends the node's response, if there is one. */
