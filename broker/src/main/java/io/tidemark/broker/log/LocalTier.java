@@ -93,7 +93,7 @@ public final class LocalTier {
 
     /** Deletes the segments below the base offset of another one. The log start offset stays. */
     public void deleteBelow(long baseOffset) throws IOException {
-        while (segments.first().baseOffset() < baseOffset && !log.compaction().isRunning()) {
+        while (segments.firstOffset() < baseOffset && !log.compaction().isRunning()) {
             epochs.write();
             forceProducersAt(segments.endOf(segments.first(), log.logEndOffset()));
             durability.forceSegmentNames(log.directory());

@@ -76,6 +76,7 @@ class LazyLogTest {
     private static List<Object> answersOf(PartitionLog log) throws IOException {
         log.assignEpochStart(2, 0);
         log.roll(NOW);
+        log.localTier().deleteBelow(0);
         log.producers().expire(NOW, 0);
         return Arrays.asList(
                 log.sizeInBytes(),
