@@ -2,6 +2,8 @@ package io.tidemark.habits;
 
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.broker.protocol.ApiKey;
+import io.tidemark.broker.protocol.message.OffsetCommitRequest;
 import io.tidemark.settings.BackendType;
 import io.tidemark.settings.Habit;
 import java.time.Duration;
@@ -39,7 +41,7 @@ class HabitsOfApacheKafkaIT extends HabitEffects {
                         .open("another", cluster.partition(topic, 0), "aborted")
                         .abort();
             case REBALANCES -> letAnotherMemberJoin();
-            case REDELIVERY -> cluster.groups().expireMember(topic, topic);
+            case REDELIVERY -> endTheSessionDuringTheNextCommit();
             case RETRIABLE_ERRORS, MOVING_LEADERS -> {
                 cluster.leadership().move(topic, 0);
                 cluster.awaitHealthy(SOON);
@@ -50,6 +52,18 @@ class HabitsOfApacheKafkaIT extends HabitEffects {
             }
             case EMPTY_POLLS -> throw new IllegalArgumentException("The settings are the cause");
         }
+    }
+
+    /**
+     * The session must not end before the consumer has sent its commit. With the consumer protocol, a heartbeat in between
+     * would take the partitions away, and the consumer would have nothing to commit.
+     */
+    private void endTheSessionDuringTheNextCommit() {
+        cluster.requests().on(ApiKey.OFFSET_COMMIT).group(topic).intercept(message -> {
+            if (message.body() instanceof OffsetCommitRequest) {
+                cluster.groups().expireMember(topic, topic);
+            }
+        });
     }
 
     private void letAnotherMemberJoin() {
