@@ -54,7 +54,7 @@ public final class LocalTier {
 
     /** Returns all segments in order; there is at least one. A log without files returns the one that it will get. */
     public List<Segment> segments() {
-        if (segments.isEmpty()) {
+        if (!segments.hasFiles()) {
             return List.of(new Segment(0, 0, 0, segments.createdMs(), true));
         }
         return segments.byBaseOffset().values().stream()

@@ -91,7 +91,7 @@ public final class LogProducers {
 
     /** Rebuilds the state from the log after it was opened or truncated. */
     void rebuild(long logEndOffset) throws IOException {
-        if (!segments.isEmpty()) {
+        if (segments.hasFiles()) {
             snapshots.deleteAbove(logEndOffset);
             snapshots.rebuild(states, segments.byBaseOffset());
         }

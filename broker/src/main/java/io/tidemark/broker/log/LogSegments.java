@@ -42,11 +42,12 @@ final class LogSegments {
         return new LogSegments(environment, new TreeMap<>(), nowMs);
     }
 
-    boolean isEmpty() {
-        return active == null;
+    /** Returns false for a new log until {@link #createFirst}. */
+    boolean hasFiles() {
+        return active != null;
     }
 
-    /** Returns when the log was created or opened. */
+    /** Returns when the log was created or opened. A new log gives this time to its first segment. */
     long createdMs() {
         return createdMs;
     }
@@ -78,7 +79,7 @@ final class LogSegments {
 
     /** Returns the base offset of the first segment, or 0 if there is none yet. */
     long firstOffset() {
-        return isEmpty() ? 0 : segments.firstKey();
+        return hasFiles() ? segments.firstKey() : 0;
     }
 
     LogSegment active() {

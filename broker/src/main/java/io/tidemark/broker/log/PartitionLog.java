@@ -85,7 +85,7 @@ public final class PartitionLog {
 
     /** Returns false for a new log until {@link #createFiles}. */
     boolean hasFolder() {
-        return !segments.isEmpty();
+        return segments.hasFiles();
     }
 
     /** Creates the folder and the files of a new log, unless it has them. Every method that needs them calls this. */
