@@ -1,5 +1,6 @@
 package io.tidemark.broker.simulation;
 
+import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.metadata.PartitionRegistration;
 import io.tidemark.broker.replication.HostedPartition;
 import io.tidemark.broker.simulation.client.PipelinedProducer;
@@ -32,11 +33,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One simulated run of a cluster. Clients work while {@link FaultInjector} injects faults; then all faults are healed,
- * and the cluster has to recover in time. Runs with negative seeds have tiered storage.
+ * and the cluster has to recover in time. Runs with negative seeds have tiered storage. With even seeds beyond 500
+ * or -500, a log gets its files with its first record, as the logs of large topics do in the fixture.
  */
 public final class ClusterSimulation implements SimulatedNode.Listener {
     static final String PASSING_TOPIC = "passing";
     private static final int PIPELINED = 9;
+
+    /** The seeds up to this one keep their runs, because tests and {@code mutations.md} name many of them. */
+    private static final long LAST_PINNED_SEED = 500;
+
     private static final long APART = 0x7469_6465L;
     private static final long BOOT_US = 10 * World.SECOND;
     private static final long HEAL_US = 60 * World.SECOND;
@@ -88,7 +94,7 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
                 TransactionOptions.isDrawn(seed) ? TransactionOptions.draw(seed) : null,
                 GroupOptions.isDrawn(seed) ? GroupOptions.draw(seed) : null);
         fabric = new NetworkFabric(world);
-        ClusterOptions ofCluster = options.cluster(seed < 0 ? TIERED_NODES : Map.of());
+        ClusterOptions ofCluster = options.cluster(nodeConfigs(seed));
         oracle = new ClusterOracle(world, fabric.monitor(), ofCluster.voterIds());
         cluster = new SimulatedCluster(world, fabric, ofCluster, seed, this);
         oracle.watch(cluster.nodes());
@@ -144,6 +150,14 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
                 : null;
         faultInjector = new FaultInjector(
                 world, fabric, cluster, options, admin, quorumAdmin == null ? controller -> {} : quorumAdmin::change);
+    }
+
+    private static Map<String, String> nodeConfigs(long seed) {
+        Map<String, String> configs = new TreeMap<>(seed < 0 ? TIERED_NODES : Map.of());
+        if (Math.abs(seed) > LAST_PINNED_SEED && seed % 2 == 0) {
+            configs.put(BrokerConfigs.LOG_EAGER_FILES_MAX_PARTITIONS, "0");
+        }
+        return configs;
     }
 
     static String topicName(int number) {

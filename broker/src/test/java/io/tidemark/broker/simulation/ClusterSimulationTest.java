@@ -46,10 +46,19 @@ class ClusterSimulationTest {
         assertThat(outcome.report()).containsPattern("[1-9][0-9]+ remote batches");
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {502, -506})
+    void everyRuleHoldsWithLogsThatStartWithoutFiles(long seed) {
+        ClusterSimulation.Outcome outcome = new ClusterSimulation(seed).run();
+
+        assertThat(outcome.isSound()).as(outcome.report()).isTrue();
+    }
+
     @ParameterizedTest(name = "{1}")
     @CsvSource({
         "-334, a late commit for a revoked partition",
-        "-414, a lost answer with the assignment of a share member"
+        "-414, a lost answer with the assignment of a share member",
+        "-522, a lost write for a record at its delivery limit"
     })
     void whatKafkaAllowsIsNoViolation(long seed, String what) {
         ClusterSimulation.Outcome outcome = new ClusterSimulation(seed).run();

@@ -24,7 +24,7 @@ public final class SimulationRun {
     private long events;
     private long virtualMs;
     private long reportedNs = startNs;
-    private final List<String> failures = new ArrayList<>();
+    private final List<Long> failedSeeds = new ArrayList<>();
 
     private SimulationRun(long firstSeed, long count, long seconds) {
         nextSeed = new AtomicLong(firstSeed);
@@ -58,8 +58,9 @@ public final class SimulationRun {
             worker.join();
         }
         System.out.println(summary());
-        if (!failures.isEmpty()) {
-            throw new InvariantViolation(failures.size() + " runs violated an invariant; their reports are above");
+        if (!failedSeeds.isEmpty()) {
+            throw new InvariantViolation(
+                    "The seeds " + failedSeeds + " violated an invariant; their reports are above");
         }
     }
 
@@ -76,7 +77,7 @@ public final class SimulationRun {
         events += outcome.events();
         virtualMs += outcome.virtualMs();
         if (!outcome.isSound()) {
-            failures.add(outcome.report());
+            failedSeeds.add(outcome.seed());
             System.out.println(outcome.report());
         } else if (lastSeed == outcome.seed()) {
             System.out.println(outcome.report() + ", " + outcome.events() + " events, hash " + outcome.traceHash());
@@ -92,7 +93,7 @@ public final class SimulationRun {
                 Locale.ROOT,
                 "%d runs, %d failed; %d events in %.2f virtual hours, %.0f s",
                 runs,
-                failures.size(),
+                failedSeeds.size(),
                 events,
                 virtualMs / 3_600_000.0,
                 (System.nanoTime() - startNs) / 1e9);

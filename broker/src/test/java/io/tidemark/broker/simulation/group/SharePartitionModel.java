@@ -95,8 +95,9 @@ final class SharePartitionModel {
         require(newStart >= startOffset, "INV-68", "the start offset goes back to " + newStart);
         for (long offset = Math.max(startOffset, 0); startOffset >= 0 && offset < newStart; offset++) {
             Cell cell = cells.get(offset);
+            // The end of its last lock archives a record, also if the write of that state fails.
             require(
-                    cell != null && cell.isFinal(),
+                    (cell != null && cell.isFinal()) || deliveredToLimit.contains(offset),
                     "INV-77",
                     "the start offset passes offset " + offset + ", which is " + cell);
         }
