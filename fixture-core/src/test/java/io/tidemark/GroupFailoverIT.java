@@ -295,8 +295,9 @@ class GroupFailoverIT {
         return groupIds(purpose).findFirst().orElseThrow();
     }
 
+    /** A few hundred ids are too few: for some topic ids, the victim is the share coordinator of none of them. */
     private Stream<String> groupIds(String purpose) {
-        return IntStream.range(0, 200)
+        return IntStream.range(0, 10_000)
                 .mapToObj(i -> purpose + "-" + i)
                 .filter(id -> cluster.groups().coordinatorPartition(id).leader() == victim);
     }
@@ -308,23 +309,27 @@ class GroupFailoverIT {
                 .get()
                 .get("jobs")
                 .topicId();
-        FindCoordinatorRequest request = new FindCoordinatorRequest()
-                .setKeyType(SHARE)
-                .setCoordinatorKeys(
-                        groupIds("workers").map(id -> id + ":" + topicId + ":0").toList());
-        String key = await("the share coordinators")
-                .atMost(SOON)
-                .until(() -> keyOfVictim(request), Optional::isPresent)
+        return groupIds("workers")
+                .filter(id -> shareCoordinator(id + ":" + topicId + ":0") == victim)
+                .findFirst()
                 .orElseThrow();
-        return key.substring(0, key.indexOf(':'));
     }
 
-    private Optional<String> keyOfVictim(FindCoordinatorRequest request) {
-        FindCoordinatorResponse response = cluster.broker(victim).send(request).as(FindCoordinatorResponse.class);
-        return response.coordinators().stream()
-                .filter(found -> found.errorCode() == 0 && found.nodeId() == victim)
-                .map(FindCoordinatorResponse.Coordinator::key)
-                .findFirst();
+    /** The first request creates the topic of the share coordinators. */
+    private int shareCoordinator(String key) {
+        FindCoordinatorRequest request =
+                new FindCoordinatorRequest().setKeyType(SHARE).setCoordinatorKeys(List.of(key));
+        return await("the share coordinator of " + key)
+                .atMost(SOON)
+                .pollDelay(Duration.ZERO)
+                .until(
+                        () -> cluster.broker(victim)
+                                .send(request)
+                                .as(FindCoordinatorResponse.class)
+                                .coordinators()
+                                .get(0),
+                        found -> found.errorCode() == 0)
+                .nodeId();
     }
 
     private Consumer<String, String> join(String groupId, Map<String, String> settings) {
