@@ -315,7 +315,7 @@ class GroupFailoverIT {
                 .orElseThrow();
     }
 
-    /** The first request creates the topic of the share coordinators. */
+    /** Returns the id of the share coordinator for a key. Waits until the coordinators' topic has been created. */
     private int shareCoordinator(String key) {
         FindCoordinatorRequest request =
                 new FindCoordinatorRequest().setKeyType(SHARE).setCoordinatorKeys(List.of(key));

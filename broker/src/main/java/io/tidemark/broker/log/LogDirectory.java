@@ -322,7 +322,7 @@ public final class LogDirectory {
         TopicPartition partition = log.topicPartition();
         logs.remove(partition);
         checkpoints.onDeleted(partition);
-        if (!log.hasFolder()) {
+        if (!log.hasFiles()) {
             return null;
         }
         Path target = path.resolve(names.apply(0));

@@ -84,13 +84,13 @@ public final class PartitionLog {
     }
 
     /** Returns false for a new log until {@link #createFiles}. */
-    boolean hasFolder() {
+    boolean hasFiles() {
         return segments.hasFiles();
     }
 
     /** Creates the folder and the files of a new log, unless it has them. Every method that needs them calls this. */
     void createFiles() throws IOException {
-        if (!hasFolder()) {
+        if (!hasFiles()) {
             segments.createFirst(directory, topicId, config);
             epochs.storeIn(directory.resolve(LogFiles.LEADER_EPOCHS));
         }
@@ -413,7 +413,7 @@ public final class PartitionLog {
 
     /** Starts a new segment, unless the active one is empty. */
     public void roll(long nowMs) throws IOException {
-        if (hasFolder() && segments.active().sizeInBytes() > 0) {
+        if (hasFiles() && segments.active().sizeInBytes() > 0) {
             rollAt(logEndOffset, nowMs);
         }
     }
@@ -441,7 +441,7 @@ public final class PartitionLog {
         }
         Retention retention = new Retention(config, highWatermark, nowMs);
         int removed = 0;
-        while (hasFolder() && retention.isOver(segments, logStartOffset, logEndOffset)) {
+        while (hasFiles() && retention.isOver(segments, logStartOffset, logEndOffset)) {
             if (segments.count() == 1) {
                 rollAt(logEndOffset, nowMs);
             }

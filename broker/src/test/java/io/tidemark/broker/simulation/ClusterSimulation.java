@@ -40,7 +40,10 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
     static final String PASSING_TOPIC = "passing";
     private static final int PIPELINED = 9;
 
-    /** The seeds up to this one keep their runs, because tests and {@code mutations.md} name many of them. */
+    /**
+     * Logs get their files at once with the seeds up to this one, and with all odd seeds. Tests and {@code mutations.md}
+     * name such seeds, and would need others if their runs changed.
+     */
     private static final long LAST_PINNED_SEED = 500;
 
     private static final long APART = 0x7469_6465L;
