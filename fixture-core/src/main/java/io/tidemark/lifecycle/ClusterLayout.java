@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 /**
  * Assigns addresses and folders to the nodes of a cluster, and tracks the voters of its metadata quorum. The ports of
  * the first nodes are reserved before any node starts. Every port stays reserved until the cluster is closed: a stopped
- * or removed node refuses connections, no other process can take its port, and a new node with the same id gets the
+ * or removed node refuses connections, no other cluster can take its port, and a new node with the same id gets the
  * same address. Thread-safe.
  */
 final class ClusterLayout implements AutoCloseable {
@@ -259,8 +259,7 @@ final class ClusterLayout implements AutoCloseable {
             return reservation.port();
         } catch (IOException e) {
             throw new ClusterException(
-                    "Could not reserve a port on " + HOST + ": " + e
-                            + "; are all ephemeral ports or file descriptors in use?",
+                    "Could not reserve a port on " + HOST + ": " + e + "; are all ports or file descriptors in use?",
                     e);
         }
     }

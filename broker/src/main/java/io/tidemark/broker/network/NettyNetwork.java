@@ -81,7 +81,7 @@ final class NettyNetwork implements Network {
             throw new IOException(
                     "Listener " + address.listener() + " cannot bind ["
                             + (address.host().isEmpty() ? "*" : address.host()) + ":" + address.port() + "]: "
-                            + reason(bound) + ". Is another process listening there?",
+                            + reason(bound) + ". " + remedy(bound),
                     bound.cause());
         }
         track(server);
@@ -99,6 +99,13 @@ final class NettyNetwork implements Network {
     private static String reason(ChannelFuture future) {
         Throwable cause = future.cause();
         return cause == null ? "no reason given" : String.valueOf(cause.getMessage());
+    }
+
+    /** Java has one exception for all causes of a refused bind, and the text of the system may be in any language. */
+    private static String remedy(ChannelFuture bound) {
+        return reason(bound).contains("in use")
+                ? "Another process has taken the port, or another socket of this one. End it, or let it use another port"
+                : "Has another process taken the port, or is the host not an address of this machine?";
     }
 
     private ChannelSetup setup(Endpoint endpoint) {

@@ -2,22 +2,45 @@ package io.tidemark.broker.network;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
+import java.nio.channels.DatagramChannel;
 import java.nio.channels.SocketChannel;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Reserves a port for a listener that is closed and reopened, by a socket that is bound but never listens. While the
- * listener is closed, clients are refused and no other process can get the port. The listener can bind the same port
- * because both sockets set SO_REUSEADDR and only one of them listens.
+ * Reserves a TCP port for a listener that is closed and reopened, in the same way on every system.
+ *
+ * <p>No TCP socket holds the port. macOS and Windows would not let the listener bind beside it, and macOS would let
+ * clients time out instead of refusing them. Two other things keep the port free while the listener is closed:
+ *
+ * <ul>
+ *   <li>It is below the ephemeral ports, which a system gives to connections and to listeners on port 0. By default
+ *       these begin at 32768 on Linux, and at 49152 on macOS and Windows.
+ *   <li>A UDP socket with the same port number is the lock between reservations. It holds across class loaders,
+ *       processes and users, and ends with its process.
+ * </ul>
+ *
+ * <p>A program that asks for this very port can still take it. The next bind of the listener then fails and says so.
  */
 public final class PortReservation implements Closeable {
-    private final SocketChannel socket;
+    static final int FIRST_PORT = 20_000;
+    static final int PORT_COUNT = 10_000;
+
+    /**
+     * Fixed ports of services that a test may start later: RabbitMQ, CockroachDB, Redis Sentinel, MongoDB, and Kafka in
+     * common compose files.
+     */
+    private static final Set<Integer> OF_SERVICES = Set.of(25_672, 26_257, 26_379, 27_017, 29_092, 29_093, 29_094);
+
+    private final DatagramChannel lock;
     private final int port;
 
-    private PortReservation(SocketChannel socket, int port) {
-        this.socket = socket;
+    private PortReservation(DatagramChannel lock, int port) {
+        this.lock = lock;
         this.port = port;
     }
 
@@ -29,17 +52,66 @@ public final class PortReservation implements Closeable {
      * @throws IOException if the port is in use; the message names it
      */
     public static PortReservation reserve(String host, int port) throws IOException {
-        SocketChannel socket = SocketChannel.open();
+        InetAddress address = InetAddress.getByName(host);
+        if (port == 0) {
+            // A random start keeps the clients of a closed cluster from meeting the next cluster at the same address.
+            return reserveFrom(address, ThreadLocalRandom.current().nextInt(PORT_COUNT));
+        }
         try {
-            socket.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-            socket.bind(new InetSocketAddress(InetAddress.getByName(host), port));
-            return new PortReservation(socket, ((InetSocketAddress) socket.getLocalAddress()).getPort());
+            return take(new InetSocketAddress(address, port), true);
         } catch (IOException e) {
-            socket.close();
             throw new IOException(
                     "Port [" + host + ":" + port + "] is not available: " + e.getMessage()
                             + ". Is another process listening there?",
                     e);
+        }
+    }
+
+    /** Reserves the first free port at or after a position in the range, whose end leads to its beginning. */
+    static PortReservation reserveFrom(InetAddress host, int position) throws IOException {
+        BindException refusal = null;
+        for (int tried = 0; tried < PORT_COUNT; tried++) {
+            int port = FIRST_PORT + (position + tried) % PORT_COUNT;
+            try {
+                if (!OF_SERVICES.contains(port)) {
+                    return take(new InetSocketAddress(host, port), false);
+                }
+            } catch (BindException e) {
+                refusal = e;
+            }
+        }
+        throw new IOException(
+                "No port from " + FIRST_PORT + " to " + (FIRST_PORT + PORT_COUNT - 1) + " is free on ["
+                        + host.getHostAddress() + "]. Close the clusters that are no longer used",
+                refusal);
+    }
+
+    private static PortReservation take(InetSocketAddress address, boolean allowsOldConnections) throws IOException {
+        DatagramChannel lock = DatagramChannel.open();
+        try {
+            lock.bind(address);
+            // Connected to itself, the socket receives nothing.
+            lock.connect(address);
+            probe(address, allowsOldConnections);
+            return new PortReservation(lock, address.getPort());
+        } catch (IOException | RuntimeException e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    /**
+     * Fails if a TCP socket has the port.
+     *
+     * @param allowsOldConnections whether connections of an earlier listener may remain, for example in TIME_WAIT. Then
+     *     macOS also overlooks a listener on all addresses
+     */
+    private static void probe(InetSocketAddress address, boolean allowsOldConnections) throws IOException {
+        try (SocketChannel socket = SocketChannel.open()) {
+            socket.setOption(StandardSocketOptions.SO_REUSEADDR, allowsOldConnections);
+            socket.bind(address);
+            // A process that this JVM starts just now has a copy of the socket for a moment, beyond the close.
+            socket.setOption(StandardSocketOptions.SO_REUSEADDR, true);
         }
     }
 
@@ -50,6 +122,6 @@ public final class PortReservation implements Closeable {
     /** Releases the port. A listener that is bound to it keeps it. */
     @Override
     public void close() throws IOException {
-        socket.close();
+        lock.close();
     }
 }

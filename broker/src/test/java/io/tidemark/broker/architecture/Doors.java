@@ -156,6 +156,7 @@ final class Doors {
      * the disk door, and {@code BackgroundRead} is the thread of that door. {@code BusyPolling} counts cores and measures
      * how long the real loop waits. {@code FrameMemory} bounds requests by the size of the heap, and {@code NodeLog}
      * finds the node on whose thread a line is logged. {@code Threads} waits for the threads of the doors.
+     * {@code PortReservation} chooses ports, which must differ between clusters with the same seed.
      */
     private static final Map<Ban, Set<String>> DOOR_CLASSES = Map.of(
             SYSTEM_TIME,
@@ -163,7 +164,9 @@ final class Doors {
             PROCESS,
             Set.of("disk.Platform", "network.BusyPolling", "network.FrameMemory"),
             THREADS,
-            Set.of("disk.BackgroundRead", "journal.NodeLog", "time.Threads"));
+            Set.of("disk.BackgroundRead", "journal.NodeLog", "time.Threads"),
+            UNSEEDED_RANDOM,
+            Set.of("network.PortReservation"));
 
     static final List<Ban> BANS =
             List.of(SYSTEM_TIME, THREADS, FILES, SOCKETS, NETTY_TRANSPORT, PROCESS, UNSEEDED_RANDOM, NATIVE_CODE);
