@@ -1,17 +1,15 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.backend.process.JvmCommand;
+import io.tidemark.backend.process.JvmLaunch;
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +32,7 @@ final class ProcessPipeline implements Pipeline {
     private final Thread atExit = new Thread(this::destroy, "exactly-once-process-end");
 
     private @Nullable Thread supervisor;
-    private @Nullable Process process;
+    private @Nullable JvmLaunch process;
     private boolean isEnding;
     private @Nullable String failure;
 
@@ -59,37 +57,34 @@ final class ProcessPipeline implements Pipeline {
     }
 
     /** Starts the process; returns null if the pipeline is stopped or killed. */
-    private synchronized @Nullable Process begin() {
+    private synchronized @Nullable JvmLaunch begin() {
         if (isEnding) {
             return null;
         }
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        JvmCommand command = new JvmCommand(
+                mainClass,
+                Path.of("").toAbsolutePath(),
+                JvmCommand.pathsOfThisJvm(),
                 // The process runs only for seconds: the quick compiler is faster overall.
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                JvmCommand.pathsOfThisJvm().stream()
-                        .map(Path::toString)
-                        .collect(Collectors.joining(File.pathSeparator)),
-                mainClass));
-        command.addAll(arguments);
+                List.of("-XX:TieredStopAtLevel=1"),
+                mainClass,
+                arguments);
         try {
-            Process begun =
-                    new ProcessBuilder(command).redirectErrorStream(true).start();
+            JvmLaunch begun = JvmLaunch.start(command, List.of());
             process = begun;
             return begun;
         } catch (IOException e) {
-            throw new UncheckedIOException("Cannot run " + mainClass + " with " + command.get(0), e);
+            throw new UncheckedIOException("Cannot run " + mainClass + ": " + e.getMessage(), e);
         }
     }
 
-    private synchronized @Nullable Process current() {
+    private synchronized @Nullable JvmLaunch current() {
         return process;
     }
 
     private void supervise() {
         int quickEnds = 0;
-        Process running = current();
+        JvmLaunch running = current();
         while (running != null && quickEnds < MOST_QUICK_ENDS) {
             long begunNanos = System.nanoTime();
             log(running);
@@ -108,8 +103,8 @@ final class ProcessPipeline implements Pipeline {
     }
 
     /** Logs the output of the process until it has ended. */
-    private void log(Process running) {
-        try (BufferedReader lines = running.inputReader()) {
+    private void log(JvmLaunch running) {
+        try (BufferedReader lines = running.process().inputReader()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 LOG.debug("{}: {}", mainClass, line);
                 synchronized (this) {
@@ -119,12 +114,10 @@ final class ProcessPipeline implements Pipeline {
                     }
                 }
             }
-            running.waitFor();
         } catch (IOException e) {
             LOG.debug("The output of {} ends: {}", mainClass, e.toString());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
+        running.awaitExit();
     }
 
     /** @throws IllegalStateException if the program does not end */
@@ -139,18 +132,18 @@ final class ProcessPipeline implements Pipeline {
     }
 
     private void end(boolean isHard) {
-        Process ending;
+        JvmLaunch ending;
         synchronized (this) {
             isEnding = true;
             ending = process;
         }
         if (ending != null) {
             if (isHard) {
-                ending.destroyForcibly();
+                ending.process().destroyForcibly();
             } else {
-                ending.destroy();
+                ending.terminate();
             }
-            await(ending);
+            await(ending.process());
         }
         Runtime.getRuntime().removeShutdownHook(atExit);
     }
@@ -181,9 +174,9 @@ final class ProcessPipeline implements Pipeline {
 
     private synchronized void destroy() {
         isEnding = true;
-        Process ending = process;
+        JvmLaunch ending = process;
         if (ending != null) {
-            ending.destroyForcibly();
+            ending.process().destroyForcibly();
         }
     }
 }

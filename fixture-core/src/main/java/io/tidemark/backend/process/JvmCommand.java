@@ -104,18 +104,13 @@ public record JvmCommand(
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
-    /** Returns a builder of the process. It uses the same Java as this JVM. */
-    ProcessBuilder toBuilder() {
-        List<String> command = new ArrayList<>();
-        command.add(java());
-        command.addAll(options);
+    /** Returns the arguments of the {@code java} program. */
+    List<String> javaArguments() {
+        List<String> command = new ArrayList<>(options);
         command.add("-cp");
         command.add(classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
         command.add(mainClass);
         command.addAll(arguments);
-        ProcessBuilder builder =
-                new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
-        builder.environment().keySet().removeAll(JVM_VARIABLES);
-        return builder;
+        return command;
     }
 }

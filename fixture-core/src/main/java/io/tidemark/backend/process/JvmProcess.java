@@ -21,14 +21,16 @@ import java.util.function.Consumer;
 public final class JvmProcess implements NodeProcess {
     private final String name;
     private final Process process;
+    private final JvmLaunch launch;
     private final OrphanGuard guard;
     private final Consumer<String> lineListener;
     private final ProcessOutput output = new ProcessOutput();
     private final CompletableFuture<Integer> exit = new CompletableFuture<>();
 
-    private JvmProcess(String name, Process process, OrphanGuard guard, Consumer<String> lineListener) {
+    private JvmProcess(String name, JvmLaunch launch, OrphanGuard guard, Consumer<String> lineListener) {
         this.name = name;
-        this.process = process;
+        this.process = launch.process();
+        this.launch = launch;
         this.guard = guard;
         this.lineListener = lineListener;
     }
@@ -41,18 +43,19 @@ public final class JvmProcess implements NodeProcess {
      */
     public static JvmProcess start(JvmCommand command, Consumer<String> lineListener) {
         OrphanGuard guard = OrphanGuard.start();
-        Process process = null;
+        JvmLaunch launch = null;
         try {
-            process = command.toBuilder().start();
-            guard.protect(process);
+            launch = JvmLaunch.start(command, JvmCommand.JVM_VARIABLES);
+            guard.protect(launch.process());
         } catch (IOException e) {
             guard.cancel();
-            if (process != null) {
-                process.destroyForcibly();
+            if (launch != null) {
+                launch.process().destroyForcibly();
+                launch.awaitExit();
             }
             throw new UncheckedIOException("Cannot start the process of " + command.name(), e);
         }
-        JvmProcess started = new JvmProcess(command.name(), process, guard, lineListener);
+        JvmProcess started = new JvmProcess(command.name(), launch, guard, lineListener);
         // The thread also keeps the pipes to the process and to its guard reachable. The process ends with either.
         Thread reader = new Thread(started::readOutput, "output of " + command.name());
         reader.setDaemon(true);
@@ -69,7 +72,7 @@ public final class JvmProcess implements NodeProcess {
         } catch (IOException e) {
             output.add("(the output could not be read further: " + e + ")");
         } finally {
-            int code = process.onExit().join().exitValue();
+            int code = launch.awaitExit();
             guard.release();
             exit.complete(code);
         }
@@ -119,9 +122,9 @@ public final class JvmProcess implements NodeProcess {
         return output.appendTo("The process of " + name + " exited unexpectedly with code " + exit.join());
     }
 
-    /** Asks the process to exit, with SIGTERM. A JVM then runs its shutdown hooks. */
+    /** Asks the process to exit, as SIGTERM does. A JVM then runs its shutdown hooks, on Windows too. */
     public void terminate() {
-        process.destroy();
+        launch.terminate();
     }
 
     /** Kills the process with SIGKILL, also if it is paused. On return it has ended and its sockets are closed. */

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The guard is a shell that reads a pipe from this JVM. The pipe ends with this JVM, however that ends. The shell
  * starts in a few milliseconds and needs no memory worth mentioning, so each process has its own, and clusters share
- * nothing. Windows has no shell; there, a process cannot be paused and can itself notice the end of its input.
+ * nothing. Windows has no shell; there, a process cannot be paused, and its {@link ExitAgent} ends it.
  */
 final class OrphanGuard {
     private static final Logger LOG = LoggerFactory.getLogger(OrphanGuard.class);
