@@ -65,7 +65,8 @@
     <kafka.clients.version>${kafka.version}</kafka.clients.version>
     <!-- The last clients that are on transactions version 1. -->
     <old.kafka.clients.version>3.9.2</old.kafka.clients.version>
-    <netty.version>4.1.137.Final</netty.version>
+    <!-- Netty 4.1 works too, but on Java 25 its use of sun.misc.Unsafe prints warnings. -->
+    <netty.version>4.2.18.Final</netty.version>
     <slf4j.version>2.0.20</slf4j.version>
     <junit.version>5.14.4</junit.version>
     <asm.version>9.9.1</asm.version>
