@@ -346,6 +346,8 @@
           <artifactId>spotless-maven-plugin</artifactId>
           <version>3.11.0</version>
           <configuration>
+            <!-- Git normalizes line ends, so a working copy may have either kind. -->
+            <lineEndings>PRESERVE</lineEndings>
             <java>
               <includes>
                 <include>src/main/java/**/*.java</include>

@@ -1,5 +1,6 @@
 package io.tidemark.broker;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -315,7 +316,6 @@ class BrokerIT {
     @Test
     void nothingIsLeftOfAClusterThatIsGone() throws Exception {
         Set<Thread> before = new HashSet<>(Thread.getAllStackTraces().keySet());
-        long descriptors = descriptorsOf(folder);
         try (LocalCluster cluster = start(3)) {
             createTopic(cluster, 3);
             broker(cluster, 2).shutdown().get(30, SECONDS);
@@ -327,11 +327,13 @@ class BrokerIT {
                         .filteredOn(thread -> !before.contains(thread))
                         .extracting(Thread::getName)
                         .noneMatch(name -> name.startsWith("tidemark") || name.startsWith("global")));
-        assertThat(descriptorsOf(folder)).isEqualTo(descriptors);
+        assertThat(descriptorsOf(folder)).isZero();
     }
 
     private static long descriptorsOf(Path folder) throws IOException {
-        try (var entries = Files.list(Path.of("/proc/self/fd"))) {
+        Path descriptors = Path.of("/proc/self/fd");
+        assumeTrue(Files.isDirectory(descriptors), "Descriptors are counted in /proc");
+        try (var entries = Files.list(descriptors)) {
             return entries.filter(entry -> pointsInto(entry, folder)).count();
         }
     }

@@ -19,8 +19,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nothing is left of a cluster whose test JVM is killed while a broker is paused. */
@@ -48,7 +46,6 @@ public abstract class AbandonedNodesContract {
     }
 
     @Test
-    @EnabledOnOs({OS.LINUX, OS.MAC})
     void nothingIsLeftWhenAJvmIsKilledWhoseBrokerIsPaused(@TempDir Path folder) throws IOException {
         List<String> lines = new CopyOnWriteArrayList<>();
         JvmProcess test = JvmProcess.start(
@@ -139,7 +136,10 @@ public abstract class AbandonedNodesContract {
                     .brokers(2)
                     .combined(true)
                     .start();
-            cluster.broker(2).pause();
+            // Windows cannot pause a process. Its nodes must end all the same.
+            if (JvmProcess.canPause()) {
+                cluster.broker(2).pause();
+            }
             waitForever(cluster);
         }
     }

@@ -247,7 +247,7 @@ class EvidenceTest {
 
     private static String golden(String file) throws IOException {
         try (InputStream in = EvidenceTest.class.getResourceAsStream(file)) {
-            return in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            return in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
         }
     }
 }

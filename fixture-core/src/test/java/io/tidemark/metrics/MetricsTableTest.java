@@ -19,7 +19,7 @@ class MetricsTableTest {
             table.append("| `").append(metric.metricName()).append("` | ");
             table.append(metric.help(), 0, metric.help().length() - 1).append(" |\n");
         }
-        String page = Files.readString(PAGE);
+        String page = Files.readString(PAGE).replace("\r\n", "\n");
 
         assertThat(page.substring(page.indexOf(START) + START.length(), page.indexOf(END)))
                 .as("the table of metrics in %s; copy the right one there", PAGE)

@@ -20,7 +20,7 @@ class DocsBackendsTest {
 
     @Test
     void thePageHasTheSettingsThatAreAskedForIfThereAreNoJars() throws IOException {
-        String page = Files.readString(PAGE);
+        String page = Files.readString(PAGE).replace("\r\n", "\n");
         String plugin = page.substring(page.indexOf("<plugin>"), page.indexOf("</plugin>"));
 
         assertThatIllegalStateException()

@@ -95,6 +95,6 @@ class DocsBuildsTest {
     }
 
     private static String read(String file) throws IOException {
-        return Files.readString(DocsTest.ROOT.resolve(file));
+        return Files.readString(DocsTest.ROOT.resolve(file)).replace("\r\n", "\n");
     }
 }

@@ -44,14 +44,16 @@ class SamplesOnEachBackend {
 
     @Test
     void theTableHasTheReasonOfEveryAbortedSample() throws Exception {
-        String page = Files.readString(PAGE);
+        String page = Files.readString(PAGE).replace("\r\n", "\n");
         String table = page.substring(page.indexOf(START) + START.length(), page.indexOf(END));
         Map<String, String> everywhere = reasons("processes");
         everywhere.putAll(reasons("containers"));
         assertThat(everywhere.values()).as("reasons on backends of Tidemark").containsOnly("");
 
         SortedMap<String, Map<String, String>> rows = rows(table);
-        rows.keySet().retainAll(everywhere.keySet());
+        if (System.getProperty("samples.elsewhere", "*IT").equals("*IT")) {
+            rows.keySet().retainAll(everywhere.keySet());
+        }
         for (Map.Entry<String, List<String>> column : COLUMNS.entrySet()) {
             for (String backend : column.getValue()) {
                 reasons(backend).forEach((sample, reason) -> rows.computeIfAbsent(sample, name -> new HashMap<>())

@@ -130,12 +130,15 @@ class UnusedFeaturesTest {
                 .allMatch(name -> name.matches("tidemark-(broker|controller)-\\d+(-beside-\\d+)?"));
     }
 
-    /** The limit is a tenth above what was measured. Raise it only for something that every test needs. */
+    /**
+     * The limit is a tenth above what was measured. Raise it only for something that every test needs. Lambdas do not
+     * count, because each thread that races to link one defines a class for it.
+     */
     @Test
     void theNumberOfClassesDoesNotGrow() {
         assertThat(classes.stream()
-                        .filter(name -> name.startsWith("io.tidemark."))
+                        .filter(name -> name.startsWith("io.tidemark.") && !name.contains("$$Lambda"))
                         .count())
-                .isLessThan(1_950);
+                .isLessThan(1_190);
     }
 }

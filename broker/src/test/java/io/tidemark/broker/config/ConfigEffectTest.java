@@ -52,7 +52,7 @@ class ConfigEffectTest {
     void theDocsListWhatHasNoEffectAndWhatIsRefused() throws Exception {
         ConfigTables tables = new ConfigTables(definitions());
 
-        assertThat(Files.readString(PAGE))
+        assertThat(Files.readString(PAGE).replace("\r\n", "\n"))
                 .as("the tables in %s must match the definitions: copy the expected text there", PAGE)
                 .contains(tables.withoutEffect())
                 .contains(tables.refused());

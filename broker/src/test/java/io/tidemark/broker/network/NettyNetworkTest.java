@@ -1,5 +1,7 @@
 package io.tidemark.broker.network;
 
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -372,7 +374,8 @@ class NettyNetworkTest {
                 .rootCause()
                 .isInstanceOf(IOException.class);
         assertThatThrownBy(() -> onLoop(() -> host.network().listen(address(taken.port()), new Recorder())))
-                .hasMessageContaining("[127.0.0.1:" + taken.port() + "]");
+                .hasMessageContaining("[127.0.0.1:" + taken.port() + "]")
+                .hasMessageContaining("Another process has taken the port");
     }
 
     @Test
@@ -470,6 +473,7 @@ class NettyNetworkTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "counts descriptors in /proc")
     void keepsTheCountOfDescriptorsOverManyLives() throws Exception {
         liveOnce();
         long before = openDescriptors();

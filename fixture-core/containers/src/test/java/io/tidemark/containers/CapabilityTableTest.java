@@ -26,7 +26,7 @@ class CapabilityTableTest {
 
     @Test
     void theTableHasTheCapabilitiesOfEveryBackend() throws IOException {
-        String page = Files.readString(PAGE);
+        String page = Files.readString(PAGE).replace("\r\n", "\n");
 
         assertThat(page.substring(page.indexOf(START) + START.length(), page.indexOf(END)))
                 .as("the table of capabilities in %s; copy the right one there", PAGE)

@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
  * <p>An agent leaves the program's main class and its input as they are. Its jar has this class alone, so it must use
  * nothing but the JDK, and have no nested class.
  */
-public final class ExitAgent {
+final class ExitAgent {
     /** The exit code of a JVM after SIGTERM. */
     private static final int TERMINATED = 143;
 

@@ -1,5 +1,6 @@
 package io.tidemark.backend.process;
 
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -97,7 +98,7 @@ class JvmProcessTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "only /proc shows when all threads have stopped")
     void aPausedProcessDoesNothingUntilItIsResumed() throws Exception {
         Path written = Files.createFile(folder.resolve("written"));
         JvmProcess process = start(Writer.class, written.toString());
@@ -115,7 +116,7 @@ class JvmProcessTest {
     }
 
     @Test
-    @EnabledOnOs({OS.LINUX, OS.MAC})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGSTOP")
     void killsAPausedProcess() throws IOException {
         Path written = Files.createFile(folder.resolve("written"));
         JvmProcess process = start(Writer.class, written.toString());
@@ -129,7 +130,7 @@ class JvmProcessTest {
     }
 
     @Test
-    @EnabledOnOs({OS.LINUX, OS.MAC})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGSTOP")
     void aPausedProcessEndsWithTheJvmThatHasStartedIt() throws Exception {
         Path written = Files.createFile(folder.resolve("written"));
         JvmProcess parent = start(Parent.class, written.toString());

@@ -46,7 +46,7 @@ final class MutantLoader extends URLClassLoader {
      */
     static MutantLoader of(Mutation mutation, Path folder) throws IOException {
         Path source = Path.of("src/main/java/io/tidemark/broker", mutation.source() + ".java");
-        String text = Files.readString(source);
+        String text = Files.readString(source).replace("\r\n", "\n");
         for (Mutation.Edit edit : mutation.edits()) {
             int at = text.indexOf(edit.snippet());
             if (at < 0 || text.indexOf(edit.snippet(), at + 1) >= 0) {
