@@ -14,10 +14,12 @@ dependencies {
     testImplementation("org.apache.kafka:kafka-clients:4.4.0")
     testImplementation("org.junit.jupiter:junit-jupiter:5.14.4")
     testRuntimeOnly("org.junit.platform:junit-platform-launcher")
+    testRuntimeOnly("org.slf4j:slf4j-simple:2.0.20") // or your application's logger
 }
 
 tasks.test {
     useJUnitPlatform()
+    systemProperty("org.slf4j.simpleLogger.defaultLogLevel", "warn")
     testLogging {
         events("passed", "skipped", "failed")
         setExceptionFormat("full") // else Gradle prints no message of a failed assertion

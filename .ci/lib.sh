@@ -1,0 +1,66 @@
+# shellcheck shell=bash
+# Functions that the scripts of this folder share.
+
+# Programs that are installed or compiled once, and kept for later runs.
+# shellcheck disable=SC2034
+tools=${CI_TOOLS:-${XDG_CACHE_HOME:-$HOME/.cache}/tidemark-ci}
+
+fail() {
+  echo "FAILED: $*" >&2
+  exit 1
+}
+
+# need PROGRAM PACKAGE...   Installs packages of Debian or Ubuntu if the program is missing.
+need() {
+  command -v "$1" > /dev/null && return
+  if [ "$(id -u)" != 0 ] || ! command -v apt-get > /dev/null; then
+    fail "this check needs the program $1. On Debian and Ubuntu, install: ${*:2}"
+  fi
+  apt-get -qq update
+  DEBIAN_FRONTEND=noninteractive apt-get -qq -o DPkg::Lock::Timeout=300 install --no-install-recommends "${@:2}" > /dev/null
+}
+
+# from_conda FOLDER ARGUMENT...   Installs packages of conda-forge in a folder.
+from_conda() {
+  command -v micromamba > /dev/null || fail "this check needs micromamba, to install: ${*:2}"
+  micromamba create -y -q -p "$1" -c conda-forge --override-channels "${@:2}" > /dev/null
+}
+
+# block FILE LANGUAGE N   Prints the n-th block of code in that language, so that what a reader is told is what is run.
+block() {
+  awk -v fence="\`\`\`$2" -v wanted="$3" '
+    { sub(/\r$/, "") }
+    $0 == fence { block++; inside = 1; next }
+    /^```$/ { inside = 0 }
+    inside && block == wanted' "$1"
+}
+
+# jdk VERSION   Prints the folder of such a JDK: JAVA_HOME_<version>, else one of the system, else one that it installs.
+jdk() {
+  local named="JAVA_HOME_$1" installed=$tools/jdk-$1 home
+  for home in "${!named:-}" /usr/lib/jvm/*"$1"* "$HOME"/.sdkman/candidates/java/"$1"* "$installed/lib/jvm"; do
+    if [ -x "$home/bin/javac" ] && "$home/bin/javac" -version 2>&1 | grep -q "^javac $1\b"; then
+      echo "$home"
+      return
+    fi
+  done
+  from_conda "$installed" "openjdk=$1" && echo "$installed/lib/jvm"
+}
+
+# copy_sources FOLDER   Copies the checkout in the current folder, without what builds have left in it.
+copy_sources() {
+  mkdir -p "$1"
+  tar -c --exclude={.git,target,node_modules,.gradle,./build} . | tar -C "$1" -x
+}
+
+# linked_repository FOLDER   Creates a local Maven repository that links to all groups of the usual one except Tidemark's.
+linked_repository() {
+  local usual=$HOME/.m2/repository group
+  mkdir -p "$1/io"
+  for group in "$usual"/* "$usual"/io/*; do
+    case ${group#"$usual"/} in
+      io | io/tidemark | *\*) ;;
+      *) ln -s "$group" "$1/${group#"$usual"/}" ;;
+    esac
+  done
+}
