@@ -166,6 +166,7 @@
       <!-- The same samples on each backend, see .ci/backends. -->
       <id>backends</id>
       <properties>
+        <samples.elsewhere>*IT</samples.elsewhere>
         <!-- The samples for backends on which all take long. -->
         <samples.on.kafka>*IT</samples.on.kafka>
         <samples.in.containers>*IT</samples.in.containers>
@@ -205,7 +206,7 @@
                   <goal>verify</goal>
                 </goals>
                 <configuration>
-                  <test>*IT</test>
+                  <test>${samples.elsewhere}</test>
                   <reportsDirectory>${project.build.directory}/backends/processes</reportsDirectory>
                   <systemPropertyVariables>
                     <tidemark.backend>processes</tidemark.backend>
@@ -261,7 +262,7 @@
                   <goal>verify</goal>
                 </goals>
                 <configuration>
-                  <test>*IT</test>
+                  <test>${samples.elsewhere}</test>
                   <reportsDirectory>${project.build.directory}/backends/running</reportsDirectory>
                   <systemPropertyVariables>
                     <tidemark.backend>running</tidemark.backend>

@@ -1,0 +1,103 @@
+# shellcheck shell=bash
+# Runs the steps of .ci/run and .ci/full: measures them, ends at the first failure, and cleans up.
+# shellcheck source=.ci/lib.sh
+source .ci/lib.sh
+
+work=$(mktemp -d)
+times=()
+foreground=
+background=
+engine=
+
+clean_up() {
+  local group
+  for group in $foreground $background; do
+    kill -- "-$group" 2> /dev/null || true
+    wait "$group" || true
+  done
+  [ -z "$engine" ] || .ci/engine stop "$engine"
+  rm -rf "$work"
+}
+trap clean_up EXIT
+trap 'cat "$work/background.log"; fail "the step in the background, whose output is above"' USR1
+
+# Starts a command in a process group of its own, which clean_up can end.
+spawn() {
+  set -m
+  "$@" < /dev/null &
+  set +m
+}
+
+# step NAME COMMAND...
+step() {
+  printf '\n=== %(%T)T %s\n' -1 "$1"
+  spawn "${@:2}"
+  foreground=$!
+  await "$1" "$foreground"
+  foreground=
+}
+
+# await NAME PROCESS
+await() {
+  local start=$SECONDS
+  wait "$2" || fail "$1"
+  times+=("$(printf '%3d min %02d s  %s' $(((SECONDS - start) / 60)) $(((SECONDS - start) % 60)) "$1")")
+  echo "${times[-1]}"
+}
+
+# Runs a command beside the next steps, with the CPU time that they leave, so it must have no timeouts. Its failure ends the
+# step that runs then.
+in_background() {
+  spawn with_idle_priority "$@" > "$work/background.log" 2>&1
+  background=$!
+}
+
+with_idle_priority() {
+  local self=$BASHPID
+  chrt --idle --pid 0 "$self" 2> /dev/null || renice -n 19 -p "$self" > /dev/null
+  "$@" &
+  wait $! || { kill -USR1 $$ && false; }
+}
+
+# await_background NAME
+await_background() {
+  printf '\n=== %(%T)T %s\n' -1 "$1"
+  await "$1" "$background"
+  background=
+  cat "$work/background.log"
+}
+
+need_engine() {
+  docker version > /dev/null 2>&1 && return
+  engine=$(mktemp -d)
+  step "A container engine for the tests, since there is none" .ci/engine start "$engine"
+  export DOCKER_HOST=unix://$engine/docker.sock
+  # Ryuk, and the search for the address of the engine, would need images from a registry.
+  export TESTCONTAINERS_RYUK_DISABLED=true TESTCONTAINERS_HOST_OVERRIDE=localhost
+}
+
+# all_tests [PREFIX...]   Runs the README's command for the tests. On Linux, none may be skipped for what the machine lacks.
+all_tests() {
+  "$@" bash -c "$(block README.md sh 2)"
+  if find . -regextype egrep -regex '.*/(surefire|failsafe)-reports/TEST-.*\.xml' -print0 \
+    | { xargs -0 grep -H -B1 '<skipped' || true; } | cut -c1-400 | grep .; then
+    fail "tests were skipped, and CI must run all of them. Install what the reason names"
+  fi
+}
+
+# inside FOLDER COMMAND...
+inside() (
+  cd "$1" || exit
+  "${@:2}"
+)
+
+# Copies the sources to a folder, with CRLF in all text files but scripts.
+copy_with_crlf() {
+  copy_sources "$1"
+  grep -rIlZ --exclude-dir=.ci '' "$1" | xargs -0 perl -0777 -pi -e 's/\r?\n/\r\n/g unless /\A#!/'
+}
+
+report() {
+  printf '\nAll steps passed in %d min:\n' $((SECONDS / 60))
+  printf '%s\n' "${times[@]}"
+}
