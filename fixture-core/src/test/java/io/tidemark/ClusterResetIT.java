@@ -2,6 +2,7 @@ package io.tidemark;
 
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.tidemark.state.NodeState;
 import java.time.Duration;
@@ -121,7 +122,8 @@ class ClusterResetIT {
                         new ConfigResource(ConfigResource.Type.BROKER, "2"), change))
                 .all()
                 .get(20, TimeUnit.SECONDS);
-        assertThat(setConfigs(admin)).contains("log.retention.ms");
+        await("the config on the brokers").atMost(Duration.ofSeconds(20)).until(() -> setConfigs(admin)
+                .contains("log.retention.ms"));
     }
 
     private static List<String> setConfigs(Admin admin) throws Exception {

@@ -1,9 +1,9 @@
 package io.tidemark.broker;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tidemark.broker.BrokerConfig.UnknownNames;
 import io.tidemark.broker.network.PortReservation;

@@ -79,6 +79,7 @@ class ApiExamplesTest {
 
     private static boolean isInternal(Path folder) throws IOException {
         Path description = folder.resolve("package-info.java");
-        return Files.exists(description) && Files.readString(description).replace("\r\n", "\n").startsWith(INTERNAL);
+        return Files.exists(description)
+                && Files.readString(description).replace("\r\n", "\n").startsWith(INTERNAL);
     }
 }

@@ -51,7 +51,8 @@ class ClusterMutationTest {
         List<Mutation> all = new ArrayList<>(Mutations.every());
         all.addAll(Mutations.OPEN);
         for (Mutation mutation : all) {
-            String source = Files.readString(Path.of("src/main/java/io/tidemark/broker", mutation.source() + ".java")).replace("\r\n", "\n");
+            String source = Files.readString(Path.of("src/main/java/io/tidemark/broker", mutation.source() + ".java"))
+                    .replace("\r\n", "\n");
             for (Mutation.Edit edit : mutation.edits()) {
                 assertThat(source.split(java.util.regex.Pattern.quote(edit.snippet()), -1))
                         .as("the text before and after the snippet of [%s] in %s", mutation.name(), mutation.source())
