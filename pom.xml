@@ -1049,7 +1049,7 @@
                 </file>
               </newVersion>
               <parameter>
-                <!-- The API, as samples/docs/versions.md lists it. A package does not include the packages below it. -->
+                <!-- The API, as samples/docs/versions.md lists it; .ci/api adds what it reaches. A package does not include those below it. -->
                 <includeExclusively>true</includeExclusively>
                 <includes>
                   <include>io.tidemark</include>
