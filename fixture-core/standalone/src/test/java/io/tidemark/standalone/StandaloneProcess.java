@@ -57,6 +57,11 @@ final class StandaloneProcess implements AutoCloseable {
         return lines.get("bootstrap.servers");
     }
 
+    /** Returns the names and values that the program has printed until it was ready. */
+    Map<String, String> printed() {
+        return Map.copyOf(lines);
+    }
+
     /** Sends a request to the HTTP control interface. */
     HttpResponse<String> send(String httpMethod, String path) throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(lines.get("control.url") + path));

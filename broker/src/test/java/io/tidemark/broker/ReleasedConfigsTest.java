@@ -1,0 +1,44 @@
+package io.tidemark.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.broker.BrokerConfig.UnknownNames;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * The broker configs {@code tidemark.*} of commit f5ae3ab3, with the ends of their ranges. Add to the list; never remove.
+ * {@code ConfigEffectTest} checks that the broker reads each config that it knows.
+ */
+class ReleasedConfigsTest {
+    @ParameterizedTest
+    @CsvSource({
+        "tidemark.controller.quorum.early.election.enable, false, true",
+        "tidemark.group.disconnect.timeout.ms, 0, 2147483647",
+        "tidemark.log.eager.files.max.partitions, 0, 2147483647",
+        "tidemark.max.pipelined.produce.requests, 1, 5",
+        "tidemark.plugin.any.name, 1, text",
+        "tidemark.replica.fetch.in.memory.enable, false, true",
+        "tidemark.share.auto.offset.reset, earliest, latest",
+        "tidemark.socket.busy.poll.us, 0, 1000"
+    })
+    void configIsKnownAndTakesItsValues(String name, String first, String last) {
+        assertThat(with(name, first).unknownNames()).isEmpty();
+        assertThat(with(name, last).unknownNames()).isEmpty();
+    }
+
+    private static BrokerConfig with(String name, String value) {
+        return BrokerConfig.of(
+                Map.ofEntries(
+                        Map.entry("node.id", "1"),
+                        Map.entry("process.roles", "broker"),
+                        Map.entry("listeners", "PLAINTEXT://localhost:9092"),
+                        Map.entry("controller.listener.names", "CONTROLLER"),
+                        Map.entry("controller.quorum.voters", "2@localhost:9093"),
+                        Map.entry("log.dirs", Path.of("data").toAbsolutePath().toString()),
+                        Map.entry(name, value)),
+                UnknownNames.TOLERATE);
+    }
+}

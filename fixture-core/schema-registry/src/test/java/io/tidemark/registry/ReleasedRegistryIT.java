@@ -1,0 +1,78 @@
+package io.tidemark.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.Cluster;
+import io.tidemark.ClusterRecording;
+import io.tidemark.registry.format.Json;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The registry answers as commit f5ae3ab3 did, and reads the topic that it wrote. See the README beside the files. */
+@Timeout(120)
+class ReleasedRegistryIT {
+    @Test
+    void everyRouteAnswersAsInTheRelease() throws Exception {
+        try (Cluster cluster = start(Cluster.builder())) {
+            replay("writes-f5ae3ab3.txt", cluster);
+            replay("reads-f5ae3ab3.txt", cluster);
+        }
+    }
+
+    @Test
+    void storedTopicOpensWithAllItsContent() throws Exception {
+        ClusterRecording recording = ClusterRecording.read(file("schemas-f5ae3ab3.zip"));
+
+        try (Cluster cluster = recording.open(recording.length(), ReleasedRegistryIT::start)) {
+            replay("reads-f5ae3ab3.txt", cluster);
+        }
+    }
+
+    private static Cluster start(Cluster.Builder builder) {
+        return builder.service(SchemaRegistry.spec()).start();
+    }
+
+    private static void replay(String name, Cluster cluster) throws Exception {
+        Rest rest = new Rest(
+                cluster.services().find(SchemaRegistry.class).orElseThrow().url());
+        List<String> lines = Files.readAllLines(file(name));
+        assertThat(lines).isNotEmpty();
+        for (int i = 0; i < lines.size(); i += 2) {
+            String[] request = lines.get(i).split(" ", 3);
+            String[] expected = lines.get(i + 1)
+                    .strip()
+                    .replace("CLUSTER_ID", cluster.clusterId())
+                    .split(" ", 2);
+
+            Rest.Reply reply = rest.send(request[0] + " " + request[1], request.length > 2 ? request[2] : "");
+
+            String place = name + ":" + (i + 1) + " " + request[0] + " " + request[1];
+            assertThat(reply.status()).as("%s: %s", place, reply.body()).isEqualTo(Integer.parseInt(expected[0]));
+            assertContains(Json.parse(reply.body()), Json.parse(expected[1]), place + " ");
+        }
+    }
+
+    /** An object may gain fields; everything else is equal. */
+    private static void assertContains(JsonNode found, JsonNode expected, String place) {
+        if (expected.isObject() && found.isObject()) {
+            expected.properties()
+                    .forEach(field ->
+                            assertContains(found.path(field.getKey()), field.getValue(), place + "/" + field.getKey()));
+        } else if (expected.isArray() && found.isArray() && expected.size() == found.size()) {
+            for (int i = 0; i < expected.size(); i++) {
+                assertContains(found.get(i), expected.get(i), place + "/" + i);
+            }
+        } else {
+            assertThat(found.toString()).as("%s", place).isEqualTo(expected.toString());
+        }
+    }
+
+    private static Path file(String name) throws URISyntaxException {
+        return Path.of(ReleasedRegistryIT.class.getResource("/released/" + name).toURI());
+    }
+}
