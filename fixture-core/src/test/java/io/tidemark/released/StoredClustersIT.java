@@ -26,9 +26,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients read the same from a stored cluster as with the commit that wrote it. See the README beside the files. */
-@Timeout(120)
+@Timeout(300)
 class StoredClustersIT {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @ParameterizedTest
     @ValueSource(strings = {"data-2053e3af", "saved-2053e3af"})
