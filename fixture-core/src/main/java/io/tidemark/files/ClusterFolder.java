@@ -26,6 +26,9 @@ public record ClusterFolder(Path root) {
 
     private static final String TIME = "time.ms";
 
+    /** Is not copied: Windows refuses to read a locked file, and elsewhere closing it would release the lock. */
+    private static final String LOCK = ".lock";
+
     /**
      * Copies the data folders of nodes into this folder. The nodes must not run meanwhile. Files that vanish during the
      * copy are skipped: they were about to be deleted.
@@ -145,6 +148,9 @@ public record ClusterFolder(Path root) {
 
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                if (file.endsWith(LOCK)) {
+                    return FileVisitResult.CONTINUE;
+                }
                 try {
                     Files.copy(file, to.resolve(from.relativize(file).toString()));
                 } catch (NoSuchFileException e) {

@@ -62,7 +62,10 @@ public final class FutureReplicas {
     }
 
     private void deleteFolder(String name) throws IOException {
-        environment.deletions().deleteLater(List.of(putAside(directory.resolve(name))), () -> {}, 0);
+        Path folder = directory.resolve(name);
+        Path target = deletedPath(folder);
+        environment.disk().rename(folder, target);
+        environment.deletions().deleteLater(List.of(target), () -> {}, 0);
     }
 
     /** Creates a future replica, to copy a partition whose log is in another directory. */
@@ -78,10 +81,11 @@ public final class FutureReplicas {
 
     /** Cancels a move: deletes the future replica. Does nothing if there is none. */
     public void delete(TopicPartition partition) throws IOException {
-        PartitionLog future = replicas.remove(partition);
+        PartitionLog future = replicas.get(partition);
         if (future != null) {
-            Path target = putAside(future.directory());
-            future.moved(target);
+            Path target = deletedPath(future.directory());
+            future.moveTo(target);
+            replicas.remove(partition);
             environment.deletions().deleteLater(List.of(target), future::release, 0);
         }
     }
@@ -91,15 +95,14 @@ public final class FutureReplicas {
         replicas.remove(partition);
     }
 
-    /** Renames a folder to a name that the next start deletes. */
-    private Path putAside(Path folder) throws IOException {
+    /** Returns an unused path for a folder, which the next start deletes. */
+    private Path deletedPath(Path folder) throws IOException {
         Disk disk = environment.disk();
         String name = folder.getFileName().toString();
         Path target = directory.resolve(name + PartitionFolder.DELETE_SUFFIX);
         for (int attempt = 1; disk.exists(target); attempt++) {
             target = directory.resolve(name + attempt + PartitionFolder.DELETE_SUFFIX);
         }
-        disk.rename(folder, target);
         return target;
     }
 }

@@ -297,9 +297,8 @@ public final class LogDirectory {
         }
         checkpoints.onCreate(partition);
         Path folder = path.resolve(partition.toString());
-        disk.rename(future.directory(), folder);
+        future.moveTo(folder);
         disk.forceDirectory(path);
-        future.moved(folder);
         futureReplicas.remove(partition);
         logs.put(partition, future);
     }
@@ -325,13 +324,17 @@ public final class LogDirectory {
         if (!log.hasFiles()) {
             return null;
         }
-        Path target = path.resolve(names.apply(0));
-        for (int attempt = 1; disk.exists(target); attempt++) {
-            target = path.resolve(names.apply(attempt));
+        try {
+            Path target = path.resolve(names.apply(0));
+            for (int attempt = 1; disk.exists(target); attempt++) {
+                target = path.resolve(names.apply(attempt));
+            }
+            log.moveTo(target);
+            return target;
+        } catch (IOException e) {
+            release(List.of(log));
+            throw e;
         }
-        disk.rename(log.directory(), target);
-        log.moved(target);
-        return target;
     }
 
     /** Reads the checkpointed high watermarks; empty if there are none. */

@@ -68,6 +68,9 @@ final class LogSegment {
             throws IOException {
         LogSegment segment = create(disk, directory, baseOffset, LogFiles.CLEANED, config, createdMs);
         segment.resetIndexes();
+        // The cleaner's thread must not map a file, because the loop may rename the folder at any time.
+        segment.indexes.offsets().buildInMemory();
+        segment.indexes.times().buildInMemory();
         // The transaction index stays empty: compaction removes the records of aborted transactions.
         segment.indexes.restartTransactions();
         return segment;
@@ -379,8 +382,9 @@ final class LogSegment {
         return suffix.equals(asked);
     }
 
-    /** Renames the files, the log before its indexes. Open files and mappings stay valid. */
+    /** Renames the files, the log before its indexes. The segment stays usable. */
     void rename(String newSuffix) throws IOException {
+        indexes.release();
         Path directory = path.resolveSibling("");
         List<Path> before = paths();
         suffix = newSuffix;

@@ -249,10 +249,15 @@ final class LogSegments {
 
     /** Renames a segment's files to {@code .deleted}. Readers that have them open are not affected. */
     static List<Path> moveAside(Disk disk, LogSegment segment) throws IOException {
+        segment.indexes().release();
         List<Path> renamed = new ArrayList<>();
         for (Path path : segment.paths()) {
             if (disk.exists(path)) {
                 Path target = path.resolveSibling(path.getFileName() + LogFiles.DELETED);
+                // An earlier compaction may have left a segment of this name, which still has readers.
+                for (int attempt = 1; disk.exists(target); attempt++) {
+                    target = path.resolveSibling(path.getFileName() + "." + attempt + LogFiles.DELETED);
+                }
                 disk.rename(path, target);
                 renamed.add(target);
             }
@@ -279,6 +284,12 @@ final class LogSegments {
         }
         if (failure != null) {
             throw failure;
+        }
+    }
+
+    void releaseIndexes() throws IOException {
+        for (LogSegment segment : segments.values()) {
+            segment.indexes().release();
         }
     }
 

@@ -481,8 +481,10 @@ public final class PartitionLog {
         producers.pruneSnapshots();
     }
 
-    /** Adopts the new path after the folder was renamed. Open files stay open. */
-    void moved(Path newDirectory) {
+    /** Renames the folder. The log and its slices stay usable. */
+    void moveTo(Path newDirectory) throws IOException {
+        segments.releaseIndexes();
+        environment.disk().rename(directory, newDirectory);
         compaction.end();
         directory = newDirectory;
         segments.moved(newDirectory);

@@ -199,7 +199,7 @@ final class SegmentIndexes {
         }
     }
 
-    /** Closes the files without flushing. */
+    /** Closes and unmaps the files without flushing. A later access opens them again. */
     void release() throws IOException {
         offsets.release();
         times.release();

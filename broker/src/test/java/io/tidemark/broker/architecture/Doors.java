@@ -157,6 +157,7 @@ final class Doors {
      * how long the real loop waits. {@code FrameMemory} bounds requests by the size of the heap, and {@code NodeLog}
      * finds the node on whose thread a line is logged. {@code Threads} waits for the threads of the doors.
      * {@code PortReservation} chooses ports, which must differ between clusters with the same seed.
+     * {@code BusyFiles} and {@code OpenFiles} wait for real files that are in use.
      */
     private static final Map<Ban, Set<String>> DOOR_CLASSES = Map.of(
             SYSTEM_TIME,
@@ -164,7 +165,7 @@ final class Doors {
             PROCESS,
             Set.of("disk.Platform", "network.BusyPolling", "network.FrameMemory"),
             THREADS,
-            Set.of("disk.BackgroundRead", "journal.NodeLog", "time.Threads"),
+            Set.of("disk.BackgroundRead", "disk.BusyFiles", "disk.OpenFiles", "journal.NodeLog", "time.Threads"),
             UNSEEDED_RANDOM,
             Set.of("network.PortReservation"));
 

@@ -151,7 +151,7 @@ final class NodeFiles {
         new BootstrapSnapshot(disk, metadataLog())
                 .write(FeatureLevels.bootstrapRecords(config.values()), System.currentTimeMillis());
         if (isOldRelease) {
-            Files.move(
+            disk.rename(
                     SnapshotFiles.of(metadataLog(), SnapshotFiles.BOOTSTRAP),
                     metadataLog().resolveSibling(FORMER_BOOTSTRAP));
         }

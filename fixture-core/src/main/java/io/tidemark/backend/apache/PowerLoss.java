@@ -1,6 +1,7 @@
 package io.tidemark.backend.apache;
 
 import io.netty.buffer.Unpooled;
+import io.tidemark.broker.disk.BusyFiles;
 import io.tidemark.broker.disk.FileSystemDisk;
 import io.tidemark.broker.log.directory.OffsetCheckpoint;
 import io.tidemark.broker.log.directory.PartitionFolder;
@@ -65,7 +66,8 @@ final class PowerLoss {
             forced += batch.sizeInBytes();
         }
         try (FileChannel channel = FileChannel.open(segment, StandardOpenOption.WRITE)) {
-            channel.truncate(random.nextLong(forced, channel.size() + 1));
+            long size = random.nextLong(forced, channel.size() + 1);
+            BusyFiles.retry(() -> channel.truncate(size));
         }
     }
 

@@ -2,6 +2,7 @@ package io.tidemark.backend.existing;
 
 import io.netty.buffer.ByteBuf;
 import io.tidemark.backend.apache.NodeClient;
+import io.tidemark.broker.disk.BusyFiles;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.Records;
 import io.tidemark.broker.protocol.message.FetchRequest;
@@ -52,7 +53,7 @@ final class ReplicaCopy {
                 offset = next;
             }
         }
-        Files.move(copy, segment, StandardCopyOption.REPLACE_EXISTING);
+        BusyFiles.retry(() -> Files.move(copy, segment, StandardCopyOption.REPLACE_EXISTING));
     }
 
     private static ByteBuf fetch(NodeClient broker, ReplicaSnapshot replica, long offset) throws IOException {

@@ -1,5 +1,6 @@
 package io.tidemark.backend.process;
 
+import io.tidemark.broker.disk.BusyFiles;
 import io.tidemark.broker.disk.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -185,9 +186,10 @@ public final class ClassArchive {
     private void onWritten(JvmProcess process, Path written) {
         try {
             if (process.exit().join() == 0 && Files.exists(written)) {
-                Files.move(written, archive, StandardCopyOption.ATOMIC_MOVE);
-                deleteOldFiles();
+                BusyFiles.retry(() -> Files.move(written, archive, StandardCopyOption.ATOMIC_MOVE));
                 FileTree.delete(attempt);
+                // Last, because Windows refuses to delete an archive that a running node has mapped.
+                deleteOldFiles();
             } else {
                 LOG.debug("No archive of the classes of nodes was created. {}", process.describeExit());
             }
@@ -213,7 +215,7 @@ public final class ClassArchive {
                 .skip(MOST_ARCHIVES)
                 .toList();
         for (Path old : oldArchives) {
-            Files.deleteIfExists(old);
+            FileTree.delete(old);
         }
     }
 }

@@ -9,6 +9,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * The disk door of one node: all file access goes through it. Paths are absolute. Errors are {@link IOException}s whose
  * message names the operation and the path.
+ *
+ * <p>Callers keep the rules of NTFS on every system:
+ *
+ * <ul>
+ *   <li>A mapped file must not be renamed, replaced, deleted or shortened, and no folder above it may be renamed. Unmap it
+ *       first.
+ *   <li>An open file may be renamed, and so may a folder above it. The file stays usable: a disk closes its descriptor
+ *       meanwhile if necessary.
+ *   <li>A deleted or replaced file is gone also for those who have it open. Their reads and writes fail, and a force has
+ *       no effect. To keep a file for its readers, give it an unused name and delete it later.
+ *   <li>Another program may hold a file for a moment. A rename, deletion or truncation then waits, see {@link BusyFiles}.
+ * </ul>
  */
 public interface Disk {
     /** Opens a file for reading and writing, and creates it if it does not exist. */

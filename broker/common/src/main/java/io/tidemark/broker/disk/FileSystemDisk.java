@@ -7,13 +7,13 @@ import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileStore;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
@@ -84,7 +84,7 @@ public final class FileSystemDisk implements Disk {
         // a sparse one.
         try (FileChannel channel = openFiles.channel(file, READ_WRITE)) {
             if (channel.size() > sizeBytes) {
-                channel.truncate(sizeBytes);
+                BusyFiles.retry(() -> channel.truncate(sizeBytes));
             }
             return new FileSystemMappedFile(file, Mapping.of(channel, sizeBytes), forces);
         } catch (IOException e) {
@@ -161,7 +161,7 @@ public final class FileSystemDisk implements Disk {
     private void writeBesideAndRename(Path file, byte[] content, boolean force) throws IOException {
         Path beside = file.resolveSibling(file.getFileName() + BESIDE_SUFFIX);
         try {
-            Files.deleteIfExists(beside);
+            BusyFiles.retry(() -> Files.deleteIfExists(beside));
             try (FileChannel channel =
                     openFiles.channel(beside, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE))) {
                 ByteBuffer source = ByteBuffer.wrap(content);
@@ -172,7 +172,7 @@ public final class FileSystemDisk implements Disk {
                     channel.force(true);
                 }
             }
-            openFiles.rename(beside, file, () -> Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE));
+            BusyFiles.retry(() -> openFiles.rename(beside, file));
         } catch (IOException e) {
             throw failed("replace", file, e);
         }
@@ -226,7 +226,7 @@ public final class FileSystemDisk implements Disk {
     @Override
     public void rename(Path from, Path to) throws IOException {
         try {
-            openFiles.rename(from, to, () -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE));
+            BusyFiles.retry(() -> openFiles.rename(from, to));
         } catch (IOException e) {
             throw failed("rename to " + to + " what is", from, e);
         }
@@ -235,12 +235,7 @@ public final class FileSystemDisk implements Disk {
     @Override
     public void delete(Path path) throws IOException {
         try {
-            openFiles.delete(path, () -> {
-                if (!path.toFile().delete() && exists(path)) {
-                    // Throws an exception with the reason.
-                    Files.deleteIfExists(path);
-                }
-            });
+            BusyFiles.retry(() -> openFiles.delete(path));
         } catch (IOException e) {
             throw failed("delete", path, e);
         }
@@ -301,6 +296,9 @@ public final class FileSystemDisk implements Disk {
     private static String reasonOf(IOException cause) {
         if (cause instanceof NoSuchFileException) {
             return "there is no such file or folder";
+        }
+        if (cause instanceof AccessDeniedException) {
+            return "access is denied; check the permissions, and whether another program has a file open there";
         }
         String reason = cause instanceof FileSystemException system && system.getReason() != null
                 ? system.getReason()

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.WritableByteChannel;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** An open file of a {@link FileSystemDisk}. It has a descriptor while it is in use. After close, every call fails. */
@@ -99,7 +100,7 @@ final class FileSystemFile implements DiskFile {
         try {
             FileChannel channel = openFiles.acquire(handle);
             try {
-                channel.truncate(size);
+                BusyFiles.retry(() -> channel.truncate(size));
             } finally {
                 openFiles.release(handle);
             }
@@ -120,7 +121,9 @@ final class FileSystemFile implements DiskFile {
                 openFiles.release(handle);
             }
         } catch (IOException e) {
-            throw FileSystemDisk.failed("force", path, e);
+            if (!(e instanceof NoSuchFileException && openFiles.isRemoved(handle))) {
+                throw FileSystemDisk.failed("force", path, e);
+            }
         }
     }
 

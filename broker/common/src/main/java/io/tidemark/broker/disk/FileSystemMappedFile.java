@@ -55,7 +55,7 @@ final class FileSystemMappedFile implements MappedFile {
         }
         close();
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
-            channel.truncate(sizeBytes);
+            BusyFiles.retry(() -> channel.truncate(sizeBytes));
         } catch (IOException e) {
             throw FileSystemDisk.failed("truncate to " + sizeBytes + " bytes", path, e);
         }

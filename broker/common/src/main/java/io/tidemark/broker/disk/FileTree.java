@@ -1,6 +1,7 @@
 package io.tidemark.broker.disk;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -21,13 +22,13 @@ public final class FileTree extends SimpleFileVisitor<Path> {
         this.stopped = stopped;
     }
 
-    /** Deletes a folder if it exists. */
+    /** Deletes a folder if it exists. Waits briefly for {@linkplain BusyFiles files in use}. */
     public static void delete(Path folder) throws IOException {
-        delete(folder, () -> false);
+        BusyFiles.retry(() -> delete(folder, () -> false));
     }
 
     /**
-     * Deletes a folder like {@link #delete(Path)}, but can be stopped.
+     * Deletes a folder like {@link #delete(Path)}, but can be stopped, and does not wait.
      *
      * @param stopped called before each file; returns true to stop
      * @return true if the folder is deleted, false if it was stopped before
@@ -43,7 +44,15 @@ public final class FileTree extends SimpleFileVisitor<Path> {
         if (stopped.getAsBoolean()) {
             return FileVisitResult.TERMINATE;
         }
-        Files.deleteIfExists(file);
+        try {
+            Files.deleteIfExists(file);
+        } catch (AccessDeniedException e) {
+            // Windows deletes no read-only file, and a JVM makes its class archives read-only.
+            if (!attributes.isRegularFile() || !file.toFile().setWritable(true)) {
+                throw e;
+            }
+            Files.deleteIfExists(file);
+        }
         return FileVisitResult.CONTINUE;
     }
 

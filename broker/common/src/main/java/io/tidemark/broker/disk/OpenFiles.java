@@ -2,11 +2,15 @@ package io.tidemark.broker.disk;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  * The open files of one disk. Only recently used files keep a descriptor; the others are reopened when they are used.
  * So the number of partitions of a node is not bounded by the process's limit for open files.
  *
- * <p>If a file is renamed through this disk, it is reopened under its new path. A deleted or replaced file keeps its
- * descriptor until it is closed, because it cannot be reopened. So does a file in use, so that a transfer to a socket
- * is not interrupted.
+ * <p>If a file is renamed through this disk, it is reopened under its new path. NTFS neither renames a folder with
+ * an open file nor replaces an open file, so these descriptors are closed first. A file in use always keeps its
+ * descriptor: such a change waits for the read, write or transfer that is under way.
  *
  * <p>Safe from any thread: one lock guards everything, and is not held while bytes are read, written or forced.
  */
@@ -41,6 +45,9 @@ final class OpenFiles {
      */
     private final Deque<Handle> withDescriptor = new ArrayDeque<>();
 
+    /** Whether a rename or deletion waits for a file in use. No other use begins meanwhile, so that the wait ends. */
+    private boolean isDraining;
+
     /** @param maxDescriptors how many files that are not in use may keep their descriptor */
     OpenFiles(int maxDescriptors) {
         this.maxDescriptors = maxDescriptors;
@@ -54,18 +61,13 @@ final class OpenFiles {
         private int users;
         private boolean wasUsed;
         private boolean isClosed;
+        private boolean isRemoved;
 
         private Handle(Path location, Set<OpenOption> options, FileChannel channel) {
             this.location = location;
             this.options = options;
             this.channel = channel;
         }
-    }
-
-    /** A rename or deletion, during which no file is opened. */
-    @FunctionalInterface
-    interface NameChange {
-        void run() throws IOException;
     }
 
     /**
@@ -85,6 +87,7 @@ final class OpenFiles {
     }
 
     synchronized Handle open(Path file, boolean readOnly, Set<OpenOption> firstOptions) throws IOException {
+        awaitDrained();
         Handle handle = new Handle(file, readOnly ? READ : READ_WRITE, channel(file, firstOptions));
         byPath.computeIfAbsent(file.toString(), path -> new ArrayList<>(1)).add(handle);
         withDescriptor.add(handle);
@@ -92,11 +95,19 @@ final class OpenFiles {
         return handle;
     }
 
-    /** Returns the file's channel, which stays open until {@link #release}. */
+    /**
+     * Returns the file's channel, which stays open until {@link #release}.
+     *
+     * @throws NoSuchFileException if the file was deleted or replaced
+     */
     synchronized FileChannel acquire(Handle handle) throws IOException {
+        awaitDrained();
         FileChannel channel = handle.channel;
         if (handle.isClosed) {
             throw new ClosedChannelException();
+        }
+        if (handle.isRemoved) {
+            throw new NoSuchFileException(handle.location.toString());
         }
         if (channel == null) {
             channel = reopen(handle);
@@ -111,13 +122,25 @@ final class OpenFiles {
 
     synchronized void release(Handle handle) {
         handle.users--;
+        if (isDraining) {
+            notifyAll();
+        }
+    }
+
+    /** Returns whether the file was deleted or replaced through this disk. */
+    synchronized boolean isRemoved(Handle handle) {
+        return handle.isRemoved;
     }
 
     synchronized void close(Handle handle) throws IOException {
-        FileChannel channel = handle.channel;
         handle.isClosed = true;
-        handle.channel = null;
         forget(handle);
+        closeDescriptor(handle);
+    }
+
+    private void closeDescriptor(Handle handle) throws IOException {
+        FileChannel channel = handle.channel;
+        handle.channel = null;
         if (channel != null) {
             withDescriptor.remove(handle);
             channel.close();
@@ -125,16 +148,23 @@ final class OpenFiles {
     }
 
     /** Renames a file or a folder, and updates the paths of the open files in it. */
-    synchronized void rename(Path from, Path to, NameChange change) throws IOException {
-        keepDescriptors(to);
-        change.run();
+    synchronized void rename(Path from, Path to) throws IOException {
+        awaitDrained();
+        Map<String, List<Handle>> inside =
+                byPath.subMap(from + File.separator, from + Character.toString(File.separatorChar + 1));
+        List<Handle> inTheWay = handlesOf(to);
+        inside.values().forEach(inTheWay::addAll);
+        drain(inTheWay);
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        if (!from.equals(to)) {
+            onRemoved(to);
+        }
         List<Handle> moved = new ArrayList<>();
         List<Handle> file = byPath.remove(from.toString());
         if (file != null) {
             moved.addAll(file);
         }
-        String folder = from + File.separator;
-        Map<String, List<Handle>> inside = byPath.subMap(folder, from + Character.toString(File.separatorChar + 1));
+
         inside.values().forEach(moved::addAll);
         inside.clear();
         for (Handle handle : moved) {
@@ -144,25 +174,59 @@ final class OpenFiles {
         }
     }
 
-    /** Deletes a file; if it is open, it stays usable. */
-    synchronized void delete(Path file, NameChange change) throws IOException {
-        keepDescriptors(file);
-        change.run();
+    /** Deletes a file or an empty folder, if it exists. */
+    synchronized void delete(Path path) throws IOException {
+        awaitDrained();
+        drain(handlesOf(path));
+        if (!path.toFile().delete() && path.toFile().exists()) {
+            // Throws an exception with the reason.
+            Files.deleteIfExists(path);
+        }
+        onRemoved(path);
     }
 
-    /** Reopens a file if necessary and keeps its descriptor, because its name is about to be deleted or replaced. */
-    private void keepDescriptors(Path file) throws IOException {
-        List<Handle> handles = byPath.get(file.toString());
-        if (handles == null) {
-            return;
-        }
-        for (Handle handle : handles) {
-            if (handle.channel == null) {
-                reopen(handle);
-            }
-            withDescriptor.remove(handle);
+    private List<Handle> handlesOf(Path file) {
+        return new ArrayList<>(byPath.getOrDefault(file.toString(), List.of()));
+    }
+
+    private void onRemoved(Path file) {
+        for (Handle handle : handlesOf(file)) {
+            handle.isRemoved = true;
         }
         byPath.remove(file.toString());
+    }
+
+    /** Closes the descriptors of files as soon as they are not in use. */
+    private void drain(List<Handle> handles) throws IOException {
+        isDraining = true;
+        try {
+            for (Handle handle : handles) {
+                while (handle.users > 0) {
+                    wait();
+                }
+                closeDescriptor(handle);
+            }
+        } catch (InterruptedException e) {
+            throw interrupted();
+        } finally {
+            isDraining = false;
+            notifyAll();
+        }
+    }
+
+    private void awaitDrained() throws IOException {
+        try {
+            while (isDraining) {
+                wait();
+            }
+        } catch (InterruptedException e) {
+            throw interrupted();
+        }
+    }
+
+    private static IOException interrupted() {
+        Thread.currentThread().interrupt();
+        return new InterruptedIOException("interrupted while waiting for a file in use");
     }
 
     private FileChannel reopen(Handle handle) throws IOException {

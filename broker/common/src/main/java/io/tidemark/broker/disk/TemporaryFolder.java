@@ -90,7 +90,7 @@ public final class TemporaryFolder implements Closeable {
                 continue;
             } catch (IOException e) {
                 // This file system does not support locks.
-                Files.deleteIfExists(lockFile);
+                BusyFiles.retry(() -> Files.deleteIfExists(lockFile));
                 break;
             }
             // Until the new file is locked, another process may treat it as abandoned and delete it.
@@ -110,7 +110,7 @@ public final class TemporaryFolder implements Closeable {
             Files.createDirectory(path, forOwnerOnly(path));
             return new TemporaryFolder(path, lockFile, lock);
         } catch (IOException e) {
-            Files.deleteIfExists(lockFile);
+            BusyFiles.retry(() -> Files.deleteIfExists(lockFile));
             lock.close();
             throw e;
         }
@@ -149,7 +149,7 @@ public final class TemporaryFolder implements Closeable {
         try {
             FileTree.delete(path);
             if (lockFile != null) {
-                Files.deleteIfExists(lockFile);
+                BusyFiles.retry(() -> Files.deleteIfExists(lockFile));
             }
         } finally {
             if (lock != null) {

@@ -26,6 +26,9 @@ final class IndexFile {
     /** Whether the file has its greatest size. */
     private boolean isExtended;
 
+    /** Whether the entries are only on the heap so far. */
+    private boolean isInMemory;
+
     private @Nullable MappedFile mapped;
     private @Nullable ByteBuffer buffer;
 
@@ -84,7 +87,7 @@ final class IndexFile {
 
     /** Maps the file at its current length. Call this before reading entries. */
     void map() throws IOException {
-        if (mapped == null && entries > 0) {
+        if (buffer == null && entries > 0) {
             map(isExtended ? Math.max(maxEntries, entries) : entries);
         }
     }
@@ -103,18 +106,32 @@ final class IndexFile {
         buffer = file.buffer();
     }
 
+    /** Collects the entries of an empty index on the heap instead of in a mapping, until {@link #trim} writes them. */
+    void buildInMemory() {
+        isInMemory = true;
+        buffer = ByteBuffer.allocate(entryBytes);
+    }
+
     /** Adds an entry and returns the buffer at its position, for the caller to fill. */
     ByteBuffer add() throws IOException {
         ByteBuffer open = buffer;
         if (open == null || open.capacity() < (entries + 1) * entryBytes) {
-            release();
-            map(Math.max(maxEntries, entries + 1));
-            isExtended = true;
+            grow();
             open = mapping();
         }
         open.position(entries * entryBytes);
         entries++;
         return open;
+    }
+
+    private void grow() throws IOException {
+        if (isInMemory) {
+            buffer = ByteBuffer.allocate(2 * entries * entryBytes).put(mapping().clear());
+        } else {
+            release();
+            map(Math.max(maxEntries, entries + 1));
+            isExtended = true;
+        }
     }
 
     /** Removes all entries after the first {@code count}. */
@@ -132,9 +149,13 @@ final class IndexFile {
 
     /** Truncates the file to its entries and unmaps it. A later access maps it again. */
     void trim() throws IOException {
-        if (mapped != null && !mapped.path().equals(path)) {
-            // The file was renamed since it was mapped, and the mapping would truncate it under its old path.
-            release();
+        if (isInMemory) {
+            try (DiskFile open = disk.open(path)) {
+                open.write(mapping().slice(0, entries * entryBytes), 0);
+            }
+            isInMemory = false;
+            buffer = null;
+            return;
         }
         MappedFile file = mapped;
         if (file == null) {
@@ -152,17 +173,17 @@ final class IndexFile {
         file.closeAt((long) entries * entryBytes);
     }
 
-    /** Unmaps the file and leaves it as it is. */
+    /** Unmaps the file and leaves it as it is. A later access maps it again. */
     void release() throws IOException {
         MappedFile file = mapped;
-        mapped = null;
-        buffer = null;
         if (file != null) {
+            mapped = null;
+            buffer = null;
             file.close();
         }
     }
 
-    /** Adopts the new path after the file was renamed. An existing mapping can still be read and written. */
+    /** Adopts the new path after the file was released and renamed. */
     void moved(Path newPath) {
         path = newPath;
     }

@@ -54,4 +54,9 @@ public abstract sealed class SegmentIndex permits OffsetIndex, TimeIndex {
     public final void moved(Path newPath) {
         file.moved(newPath);
     }
+
+    /** Collects the entries of an empty index on the heap, until {@link #trim} writes them. */
+    public void buildInMemory() {
+        file.buildInMemory();
+    }
 }

@@ -57,6 +57,10 @@ final class FileContent {
         return ByteBuffer.wrap(live.array(), 0, size).slice();
     }
 
+    boolean isMapped() {
+        return mapped;
+    }
+
     void unmap() {
         noteMapped();
         mapped = false;

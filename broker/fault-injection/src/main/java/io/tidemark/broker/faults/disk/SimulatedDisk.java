@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Writes through a mapping are recorded when the mapping is forced or closed, or the power is lost. A file must not
  * grow by other means while it is mapped.
  *
+ * <p>A call that breaks
+ * the rules of {@link Disk} for mapped files throws an {@link IllegalStateException}, so that no caller takes it for a
+ * failure of the disk.
+ *
  * <p>Safe from any thread. Meant for logs of a few megabytes, because data that is not forced is stored twice.
  */
 public final class SimulatedDisk implements Disk {
@@ -60,6 +64,7 @@ public final class SimulatedDisk implements Disk {
         generation++;
         tree.forEachContent(content -> {
             content.locked = false;
+            content.isRemoved = false;
             content.bytes.unmap();
         });
         stop.restart();
@@ -106,6 +111,9 @@ public final class SimulatedDisk implements Disk {
         return perform("map " + sizeBytes + " bytes of", file, () -> {
             SimulatedContent content = openContent(file);
             stop.pass(new DiskOperation(Kind.MAP, file, sizeBytes, 0));
+            if (sizeBytes < content.bytes.size()) {
+                requireUnmapped(content, file, "shortened");
+            }
             ByteBuffer buffer = content.bytes.map(Math.toIntExact(sizeBytes));
             return new SimulatedMappedFile(this, file, content, buffer, generation);
         });
@@ -206,7 +214,11 @@ public final class SimulatedDisk implements Disk {
     public synchronized void rename(Path from, Path to) throws IOException {
         perform("rename to " + to + " what is", from, () -> {
             stop.pass(DiskOperation.of(Kind.RENAME, to));
+            DiskNode replaced = from.equals(to) ? null : tree.find(to);
+            requireUnmapped(tree.find(from), from, "renamed");
+            requireUnmapped(replaced, to, "replaced");
             tree.move(from, to);
+            onRemoved(replaced);
             return true;
         });
     }
@@ -214,12 +226,31 @@ public final class SimulatedDisk implements Disk {
     @Override
     public synchronized void delete(Path path) throws IOException {
         perform("delete", path, () -> {
-            if (look(path) != null) {
+            DiskNode deleted = look(path);
+            if (deleted != null) {
                 stop.pass(DiskOperation.of(Kind.DELETE, path));
+                requireUnmapped(deleted, path, "deleted");
                 tree.unlink(path);
+                onRemoved(deleted);
             }
             return true;
         });
+    }
+
+    /** Checks a file, or all files below a folder. */
+    static void requireUnmapped(@Nullable DiskNode node, Path path, String change) {
+        if (node instanceof Folder folder) {
+            folder.live.forEach((name, inner) -> requireUnmapped(inner, path.resolve(name), change));
+        } else if (node instanceof SimulatedContent content && content.bytes.isMapped()) {
+            throw new IllegalStateException(
+                    "File " + path + " is " + change + " while it is mapped, which NTFS refuses; unmap it first");
+        }
+    }
+
+    private static void onRemoved(@Nullable DiskNode node) {
+        if (node instanceof SimulatedContent content) {
+            content.isRemoved = true;
+        }
     }
 
     @Override

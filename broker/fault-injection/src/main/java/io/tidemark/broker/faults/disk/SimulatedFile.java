@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.WritableByteChannel;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** An open file of a {@link SimulatedDisk}. After close, or when its process has ended, every call fails. */
@@ -33,6 +34,9 @@ final class SimulatedFile implements DiskFile {
     private void begin(DiskOperation operation) throws IOException {
         if (closed || !disk.isOfThisProcess(generation)) {
             throw new ClosedChannelException();
+        }
+        if (content.isRemoved && operation.kind() != Kind.FORCE) {
+            throw new NoSuchFileException(path.toString());
         }
         if (operation.kind().changes() && operation.kind() != Kind.FORCE && !writable) {
             throw new java.nio.channels.NonWritableChannelException();
@@ -90,6 +94,7 @@ final class SimulatedFile implements DiskFile {
             SimulatedDisk.perform("truncate to " + size + " bytes", path, () -> {
                 begin(new DiskOperation(Kind.TRUNCATE, path, size, 0));
                 if (size < content.bytes.size()) {
+                    SimulatedDisk.requireUnmapped(content, path, "shortened");
                     content.bytes.resize(size);
                 }
                 return true;

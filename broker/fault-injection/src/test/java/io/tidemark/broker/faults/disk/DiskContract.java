@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the behaviour that all disks have in common. */
@@ -120,15 +121,39 @@ abstract class DiskContract {
     }
 
     @Test
-    void aDeletedFileStaysForWhoHasItOpen() throws IOException {
-        Path path = folder().resolve("f");
-        try (DiskFile file = disk().open(path)) {
-            file.write(bytes("a"), 0);
-            disk().delete(path);
+    void anOpenFileCanBeDeletedOrReplacedAndDoesNotHoldItsFolder() throws IOException {
+        Path from = folder().resolve("from");
+        Path to = folder().resolve("to");
+        disk().createDirectories(from);
+        try (DiskFile deleted = disk().open(from.resolve("deleted"));
+                DiskFile replaced = disk().open(from.resolve("replaced"))) {
+            disk().delete(deleted.path());
+            disk().replace(replaced.path(), new byte[] {1});
+            disk().rename(from, to);
 
-            assertThat(disk().exists(path)).isFalse();
-            assertThat(file.size()).isEqualTo(1);
+            for (DiskFile gone : List.of(deleted, replaced)) {
+                gone.force(true);
+                assertThatThrownBy(() -> gone.read(ByteBuffer.allocate(1), 0)).hasMessageContaining("no such file");
+            }
         }
+        assertThat(disk().list(to)).containsExactly(to.resolve("replaced"));
+        assertThat(disk().readAll(to.resolve("replaced"))).containsExactly(1);
+    }
+
+    @Test
+    void anUnmappedFileMovesWithItsFolderAndIsMappedAgain() throws IOException {
+        disk().createDirectories(folder().resolve("from"));
+        try (MappedFile mapped = disk().map(folder().resolve("from/index"), 4096)) {
+            mapped.buffer().putLong(0, 42);
+        }
+
+        disk().rename(folder().resolve("from"), folder().resolve("to"));
+
+        try (MappedFile mapped = disk().map(folder().resolve("to/index"), 8)) {
+            assertThat(mapped.buffer().getLong(0)).isEqualTo(42);
+        }
+        disk().delete(folder().resolve("to/index"));
+        assertThat(disk().list(folder().resolve("to"))).isEmpty();
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
@@ -103,23 +104,25 @@ class FileSystemDiskWithOneDescriptorTest extends DiskContract {
     }
 
     @Test
-    void anIdleFileThatIsReplacedOrDeletedKeepsItsContent() throws IOException {
-        try (DiskFile replaced = disk.open(folder.resolve("replaced"));
-                DiskFile deleted = disk.open(folder.resolve("deleted"));
-                DiskFile other = disk.open(folder.resolve("other"))) {
-            write(replaced, "old");
-            write(deleted, "gone");
-            write(other, "new");
+    void aFolderIsRenamedWithoutDescriptorsWhileAnotherThreadReadsInIt() throws Exception {
+        disk.createDirectories(folder.resolve("0"));
+        try (DiskFile file = disk.open(folder.resolve("0/f"))) {
+            write(file, "content");
+            FutureTask<Integer> renames = new FutureTask<>(() -> {
+                for (int i = 0; i < 200; i++) {
+                    disk.rename(folder.resolve(String.valueOf(i)), folder.resolve(String.valueOf(i + 1)));
+                }
+                return 200;
+            });
+            new Thread(renames).start();
+            do {
+                assertThat(read(file)).isEqualTo("content");
+            } while (!renames.isDone());
 
-            disk.rename(folder.resolve("other"), folder.resolve("replaced"));
-            disk.delete(folder.resolve("deleted"));
-            disk.replace(folder.resolve("replaced"), new byte[] {'x'});
+            disk.rename(folder.resolve(renames.get().toString()), folder.resolve("last"));
 
-            assertThat(read(replaced)).isEqualTo("old");
-            assertThat(read(deleted)).isEqualTo("gone");
-            assertThat(read(other)).isEqualTo("new");
+            assertThat(descriptorsInFolder()).isZero();
         }
-        assertThat(descriptorsInFolder()).isZero();
     }
 
     @Test

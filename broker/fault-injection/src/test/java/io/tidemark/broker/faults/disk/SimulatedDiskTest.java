@@ -10,8 +10,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -169,5 +171,28 @@ class SimulatedDiskTest extends DiskContract {
         disk.powerLoss(1);
 
         assertThat(disk.readAll(FOLDER.resolve("f"))).containsExactly(1, 3);
+    }
+
+    @Test
+    void refusesWhatNtfsRefusesForAMappedFile() throws IOException {
+        Path index = folder().resolve("orders-0/index");
+        disk().createDirectories(folder().resolve("orders-0"));
+        try (DiskFile open = disk().open(index);
+                MappedFile mapped = disk().map(index, 64)) {
+            List<ThrowingCallable> changes = List.of(
+                    () -> disk().rename(folder().resolve("orders-0"), folder().resolve("other")),
+                    () -> disk().rename(index, folder().resolve("other")),
+                    () -> disk().replace(index, new byte[1]),
+                    () -> disk().delete(index),
+                    () -> disk().map(index, 8),
+                    () -> open.truncate(8));
+
+            for (ThrowingCallable change : changes) {
+                assertThatThrownBy(change)
+                        .isInstanceOf(IllegalStateException.class)
+                        .hasMessageContainingAll(mapped.path().toString(), "while it is mapped");
+            }
+        }
+        assertThat(disk().size(index)).isEqualTo(64);
     }
 }
