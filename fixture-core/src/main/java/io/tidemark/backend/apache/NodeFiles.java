@@ -13,7 +13,7 @@ import io.tidemark.broker.quorum.snapshot.SnapshotFiles;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.broker.types.Uuid;
 import java.io.IOException;
-import java.io.Writer;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -112,7 +112,8 @@ final class NodeFiles {
         spec.properties().forEach((name, value) -> all.put(PluginConfigs.withoutPrefix(name), value));
         all.keySet().removeAll(FORMATTED);
         Files.createDirectories(folder);
-        try (Writer out = Files.newBufferedWriter(file)) {
+        // Kafka reads ISO-8859-1. Unlike a writer, a stream gets all other characters as escapes.
+        try (OutputStream out = Files.newOutputStream(file)) {
             all.store(out, null);
         }
         return file;
