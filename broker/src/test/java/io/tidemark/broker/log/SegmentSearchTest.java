@@ -15,6 +15,7 @@ import io.tidemark.broker.record.RecordBatchBuilder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,11 @@ class SegmentSearchTest {
         append(CompressionType.NONE, BATCHES);
         bench.restart();
         reads.bytesRead = 0;
+    }
+
+    @AfterEach
+    void unmap() {
+        bench.close();
     }
 
     private void append(CompressionType type, int batches) throws IOException {
