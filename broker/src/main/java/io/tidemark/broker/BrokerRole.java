@@ -173,7 +173,8 @@ final class BrokerRole {
         new DirectoryWatch(context, quorum.lifecycle()).start();
         this.groups = GroupCoordinatorSetup.add(context, partitions, quorum, router);
         this.transactions = TransactionCoordinatorSetup.add(context, partitions, quorum, router, groups);
-        this.topics = new TopicAutoCreation(context.values(), quorum.controllerChannel());
+        this.topics = new TopicAutoCreation(
+                context.directories().metadataDirectory().folderNames(), context.values(), quorum.controllerChannel());
         this.tiering = context.values().booleanValue(TieringConfigs.ENABLE)
                 ? TieringSetup.add(context, partitions, quorum, topics)
                 : null;

@@ -2,6 +2,7 @@ package io.tidemark.broker.controller;
 
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.ConfigValues;
+import io.tidemark.broker.types.FolderNames;
 
 /**
  * The settings of a controller.
@@ -10,8 +11,10 @@ import io.tidemark.broker.config.ConfigValues;
  * @param clusterId the cluster's id
  * @param values the node's configs
  * @param policies the operator's restrictions of topics and configs
+ * @param folderNames the limits of this node's file system, which stands for those of the brokers
  */
-public record ControllerSettings(int nodeId, String clusterId, ConfigValues values, Policies policies) {
+public record ControllerSettings(
+        int nodeId, String clusterId, ConfigValues values, Policies policies, FolderNames folderNames) {
     int defaultPartitions() {
         return values.intValue(BrokerConfigs.NUM_PARTITIONS);
     }

@@ -18,6 +18,7 @@ import io.tidemark.broker.protocol.metadata.TopicRecord;
 import io.tidemark.broker.quota.MutationQuota;
 import io.tidemark.broker.types.Uuid;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,7 @@ final class TopicCreation {
                             ErrorCode.INVALID_REQUEST, "Topic [" + topic.name() + "] is more than once in the request");
                 }
                 requireDistinctFrom(accepted, topic.name());
+                requireFolderFor(topic.name(), accepted);
                 Creation creation = decide(topic, image);
                 partitionsLeft -= creation.partitions();
                 if (partitionsLeft < 0) {
@@ -103,8 +105,16 @@ final class TopicCreation {
         }
     }
 
+    private void requireFolderFor(String name, Collection<String> others) {
+        String problem = settings.folderNames().problem(name, others);
+        if (problem != null) {
+            throw new Rejection(ErrorCode.INVALID_TOPIC_EXCEPTION, problem);
+        }
+    }
+
     private Creation decide(CreatableTopic topic, MetadataImage image) {
         TopicNames.requireCreatable(topic.name(), image.topics());
+        requireFolderFor(topic.name(), image.topics().byName().keySet());
         SortedMap<String, String> overrides = overrides(topic);
         configs.requireValidTiering(topic.name(), overrides, image);
         List<List<Integer>> assignments =

@@ -11,6 +11,7 @@ import io.tidemark.broker.log.directory.MetaProperties;
 import io.tidemark.broker.log.directory.PartitionFolder;
 import io.tidemark.broker.log.directory.PreviousShutdown;
 import io.tidemark.broker.time.Loop;
+import io.tidemark.broker.types.FolderNames;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.broker.types.Uuid;
@@ -103,6 +104,11 @@ public final class LogDirectory {
     /** Returns the online state. Report every failed operation on this directory to {@link DirectoryHealth#fail}. */
     public DirectoryHealth health() {
         return health;
+    }
+
+    /** Returns the limits that the file system puts on the names of topics. */
+    public FolderNames folderNames() {
+        return disk.folderNames(path.resolve(LOCK_FILE));
     }
 
     /** Returns the total and the free space of the volume. */

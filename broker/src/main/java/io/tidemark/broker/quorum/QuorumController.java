@@ -84,8 +84,8 @@ public final class QuorumController implements MetadataSource {
         this.loop = doors.loop();
         this.self = new ControllerRegistration(
                 settings.nodeId(), Uuid.random(random), endpoints, ControllerFeatures.supported(settings.values()));
-        ControllerSettings controllerSettings =
-                new ControllerSettings(settings.nodeId(), settings.clusterId(), settings.values(), policies);
+        ControllerSettings controllerSettings = new ControllerSettings(
+                settings.nodeId(), settings.clusterId(), settings.values(), policies, directory.folderNames());
         this.controller = new Controller(controllerSettings, random);
         this.committed = new CommittedMetadata(settings.nodeId());
         this.addresses = new QuorumAddresses(settings.voters());

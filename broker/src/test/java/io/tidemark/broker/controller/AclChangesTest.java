@@ -21,6 +21,7 @@ import io.tidemark.broker.protocol.message.DeleteAclsRequest;
 import io.tidemark.broker.protocol.message.DeleteAclsRequest.DeleteAclsFilter;
 import io.tidemark.broker.protocol.message.DeleteAclsResponse;
 import io.tidemark.broker.protocol.metadata.FeatureLevelRecord;
+import io.tidemark.broker.types.FolderNames;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -36,7 +37,8 @@ class AclChangesTest {
                 1,
                 "cluster",
                 BrokerConfigs.DEFINITION.parse(Map.of("authorizer.class.name", authorizer)),
-                Policies.NONE);
+                Policies.NONE,
+                FolderNames.UNLIMITED);
         return new AclChanges(settings, new SplittableRandom(1));
     }
 

@@ -21,6 +21,7 @@ import io.tidemark.broker.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.tidemark.broker.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
 import io.tidemark.broker.protocol.message.CreateTopicsResponse;
 import io.tidemark.broker.quota.MutationQuota;
+import io.tidemark.broker.types.FolderNames;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.broker.types.Uuid;
 import java.util.ArrayList;
@@ -51,8 +52,8 @@ final class ControllerFixture {
 
     ControllerFixture(Map<String, String> configs) {
         Map<String, String> values = new TreeMap<>(configs);
-        ControllerSettings settings =
-                new ControllerSettings(1001, CLUSTER_ID, BrokerConfigs.DEFINITION.parse(values), Policies.NONE);
+        ControllerSettings settings = new ControllerSettings(
+                1001, CLUSTER_ID, BrokerConfigs.DEFINITION.parse(values), Policies.NONE, FolderNames.UNLIMITED);
         controller = new Controller(settings, new SplittableRandom(7));
         append(controller.onLeader(new ControllerRegistration(1001, new Uuid(1, 1), List.of()), nowMs));
     }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.disk;
 
+import io.tidemark.broker.types.FolderNames;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -93,6 +94,15 @@ public interface Disk {
      */
     default @Nullable BackgroundRead readInBackground(BackgroundRead.Reads reads) {
         return null;
+    }
+
+    /**
+     * Returns the limits on the names in a folder.
+     *
+     * @param sample an existing file in that folder whose name is in lower case
+     */
+    default FolderNames folderNames(Path sample) {
+        return FolderNames.UNLIMITED;
     }
 
     /** Returns the total and the free space of the volume on which a folder is. */

@@ -1,5 +1,6 @@
 package io.tidemark.broker.disk;
 
+import io.tidemark.broker.types.FolderNames;
 import java.io.Closeable;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -246,7 +248,7 @@ public final class FileSystemDisk implements Disk {
         if (!forces && !isDirectory(directory)) {
             throw failed("force folder", directory, new NoSuchFileException(directory.toString()));
         }
-        if (!forces || java.io.File.separatorChar == '\\') {
+        if (!forces || isWindows()) {
             // Windows neither needs nor supports this.
             return;
         }
@@ -263,6 +265,12 @@ public final class FileSystemDisk implements Disk {
     }
 
     @Override
+    public FolderNames folderNames(Path sample) {
+        Path upperCase = sample.resolveSibling(sample.getFileName().toString().toUpperCase(Locale.ROOT));
+        return new FolderNames(exists(upperCase), isWindows());
+    }
+
+    @Override
     public DiskSpace space(Path directory) throws IOException {
         try {
             FileStore volume = Files.getFileStore(directory);
@@ -275,6 +283,10 @@ public final class FileSystemDisk implements Disk {
     @Override
     public PageCache pageCache() {
         return LinuxPageCache.ofThisProcess();
+    }
+
+    private static boolean isWindows() {
+        return java.io.File.separatorChar == '\\';
     }
 
     private static Path folderOf(Path file) {

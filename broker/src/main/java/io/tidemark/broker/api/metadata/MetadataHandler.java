@@ -107,6 +107,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
             short version,
             MetadataResponse response) {
         Set<Object> seen = new LinkedHashSet<>();
+        boolean creates = request.allowAutoTopicCreation() && autoCreation.isEnabled();
         Set<String> toCreate = new LinkedHashSet<>();
         for (MetadataRequestTopic topic : asked) {
             String name = topic.topicId().isZero() ? topic.name() : null;
@@ -125,9 +126,10 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
                                 .setTopicId(topic.topicId())
                                 .setErrorCode(ErrorCode.UNKNOWN_TOPIC_ID.code()));
             } else {
-                ErrorCode error = TopicNames.problem(name) == null
-                        ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION
-                        : ErrorCode.INVALID_TOPIC_EXCEPTION;
+                Set<String> existing = view.image().topics().byName().keySet();
+                boolean isValid =
+                        TopicNames.problem(name) == null && !(creates && autoCreation.takeRefusal(name, existing));
+                ErrorCode error = isValid ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.INVALID_TOPIC_EXCEPTION;
                 response.topics()
                         .add(new MetadataResponseTopic()
                                 .setName(name)
@@ -138,7 +140,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
                 }
             }
         }
-        if (request.allowAutoTopicCreation() && autoCreation.isEnabled()) {
+        if (creates) {
             autoCreation.create(toCreate);
         }
     }

@@ -13,6 +13,7 @@ import io.tidemark.broker.protocol.message.CreateTopicsResponse;
 import io.tidemark.broker.protocol.message.CreateTopicsResponse.CreatableTopicResult;
 import io.tidemark.broker.quorum.ControllerChannel;
 import io.tidemark.broker.transport.Peer;
+import io.tidemark.broker.types.FolderNames;
 import io.tidemark.broker.types.InternalTopics;
 import java.io.IOException;
 import java.util.Collection;
@@ -31,10 +32,13 @@ public final class TopicAutoCreation {
     private static final short DEFAULT = -1;
 
     private final ConfigValues values;
+    private final FolderNames folderNames;
     private final ControllerChannel channel;
     private final Set<String> underWay = new LinkedHashSet<>();
+    private final Set<String> refused = new LinkedHashSet<>();
 
-    public TopicAutoCreation(ConfigValues values, ControllerChannel channel) {
+    public TopicAutoCreation(FolderNames folderNames, ConfigValues values, ControllerChannel channel) {
+        this.folderNames = folderNames;
         this.values = values;
         this.channel = channel;
     }
@@ -43,9 +47,22 @@ public final class TopicAutoCreation {
         return values.booleanValue(BrokerConfigs.AUTO_CREATE_TOPICS_ENABLE);
     }
 
+    /**
+     * Returns true once after the controller has refused a topic that the file system cannot hold beside others. This
+     * broker does not decide alone, because it may not know yet that one of the others is deleted.
+     */
+    boolean takeRefusal(String name, Collection<String> others) {
+        return refused.remove(name) && folderNames.problem(name, others) != null;
+    }
+
     /** Starts to create the topics, except those whose creation is already in progress. The names must be valid. */
     public void create(Collection<String> names) {
-        create(names.stream().map(this::topic).toList(), TopicAutoCreation::report);
+        create(names.stream().map(this::topic).toList(), result -> {
+            report(result);
+            if (result.errorCode() == ErrorCode.INVALID_TOPIC_EXCEPTION.code()) {
+                refused.add(result.name());
+            }
+        });
     }
 
     /** Starts to create a dead-letter queue for share groups. The controller's defaults apply, as in Kafka. */

@@ -63,6 +63,7 @@ import io.tidemark.broker.share.persister.SharePersister;
 import io.tidemark.broker.share.state.ShareKey;
 import io.tidemark.broker.transport.Peer;
 import io.tidemark.broker.transport.Peers;
+import io.tidemark.broker.types.FolderNames;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.broker.types.Uuid;
 import java.io.IOException;
@@ -313,6 +314,7 @@ class GroupHandlersTest {
         }
     };
     private final TopicAutoCreation topics = new TopicAutoCreation(
+            FolderNames.UNLIMITED,
             BrokerConfigs.DEFINITION.parse(Map.of(
                     "offsets.topic.num.partitions", "4",
                     "offsets.topic.segment.bytes", "1048576",

@@ -16,6 +16,7 @@ import io.tidemark.broker.protocol.message.StreamsGroupHeartbeatResponse;
 import io.tidemark.broker.protocol.message.StreamsGroupHeartbeatResponse.Status;
 import io.tidemark.broker.quorum.ControllerChannel;
 import io.tidemark.broker.transport.Peer;
+import io.tidemark.broker.types.FolderNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,22 +31,23 @@ class StreamsTopicCreationTest {
     private final List<CreateTopicsRequest> toController = new ArrayList<>();
     private ErrorCode controllerAnswer = ErrorCode.NONE;
     private final StreamsTopicCreation creation = new StreamsTopicCreation(
-            new TopicAutoCreation(BrokerConfigs.DEFINITION.parse(Map.of()), new ControllerChannel() {
-                @Override
-                public void send(ApiMessage request, long timeoutMs, Peer.Reply reply) {
-                    toController.add((CreateTopicsRequest) request);
-                    reply.onResponse(new CreateTopicsResponse()
-                            .setTopics(List.of(new CreatableTopicResult()
-                                    .setName(CHANGELOG.name())
-                                    .setErrorCode(controllerAnswer.code())
-                                    .setErrorMessage("not now"))));
-                }
+            new TopicAutoCreation(
+                    FolderNames.UNLIMITED, BrokerConfigs.DEFINITION.parse(Map.of()), new ControllerChannel() {
+                        @Override
+                        public void send(ApiMessage request, long timeoutMs, Peer.Reply reply) {
+                            toController.add((CreateTopicsRequest) request);
+                            reply.onResponse(new CreateTopicsResponse()
+                                    .setTopics(List.of(new CreatableTopicResult()
+                                            .setName(CHANGELOG.name())
+                                            .setErrorCode(controllerAnswer.code())
+                                            .setErrorMessage("not now"))));
+                        }
 
-                @Override
-                public void send(ApiMessage request, short version, long timeoutMs, Peer.Reply reply) {
-                    send(request, timeoutMs, reply);
-                }
-            }),
+                        @Override
+                        public void send(ApiMessage request, short version, long timeoutMs, Peer.Reply reply) {
+                            send(request, timeoutMs, reply);
+                        }
+                    }),
             time);
 
     /** Handles a heartbeat that has found the changelog missing, and returns what the member is told. */

@@ -16,6 +16,7 @@ import io.tidemark.broker.protocol.message.MetadataResponse.MetadataResponsePart
 import io.tidemark.broker.protocol.message.MetadataResponse.MetadataResponseTopic;
 import io.tidemark.broker.quorum.ControllerChannel;
 import io.tidemark.broker.transport.Peer;
+import io.tidemark.broker.types.FolderNames;
 import io.tidemark.broker.types.Uuid;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,7 @@ class MetadataHandlerTest {
         return new MetadataHandler(
                 "c1uster",
                 new TestMetadata(),
-                new TopicAutoCreation(BrokerConfigs.DEFINITION.parse(configs), channel),
+                new TopicAutoCreation(FolderNames.UNLIMITED, BrokerConfigs.DEFINITION.parse(configs), channel),
                 new SplittableRandom(1));
     }
 

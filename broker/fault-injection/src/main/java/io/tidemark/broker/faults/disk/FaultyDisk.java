@@ -8,6 +8,7 @@ import io.tidemark.broker.disk.FileSystemDisk;
 import io.tidemark.broker.disk.MappedFile;
 import io.tidemark.broker.disk.PageCache;
 import io.tidemark.broker.faults.disk.DiskOperation.Kind;
+import io.tidemark.broker.types.FolderNames;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -189,6 +190,11 @@ public final class FaultyDisk implements Disk {
     @Override
     public @Nullable BackgroundRead readInBackground(BackgroundRead.Reads reads) {
         return faults.isActive() ? null : under.readInBackground(reads);
+    }
+
+    @Override
+    public FolderNames folderNames(Path sample) {
+        return under.folderNames(sample);
     }
 
     @Override

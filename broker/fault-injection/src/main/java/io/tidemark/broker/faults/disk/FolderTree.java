@@ -113,6 +113,24 @@ final class FolderTree<C extends Content> {
         unforced.removeIf(change -> change.touches(folder));
     }
 
+    /**
+     * Forces the parent of a new folder if a name that differs only in case was renamed there. A power loss must not
+     * leave both names, because the file system may take them for one.
+     */
+    void forceOtherSpellings(Path path) throws IOException {
+        Folder parent = parentOf(path);
+        String name = nameOf(path);
+        for (FolderChange change : unforced) {
+            if (change instanceof FolderChange.Move move
+                    && move.touches(parent)
+                    && move.name().equalsIgnoreCase(name)
+                    && !move.name().equals(name)) {
+                force(parent);
+                return;
+            }
+        }
+    }
+
     /** Makes all names durable. */
     void forceAll() {
         unforced.forEach(FolderChange::makeDurable);

@@ -7,6 +7,7 @@ import io.tidemark.broker.disk.DiskSpace;
 import io.tidemark.broker.disk.MappedFile;
 import io.tidemark.broker.disk.PageCache;
 import io.tidemark.broker.faults.disk.DiskNode.Folder;
+import io.tidemark.broker.types.FolderNames;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -194,6 +195,7 @@ public final class PowerLossDisk implements Disk {
             }
             under.createDirectories(directory);
             if (tree.find(directory) == null) {
+                tree.forceOtherSpellings(directory);
                 tree.link(directory, new Folder());
                 boundNames();
             }
@@ -273,6 +275,11 @@ public final class PowerLossDisk implements Disk {
     @Override
     public @Nullable BackgroundRead readInBackground(BackgroundRead.Reads reads) {
         return under.readInBackground(reads);
+    }
+
+    @Override
+    public FolderNames folderNames(Path sample) {
+        return under.folderNames(sample);
     }
 
     @Override

@@ -107,6 +107,20 @@ class PowerLossDiskTest extends DiskContract {
     }
 
     @Test
+    void aPowerLossNeverLeavesTwoFoldersThatDifferOnlyInCase() throws IOException {
+        Set<String> fates = fates(
+                () -> {
+                    disk.createDirectories(folder.resolve("orders-0"));
+                    disk.forceDirectory(folder);
+                    disk.rename(folder.resolve("orders-0"), folder.resolve("x"));
+                    disk.createDirectories(folder.resolve("Orders-0"));
+                },
+                this::names);
+
+        assertThat(fates).containsExactlyInAnyOrder("[x]", "[Orders-0, x]");
+    }
+
+    @Test
     void whatWasNotForcedIsLostWholeOrInPartOrNotAtAll() throws IOException {
         Set<String> fates = fates(() -> write("f", 4, 1), () -> content("f"));
 
