@@ -76,13 +76,16 @@ public final class ClusterGroups {
      */
     public int expireDisconnectedMembers() {
         Readiness.awaitNothing(
+                cluster.members(),
                 this::coordinatorsNotReady,
                 "Not every group coordinator is available",
                 cluster.members().timeoutMs());
         try {
-            Readiness.awaitNothing(this::disconnected, "Members of groups are not connected", RECONNECT_MS);
+            Readiness.awaitNothing(
+                    cluster.members(), this::disconnected, "Members of groups are not connected", RECONNECT_MS);
             return 0;
         } catch (ClusterException e) {
+            cluster.requireNoHalt();
             List<Disconnected> gone = disconnected();
             gone.forEach(members -> remove(members.group(), members.members()));
             return gone.stream().mapToInt(members -> members.members().size()).sum();

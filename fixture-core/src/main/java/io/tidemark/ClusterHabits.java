@@ -121,6 +121,7 @@ public final class ClusterHabits implements AutoCloseable {
                 .send(new CallApi(new WriteTxnMarkersRequest().setMarkers(List.of(abort))));
         PartitionHandle now = cluster.partition(partition.topic(), partition.partition());
         Readiness.awaitNothing(
+                cluster.members(),
                 () -> replicated.isDone()
                                 || !now.snapshot().logEndOffset(leader).equals(partition.logEndOffset(leader))
                         ? List.of()

@@ -145,7 +145,7 @@ public final class ClusterLinks {
                 .map(scope -> faults.hold(scope, (from, to, purpose) -> cluster.faultLog()
                         .onTriggered(which, "link " + named(from) + " -> " + named(to), purpose)))
                 .toList();
-        LinkFault fault = new LinkFault(name, holds, times -> cluster.faultLog()
+        LinkFault fault = new LinkFault(name, holds, cluster.members(), times -> cluster.faultLog()
                 .add("links", "healed " + name + ", triggered " + times + (times == 1 ? " time" : " times")));
         cluster.faultLog().add("links", name);
         cluster.faultLog().standing(fault, fault::isHealed, fault::triggerCount);

@@ -4,7 +4,7 @@ import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.MetadataReport.Topic;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.errors.ClusterException;
-import io.tidemark.node.ClusterView;
+import io.tidemark.node.ClusterNodes;
 import io.tidemark.node.Node;
 import io.tidemark.node.Readiness;
 import io.tidemark.requests.ExactRequest;
@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,11 +33,11 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterNode {
     private final Node node;
     /** Supplies the current state of all nodes. */
-    private final Supplier<ClusterView> view;
+    private final ClusterNodes nodes;
 
-    ClusterNode(Node node, Supplier<ClusterView> view) {
+    ClusterNode(Node node, ClusterNodes nodes) {
         this.node = node;
-        this.view = view;
+        this.nodes = nodes;
     }
 
     public int id() {
@@ -92,7 +91,7 @@ public final class ClusterNode {
      * }</pre>
      */
     public NodeStatus snapshot() {
-        return view.get().node(id());
+        return nodes.view().node(id());
     }
 
     /**
@@ -102,7 +101,8 @@ public final class ClusterNode {
      */
     public void awaitReady(Duration timeout) {
         Readiness.awaitNothing(
-                () -> Readiness.missingOf(view.get(), id(), isBroker()),
+                nodes,
+                () -> Readiness.missingOf(nodes.view(), id(), isBroker()),
                 "The " + this + " is not ready",
                 timeout.toMillis());
     }
@@ -114,6 +114,7 @@ public final class ClusterNode {
      */
     public void awaitMetadata(long offset, Duration timeout) {
         Readiness.awaitNothing(
+                nodes,
                 () -> {
                     NodeStatus now = snapshot();
                     return now.metadataOffset().orElse(-1) >= offset ? List.of() : List.of("it is " + now);
@@ -160,7 +161,7 @@ public final class ClusterNode {
     }
 
     private RequestAnswer send(ExactRequest request) {
-        MetadataReport metadata = view.get().metadata();
+        MetadataReport metadata = nodes.view().metadata();
         try {
             return request.withTopicIds(name -> {
                         Topic topic = metadata == null ? null : metadata.topic(name);
@@ -227,7 +228,7 @@ public final class ClusterNode {
      * up with the metadata.
      */
     public void restart() {
-        node.restart();
+        node.restart(isBroker() ? nodes::requireNoHaltOfQuorum : () -> {});
     }
 
     /** Pauses the node and leaves its sockets open, as SIGSTOP does. */

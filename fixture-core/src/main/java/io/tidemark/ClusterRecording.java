@@ -168,6 +168,7 @@ public final class ClusterRecording {
     private static Cluster ready(Cluster cluster, RecordedInstant instant) {
         try {
             Readiness.awaitNothing(
+                    cluster.members(),
                     () -> cluster.partitions().stream()
                             .filter(partition -> partition.highWatermark().orElse(-1)
                                     < instant.endOffsets().getOrDefault(partition.name(), 0L))

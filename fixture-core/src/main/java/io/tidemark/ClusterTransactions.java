@@ -172,6 +172,7 @@ public final class ClusterTransactions {
         cluster.faultLog().add("transactional id " + transactionalId, "expired on purpose");
         cluster.clock().advance(before.timeout().plusSeconds(1));
         Readiness.awaitNothing(
+                cluster.members(),
                 () -> {
                     String state =
                             cluster.transaction(transactionalId).snapshot().state();

@@ -175,6 +175,7 @@ public final class GroupHandle {
      */
     public void awaitStable(int members, Duration timeout) {
         Readiness.awaitNothing(
+                cluster.members(),
                 () -> missing(group -> group.state().equals(GroupState.STABLE)
                         && group.members().size() == members),
                 "Group " + groupId + " is not stable with " + members + " members",
@@ -196,6 +197,7 @@ public final class GroupHandle {
     public void awaitAssigned(String topic, Duration timeout) {
         List<PartitionHandle> partitions = cluster.topic(topic).partitions();
         Readiness.awaitNothing(
+                cluster.members(),
                 () -> missing(group -> group.state().equals(GroupState.STABLE) && isAssigned(group, partitions)),
                 "Not every partition of " + topic + " is assigned to a member of group " + groupId,
                 timeout.toMillis());
@@ -209,6 +211,7 @@ public final class GroupHandle {
     public void awaitCommitted(String topic, int partition, long offset, Duration timeout) {
         String name = topic + "-" + partition;
         Readiness.awaitNothing(
+                cluster.members(),
                 () -> missing(
                         group -> Objects.requireNonNullElse(group.committed().get(name), -1L) >= offset),
                 "Group " + groupId + " has not committed " + offset + " of " + name,

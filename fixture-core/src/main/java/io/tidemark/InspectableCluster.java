@@ -119,7 +119,7 @@ public abstract sealed class InspectableCluster permits Cluster {
     }
 
     ClusterNode handleOf(Node node) {
-        return new ClusterNode(node, this::view);
+        return new ClusterNode(node, members());
     }
 
     private List<ClusterNode> handlesOf(List<Node> nodes) {
@@ -277,7 +277,7 @@ public abstract sealed class InspectableCluster permits Cluster {
      * @throws ClusterException if a node has not done so in time; the message names it
      */
     public void awaitMetadata(long offset, Duration timeout) {
-        Readiness.awaitMetadata(this::view, offset, timeout.toMillis());
+        Readiness.awaitMetadata(members(), offset, timeout.toMillis());
     }
 
     /**
@@ -288,7 +288,7 @@ public abstract sealed class InspectableCluster permits Cluster {
      * @throws ClusterException if a partition is still under-replicated when the time is up; the message shows it
      */
     public void awaitNoUnderReplicated(Duration timeout) {
-        Readiness.awaitNoUnderReplicated(this::snapshot, timeout.toMillis());
+        Readiness.awaitNoUnderReplicated(members(), this::snapshot, timeout.toMillis());
     }
 
     /**
@@ -318,7 +318,17 @@ public abstract sealed class InspectableCluster permits Cluster {
      * @throws ClusterException if this does not happen in time; the message says what is missing
      */
     public void awaitHealthy(Duration timeout) {
-        Readiness.await(this::view, members().brokerIds(), view().allTopics(), timeout.toMillis());
+        Readiness.await(members(), members().brokerIds(), view().allTopics(), timeout.toMillis());
+    }
+
+    /**
+     * Fails if a node has halted by itself, and not after a {@linkplain NodeDisk disk fault}. The waiting calls of the
+     * fixture check this; a test can do so in a loop of its own.
+     *
+     * @throws ClusterException with the node's reason
+     */
+    public void requireNoHalt() {
+        members().requireNoHalt();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.tidemark;
 
+import io.tidemark.backend.HaltCheck;
 import io.tidemark.control.LinkHolds;
 import java.time.Duration;
 import java.util.List;
@@ -22,11 +23,13 @@ public final class LinkFault implements AutoCloseable {
 
     private final String name;
     private final List<LinkHolds.Hold> holds;
+    private final HaltCheck halts;
     private final LongConsumer onHeal;
     private final AtomicBoolean healed = new AtomicBoolean();
 
     /** @param onHeal called once, at the first heal, with the number of times the fault was triggered */
-    LinkFault(String name, List<LinkHolds.Hold> holds, LongConsumer onHeal) {
+    LinkFault(String name, List<LinkHolds.Hold> holds, HaltCheck halts, LongConsumer onHeal) {
+        this.halts = halts;
         this.name = name;
         this.holds = holds;
         this.onHeal = onHeal;
@@ -48,6 +51,7 @@ public final class LinkFault implements AutoCloseable {
     public LinkFault awaitTriggered(Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (triggerCount() == 0) {
+            halts.requireNoHalt();
             if (System.nanoTime() > deadline) {
                 throw new AssertionError("Fault [" + name + "] held back nothing within " + timeout
                         + ". Is anything sent over the links that it covers?");

@@ -212,6 +212,7 @@ public final class PartitionHandle {
     public void awaitIsr(Duration timeout, int... brokerIds) {
         List<Integer> wanted = Arrays.stream(brokerIds).sorted().boxed().toList();
         Readiness.awaitNothing(
+                cluster.members(),
                 () -> snapshotIfPresent()
                         .map(state -> state.isr().equals(wanted) ? List.<String>of() : List.of("it is " + state))
                         .orElse(List.of("the partition itself")),

@@ -103,6 +103,7 @@ public final class PartitionTiers {
 
     private void await(String failure, long copyBelow, long evictBelow, Predicate<TierState> isDone) {
         Readiness.awaitNothing(
+                nodes,
                 () -> move(copyBelow, evictBelow)
                         .map(state -> isDone.test(state)
                                 ? List.<String>of()

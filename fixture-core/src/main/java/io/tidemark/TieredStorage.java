@@ -94,7 +94,7 @@ public final class TieredStorage implements FaultyService<TieredStorage.Faults> 
         if (error != ErrorCode.NONE && error != ErrorCode.TOPIC_ALREADY_EXISTS) {
             throw new ClusterException("Could not " + task + ": " + error + ": " + result.errorMessage());
         }
-        Readiness.await(nodes::view, nodes.brokerIds(), List.of(topic.name()), nodes.timeoutMs());
+        Readiness.await(nodes, nodes.brokerIds(), List.of(topic.name()), nodes.timeoutMs());
     }
 
     /** Does nothing: the brokers close their stores. */

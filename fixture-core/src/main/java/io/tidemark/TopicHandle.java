@@ -118,6 +118,7 @@ public final class TopicHandle {
         MissingName itself =
                 new MissingName("the topic itself", name, () -> new KnownNames("topics", cluster.topics()));
         Readiness.awaitNothing(
+                cluster.members(),
                 () -> exists() ? Readiness.missing(cluster.view(), running, List.of(name)) : List.of(itself),
                 "Topic " + name + " is not settled",
                 timeout.toMillis());

@@ -51,7 +51,11 @@ final class Eventually {
                         if (look.state() != null) {
                             seen.set(look.state());
                         }
-                        return !(look.verdict() instanceof NotYet);
+                        if (look.verdict() instanceof NotYet) {
+                            subject.cluster().requireNoHalt();
+                            return false;
+                        }
+                        return true;
                     });
         } catch (ConditionTimeoutException e) {
             // The result of the last check says more than the exception.

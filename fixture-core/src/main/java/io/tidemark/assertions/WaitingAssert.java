@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Base class of all assertions on a cluster. An assertion checks the current state once. After {@link #eventually()} it
  * is repeated until it holds, the time is up, or it can no longer become true: the cluster is closed, the topic is
  * deleted, or a value that only rises is already higher than expected. A stopped node does not end the wait, because a
- * test may restart it.
+ * test may restart it. One that has {@linkplain io.tidemark.Cluster#requireNoHalt() halted by itself} does.
  *
  * <pre>{@code
  * assertThat(cluster.partition("orders", 0)).eventually().hasHighWatermark(3);                      // 20 s at most

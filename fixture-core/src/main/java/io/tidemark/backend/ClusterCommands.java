@@ -22,6 +22,7 @@ public final class ClusterCommands {
     private static final int EVERY_NODE = -1;
 
     private final Backend backend;
+    private volatile HaltCheck halts = () -> {};
     /** The latest run of each node, by its id. */
     private final Map<Integer, BackendNode> nodes = new ConcurrentHashMap<>();
     /** The commands that later nodes get too, in the order in which they were first sent. */
@@ -125,5 +126,14 @@ public final class ClusterCommands {
                 node.send(new NoticeCrash(nodeId));
             }
         });
+    }
+
+    /** Sets the check of the nodes, for those who wait for the effect of a command. */
+    public void watchHalts(HaltCheck check) {
+        halts = check;
+    }
+
+    public HaltCheck halts() {
+        return halts;
     }
 }

@@ -61,7 +61,7 @@ final class InProcessNode implements BackendNode, ControlledNode {
         broker.termination().whenComplete((ended, fault) -> {
             end();
             if (fault != null) {
-                listener.onEvent(new NodeFailed());
+                listener.onEvent(new NodeFailed(String.valueOf(broker.fault())));
             }
         });
     }

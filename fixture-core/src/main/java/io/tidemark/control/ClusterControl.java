@@ -4,8 +4,10 @@ import io.tidemark.backend.Backend;
 import io.tidemark.backend.BackendNode;
 import io.tidemark.backend.Capability;
 import io.tidemark.backend.ClusterCommands;
+import io.tidemark.backend.HaltCheck;
 import io.tidemark.backend.NodeSpec;
 import io.tidemark.broker.faults.control.FaultCommand.SkewClock;
+import io.tidemark.broker.faults.disk.DiskFaults;
 import io.tidemark.broker.faults.event.NodeEvent;
 import io.tidemark.broker.faults.event.NodeEvent.DiskFaultTriggered;
 import io.tidemark.broker.faults.event.NodeEvent.Journaled;
@@ -47,6 +49,8 @@ public final class ClusterControl {
     private final LinkHolds links;
     private final RequestFaultRegistry requestFaults;
     private final Map<Integer, DiskControl> disks = new ConcurrentHashMap<>();
+    /** The nodes for which a disk fault has made an operation fail since their last start. */
+    private final Set<Integer> withFailedDisk = ConcurrentHashMap.newKeySet();
     /** Reachable from every running node, because its listener references this object. */
     private final List<Object> keptReachable = new CopyOnWriteArrayList<>();
 
@@ -79,6 +83,20 @@ public final class ClusterControl {
         keptReachable.add(resource);
     }
 
+    /** Sets the check that ends the waits for this cluster. */
+    public void watchHalts(HaltCheck check) {
+        commands.watchHalts(check);
+    }
+
+    public HaltCheck halts() {
+        return commands.halts();
+    }
+
+    /** Returns whether a disk fault has made an operation of a node fail since its last start. */
+    public boolean hasFailedDisk(int nodeId) {
+        return withFailedDisk.contains(nodeId);
+    }
+
     /** Creates a node without starting it. This is called again for each restart. */
     public BackendNode create(NodeSpec spec) {
         if (capabilities().contains(Capability.CUT_LINKS)) {
@@ -86,6 +104,7 @@ public final class ClusterControl {
         }
         requestFaults.forgetHeldRequests(spec.nodeId());
         journal.forgetConnections(spec.nodeId());
+        withFailedDisk.remove(spec.nodeId());
         return commands.create(spec, new Reports(spec.nodeId()));
     }
 
@@ -194,6 +213,9 @@ public final class ClusterControl {
             } else if (event instanceof LinkFaultTriggered triggered) {
                 links.onTriggered(triggered);
             } else if (event instanceof DiskFaultTriggered triggered) {
+                if (!triggered.how().startsWith(DiskFaults.DELAY)) {
+                    withFailedDisk.add(nodeId);
+                }
                 disk(nodeId).onTriggered(triggered);
             } else if (event instanceof NodeFailed) {
                 reportCrash(nodeId);

@@ -35,6 +35,7 @@ public record TierInspection(Node broker, TopicPartition partition) {
         NavigableMap<Long, RecordBatch> batches = new TreeMap<>();
         ReplicaFiles.forEachBatch(broker.recordsOf(partition), batch -> batches.put(batch.baseOffset(), batch));
         Readiness.awaitNothing(
+                broker::requireNoHalt,
                 () -> addRemote(batches),
                 "The records of " + partition + " on " + broker + " are not complete",
                 broker.timeout().toMillis());

@@ -92,6 +92,7 @@ public final class AclChanges {
     private void awaitOnBrokers(Predicate<List<Acl>> isChanged) {
         Readiness.awaitNewestMetadata(nodes);
         Readiness.awaitNothing(
+                nodes,
                 () -> nodes.brokers().stream()
                         .filter(broker -> broker.state() == NodeState.RUNNING)
                         .filter(broker -> !isChanged.test(aclsOf(broker)))

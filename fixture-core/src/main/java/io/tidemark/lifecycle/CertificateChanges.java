@@ -80,6 +80,7 @@ public final class CertificateChanges {
 
     private void await(Predicate<String> isExpected) {
         Readiness.awaitNothing(
+                nodes,
                 () -> nodes.brokers().stream()
                         .filter(broker -> broker.state() == NodeState.RUNNING)
                         .filter(broker ->

@@ -64,12 +64,13 @@ final class ClusterHealing {
             restart(healed, listener);
             ClusterException missing;
             try {
-                Readiness.await(nodes::view, nodes.brokerIds(), topics.get(), Math.min(LOOK_MS, timeoutMs));
+                Readiness.await(nodes, nodes.brokerIds(), topics.get(), Math.min(LOOK_MS, timeoutMs));
                 if (healed.stream().allMatch(node -> node.state() == NodeState.RUNNING)) {
                     return;
                 }
                 missing = new ClusterException("The nodes are " + nodes.view().states());
             } catch (ClusterException e) {
+                nodes.all().stream().filter(node -> !healed.contains(node)).forEach(Node::requireNoHalt);
                 missing = e;
             }
             if (System.nanoTime() - deadlineNanos > 0) {

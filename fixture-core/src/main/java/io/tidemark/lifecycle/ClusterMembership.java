@@ -50,7 +50,10 @@ public final class ClusterMembership {
         Node broker = layout.createBroker(control, id);
         start(broker);
         Readiness.awaitNothing(
-                () -> Readiness.missingOf(nodes.view(), id, true), "The new " + broker + " is not ready", timeoutMs());
+                nodes,
+                () -> Readiness.missingOf(nodes.view(), id, true),
+                "The new " + broker + " is not ready",
+                timeoutMs());
         broker.recordAction("added");
         return broker;
     }
@@ -192,6 +195,7 @@ public final class ClusterMembership {
                     + (response.errorMessage() == null ? "" : ": " + response.errorMessage()));
         }
         Readiness.awaitNothing(
+                nodes,
                 () -> nodes.view().snapshots().values().stream()
                         .filter(node ->
                                 node.nodeId() != id && node.metadata().brokers().containsKey(id))

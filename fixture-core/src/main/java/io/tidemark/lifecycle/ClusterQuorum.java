@@ -104,6 +104,7 @@ final class ClusterQuorum {
             return new Answer(response.errorCode(), response.errorMessage());
         });
         Readiness.awaitNothing(
+                nodes,
                 () -> {
                     int active = nodes.view().activeController().orElse(-1);
                     return active >= 0 && active != controller.id() ? List.of() : List.of("another active controller");
@@ -130,6 +131,7 @@ final class ClusterQuorum {
                 throw new ClusterException(
                         "Could not " + task + ": " + error + (answer.message() == null ? "" : ": " + answer.message()));
             }
+            nodes.requireNoHalt();
             isFirst = false;
             LockSupport.parkNanos(AGAIN_NANOS);
         }

@@ -59,7 +59,10 @@ final class ClusterReset {
             new QuotaChanges(nodes).removeAll();
         }
         Readiness.awaitNothing(
-                () -> remains(withoutRemoteMetadata(nodes.view()), brokerIds), "The cluster is not empty", timeoutMs);
+                nodes,
+                () -> remains(withoutRemoteMetadata(nodes.view()), brokerIds),
+                "The cluster is not empty",
+                timeoutMs);
     }
 
     /** Deletes {@code __remote_log_metadata} if a broker has just created it for a topic that is gone now. */

@@ -35,18 +35,12 @@ final class ClusterTopics {
         List<Integer> running = nodes.runningBrokerIds();
         List<TopicSpec> named = named(wanted);
         if (!named.isEmpty()) {
-            TopicCreation.create(
-                    nodes.controllerEndpoint().current(),
-                    named,
-                    nodes.brokers().size(),
-                    running,
-                    millisUntil(deadline),
-                    created::add);
+            TopicCreation.create(nodes, named, nodes.brokers().size(), running, millisUntil(deadline), created::add);
         }
         List<String> names = named.stream()
                 .map(topic -> Objects.requireNonNull(topic.name()))
                 .toList();
-        Readiness.await(nodes::view, running, names, millisUntil(deadline));
+        Readiness.await(nodes, running, names, millisUntil(deadline));
         return names;
     }
 

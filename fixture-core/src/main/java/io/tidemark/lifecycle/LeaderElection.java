@@ -53,6 +53,7 @@ public final class LeaderElection {
     public int electUnclean(String topic, int partition) {
         electNow(UNCLEAN, topic, partition);
         Readiness.awaitNothing(
+                nodes,
                 () -> nodes.view().hasLeaderInOffice(topic, partition) ? List.of() : List.of("it has no leader"),
                 "No broker took over as leader after an unclean election in " + topic + "-" + partition,
                 nodes.timeoutMs());
@@ -102,6 +103,7 @@ public final class LeaderElection {
 
     private void awaitLeader(String topic, int partition, int brokerId) {
         Readiness.awaitNothing(
+                nodes,
                 () -> {
                     ClusterView view = nodes.view();
                     PartitionState state = view.partition(topic, partition);

@@ -39,6 +39,7 @@ final class ReplicaReassignment {
         LeaderElection election = new LeaderElection(nodes);
         plan.forEach((state, replicas) -> election.assign(state.topic(), state.partition(), replicas));
         Readiness.awaitNothing(
+                nodes,
                 () -> plan.entrySet().stream()
                         .map(move -> unfinished(move.getKey(), move.getValue()))
                         .filter(text -> !text.isEmpty())

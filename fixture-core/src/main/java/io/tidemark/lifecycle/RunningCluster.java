@@ -83,6 +83,7 @@ public final class RunningCluster {
                 this::view,
                 spec.startTimeout(),
                 control::isCut);
+        control.watchHalts(nodes);
         this.users = new UserChanges(nodes, security);
         this.faultLog = new FaultLog(control::wallTimeMs);
         this.membership = new ClusterMembership(nodes, layout, control, faultLog);
@@ -141,7 +142,7 @@ public final class RunningCluster {
         firstConfigs = metadata.configs();
         if (spec.source() != null) {
             Collection<String> all = metadata.topics().keySet();
-            Readiness.await(this::view, nodes.brokerIds(), all, ClusterTopics.millisUntil(deadline));
+            Readiness.await(nodes, nodes.brokerIds(), all, ClusterTopics.millisUntil(deadline));
         }
     }
 
@@ -335,7 +336,7 @@ public final class RunningCluster {
     /** Deletes the topics of the test from a cluster that others use too, so that the next test can declare them. */
     private void deleteTopics() {
         List<String> deleted = topics.deleteCreated();
-        Readiness.awaitNothing(() -> known(deleted), "The topics of the test are not deleted", timeoutMs());
+        Readiness.awaitNothing(nodes, () -> known(deleted), "The topics of the test are not deleted", timeoutMs());
     }
 
     /** Removes everything that was added to the cluster, and adds what was removed, except for the declared topics. */

@@ -1,12 +1,12 @@
 package io.tidemark.lifecycle;
 
-import io.tidemark.backend.BackendNode;
 import io.tidemark.broker.faults.control.BrokerCommand.CallApi;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.CreateTopicsRequest;
 import io.tidemark.broker.protocol.message.CreateTopicsResponse;
 import io.tidemark.broker.types.Uuid;
 import io.tidemark.errors.ClusterException;
+import io.tidemark.node.ClusterNodes;
 import io.tidemark.node.Outcome;
 import io.tidemark.settings.TopicSpec;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ final class TopicCreation {
      * @param created receives the id of each topic that was created, also if another one is refused
      */
     static void create(
-            BackendNode node,
+            ClusterNodes nodes,
             List<TopicSpec> topics,
             int brokers,
             List<Integer> running,
@@ -50,8 +50,11 @@ final class TopicCreation {
                             .setValue(value)));
             request.topics().add(wanted);
         }
-        CreateTopicsResponse response = (CreateTopicsResponse)
-                Outcome.await(node.send(new CallApi(request)), timeoutMs, "have the controller create topics");
+        CreateTopicsResponse response = (CreateTopicsResponse) Outcome.await(
+                nodes.controllerEndpoint().current().send(new CallApi(request)),
+                timeoutMs,
+                "have the controller create topics",
+                nodes);
         response.topics().stream()
                 .filter(result -> result.errorCode() == ErrorCode.NONE.code())
                 .forEach(result -> created.accept(result.topicId()));

@@ -84,6 +84,7 @@ final class UnreplicatedWrite extends RiskWatch {
         leader.kill();
         try {
             Readiness.awaitNothing(
+                    cluster::requireNoHalt,
                     () -> handle.snapshot().highWatermark().isPresent() ? List.of() : List.of(handle),
                     "No other broker leads",
                     PATIENCE.toMillis());

@@ -1,5 +1,6 @@
 package io.tidemark.node;
 
+import io.tidemark.backend.HaltCheck;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.state.NodeState;
 import java.time.Duration;
@@ -12,7 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The current nodes of a cluster, and requests to them. Thread-safe. */
-public final class ClusterNodes {
+public final class ClusterNodes implements HaltCheck {
     private static final Comparator<Node> BROKERS_FIRST =
             Comparator.<Node, Boolean>comparing(node -> !node.isBroker()).thenComparing(Node::id);
 
@@ -40,6 +41,25 @@ public final class ClusterNodes {
     /** Returns the current state of all nodes. */
     public ClusterView view() {
         return look.get();
+    }
+
+    @Override
+    public void requireNoHalt() {
+        for (Node node : all) {
+            node.requireNoHalt();
+        }
+    }
+
+    /** Throws the reason of a halted controller if the others are no majority. */
+    public void requireNoHaltOfQuorum() {
+        List<Node> voters = controllers();
+        if (2
+                        * voters.stream()
+                                .filter(voter -> voter.state() == NodeState.FAILED)
+                                .count()
+                >= voters.size()) {
+            voters.forEach(Node::requireNoHalt);
+        }
     }
 
     /** Returns how long the cluster may take to start, to carry out a request or to elect a controller. */
@@ -113,7 +133,7 @@ public final class ClusterNodes {
 
     public Node controller() {
         List<Integer> ids = voterIds.get();
-        return node(ids.size() == 1 ? ids.get(0) : Readiness.awaitController(look, ids, timeout.toMillis()));
+        return node(ids.size() == 1 ? ids.get(0) : Readiness.awaitController(this, ids, timeout.toMillis()));
     }
 
     /**

@@ -2,6 +2,7 @@ package io.tidemark.node;
 
 import io.tidemark.backend.BackendNode;
 import io.tidemark.backend.Capability;
+import io.tidemark.backend.HaltCheck;
 import io.tidemark.backend.NodeSpec;
 import io.tidemark.broker.PageCacheReport;
 import io.tidemark.broker.config.TieringConfigs;
@@ -58,6 +59,7 @@ public final class Node {
 
     private volatile NodeState state = NodeState.STARTING;
     private volatile BackendNode current;
+    private volatile boolean hadFlippedBit;
 
     /**
      * Creates the node without starting it.
@@ -164,7 +166,7 @@ public final class Node {
      * @param task what the request does, for the message of an error, for example {@code create topics}
      */
     public <R extends ApiMessage> R call(ApiMessage request, Class<R> type, String task) {
-        return type.cast(Outcome.await(current.send(new CallApi(request)), timeout.toMillis(), task));
+        return type.cast(Outcome.await(current.send(new CallApi(request)), timeout.toMillis(), task, control.halts()));
     }
 
     /** Returns the folder of the node, which contains a folder for each of its replicas. */
@@ -210,6 +212,24 @@ public final class Node {
     public NodeState state() {
         NodeState left = state;
         return left.isUp() && current.fault() != null ? NodeState.FAILED : left;
+    }
+
+    /** Throws the reason if the node has halted by itself, and not after a disk fault of the test. */
+    public void requireNoHalt() {
+        BackendNode run = current;
+        Throwable fault = run.fault();
+        boolean isUnexpected = !control.hasFailedDisk(id) && !hadFlippedBit;
+        // Another thread may be restarting the node.
+        if (fault != null && isUnexpected && state.isUp() && run.equals(current)) {
+            throw new ClusterException(
+                    "The " + this + " has halted by itself; remove the cause and restart it. The cause: " + fault,
+                    fault);
+        }
+    }
+
+    /** Notes that a test damages the node's records, so that it may halt. */
+    void onBitFlipped() {
+        hadFlippedBit = true;
     }
 
     /** Kills the node at once and informs the controllers. */
@@ -263,7 +283,12 @@ public final class Node {
     }
 
     /** Starts a killed, stopped or failed node again. Returns when it is ready. */
-    public synchronized void restart() {
+    public void restart() {
+        restart(() -> {});
+    }
+
+    /** Restarts the node, and stops waiting if a node has halted that it needs for its start. */
+    public synchronized void restart(HaltCheck needed) {
         require(Capability.RESTART);
         if (state().isUp() || state == NodeState.STARTING) {
             throw refused("restart", "kill or stop it first");
@@ -273,10 +298,12 @@ public final class Node {
             // A thread of the failed node may still be running.
             current.kill();
         }
+        state = before;
+        hadFlippedBit = !corruptions.isEmpty();
         current = control.create(specs.get());
         state = NodeState.STARTING;
         try {
-            await(current.start(), "restart");
+            Outcome.await(current.start(), timeout.toMillis(), "restart " + this, needed);
             state = NodeState.RUNNING;
             recordAction("restarted");
         } catch (RuntimeException e) {

@@ -37,6 +37,7 @@ public final class NodeDiskFaults {
      * @throws IllegalArgumentException if the replica has no batch with this offset
      */
     public void flipBit(String partition, long offset) {
+        node.onBitFlipped();
         corruptions.add(SegmentCorruption.flipBit(node.directory().resolve(partition), offset));
     }
 

@@ -1,5 +1,6 @@
 package io.tidemark.node;
 
+import io.tidemark.backend.HaltCheck;
 import io.tidemark.errors.ClusterException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 public final class Outcome {
     /** How often to check whether the node can still answer. */
     private static final long LOOK_MS = 10;
+
+    /** Healthy nodes answer sooner, so that a cluster with a halted node can still be inspected. */
+    private static final long STALL_MS = 1_000;
 
     private Outcome() {}
 
@@ -33,6 +37,25 @@ public final class Outcome {
             Thread.currentThread().interrupt();
             throw new ClusterException("Interrupted before it was done: " + task, e);
         }
+    }
+
+    /**
+     * Returns the result of an operation that needs other nodes. If it fails or stalls while a node has halted, throws that
+     * node's reason.
+     */
+    public static <T> T await(CompletableFuture<T> pending, long timeoutMs, String task, HaltCheck halts) {
+        long stalledAt = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(STALL_MS);
+        awaitUnless(
+                () -> {
+                    if (pending.isCompletedExceptionally() || System.nanoTime() - stalledAt > 0) {
+                        halts.requireNoHalt();
+                    }
+                    return false;
+                },
+                pending,
+                timeoutMs,
+                task);
+        return pending.join();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.tidemark.node;
 
+import io.tidemark.backend.HaltCheck;
 import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.MetadataReport.Partition;
 import io.tidemark.broker.faults.control.MetadataReport.Topic;
@@ -31,18 +32,26 @@ public final class Readiness {
 
     /** Waits until the cluster is ready. The exception after a timeout says what is missing. */
     public static void await(
-            Supplier<ClusterView> look, Collection<Integer> brokerIds, Collection<String> topics, long timeoutMs) {
-        awaitNothing(() -> missing(look.get(), brokerIds, topics), "The cluster is not ready", timeoutMs);
+            ClusterNodes nodes, Collection<Integer> brokerIds, Collection<String> topics, long timeoutMs) {
+        awaitNothing(nodes, () -> missing(nodes.view(), brokerIds, topics), "The cluster is not ready", timeoutMs);
     }
 
-    /** Waits until a list is empty. The exception after a timeout shows the list. */
-    public static void awaitNothing(Supplier<? extends List<?>> missing, String failure, long timeoutMs) {
+    /** Waits until a list is empty or a node has halted. The exception after a timeout shows the list. */
+    public static void awaitNothing(
+            HaltCheck halts, Supplier<? extends List<?>> missing, String failure, long timeoutMs) {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         while (true) {
-            List<?> still = missing.get();
+            List<?> still;
+            try {
+                still = missing.get();
+            } catch (IllegalStateException | ClusterException e) {
+                halts.requireNoHalt();
+                throw e;
+            }
             if (still.isEmpty()) {
                 return;
             }
+            halts.requireNoHalt();
             if (System.nanoTime() > deadline) {
                 throw new ClusterException(failure + " after " + timeoutMs + " ms. Missing:\n  "
                         + still.stream().map(String::valueOf).collect(Collectors.joining("\n  ")));
@@ -52,14 +61,15 @@ public final class Readiness {
     }
 
     /** Waits for an active controller and returns its id. */
-    public static int awaitController(Supplier<ClusterView> look, Collection<Integer> controllerIds, long timeoutMs) {
+    public static int awaitController(ClusterNodes nodes, Collection<Integer> controllerIds, long timeoutMs) {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         while (true) {
-            ClusterView view = look.get();
+            ClusterView view = nodes.view();
             OptionalInt active = view.activeController();
             if (active.isPresent()) {
                 return active.getAsInt();
             }
+            nodes.requireNoHalt();
             if (System.nanoTime() > deadline) {
                 throw new ClusterException("None of the controllers " + controllerIds + " is the active one after "
                         + timeoutMs + " ms; a majority of them has to run. The nodes are " + view.states());
@@ -71,13 +81,14 @@ public final class Readiness {
     /** Waits until every running node has the metadata that any node has now. */
     public static void awaitNewestMetadata(ClusterNodes nodes) {
         MetadataReport newest = nodes.view().metadata();
-        awaitMetadata(nodes::view, newest == null ? -1 : newest.lastOffset(), nodes.timeoutMs());
+        awaitMetadata(nodes, newest == null ? -1 : newest.lastOffset(), nodes.timeoutMs());
     }
 
     /** Waits until every node that answers has applied the metadata log up to an offset. */
-    public static void awaitMetadata(Supplier<ClusterView> look, long offset, long timeoutMs) {
+    public static void awaitMetadata(ClusterNodes nodes, long offset, long timeoutMs) {
         awaitNothing(
-                () -> look.get().snapshots().values().stream()
+                nodes,
+                () -> nodes.view().snapshots().values().stream()
                         .filter(node -> node.metadata().lastOffset() < offset)
                         .map(node -> "node " + node.nodeId() + " is at metadata offset "
                                 + node.metadata().lastOffset())
@@ -87,9 +98,10 @@ public final class Readiness {
     }
 
     /** Waits until no partition is under-replicated. */
-    public static void awaitNoUnderReplicated(Supplier<ClusterState> look, long timeoutMs) {
+    public static void awaitNoUnderReplicated(HaltCheck halts, Supplier<ClusterState> states, long timeoutMs) {
         awaitNothing(
-                () -> look.get().underReplicated().stream()
+                halts,
+                () -> states.get().underReplicated().stream()
                         .map(PartitionState::toString)
                         .toList(),
                 "Not every replica is in sync",

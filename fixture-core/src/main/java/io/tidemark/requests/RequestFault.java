@@ -23,6 +23,8 @@ import java.util.function.BooleanSupplier;
  * }</pre>
  */
 public final class RequestFault implements AutoCloseable {
+    private static final long HALT_CHECK_MS = 20;
+
     private static final int MOST_AFFECTED = 1_000;
 
     private final RequestFaultRegistry registry;
@@ -124,13 +126,14 @@ public final class RequestFault implements AutoCloseable {
     public synchronized RequestFault awaitTriggered(long times, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (triggerCount < times) {
+            registry.requireNoHalt();
             long leftMs = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
             if (leftMs <= 0) {
                 throw new AssertionError("Fault [" + name + "] was triggered " + triggerCount + " times within "
                         + timeout + "; expected " + times + ". Is anything sent that it covers?");
             }
             try {
-                wait(leftMs);
+                wait(Math.min(leftMs, HALT_CHECK_MS));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new IllegalStateException("Interrupted while waiting for [" + name + "] to be triggered", e);

@@ -74,6 +74,10 @@ public final class RequestFaultRegistry {
         commands.awaitEvents();
     }
 
+    void requireNoHalt() {
+        commands.halts().requireNoHalt();
+    }
+
     long nextId() {
         return lastId.incrementAndGet();
     }

@@ -143,6 +143,7 @@ public final class TransactionRequests {
     }
 
     private void pause(long deadline, String task, ErrorCode outcome) {
+        nodes.requireNoHalt();
         if (System.nanoTime() - deadline > 0) {
             throw new ClusterException(
                     "Could not " + task + " within " + timeoutMs + " ms: the last answer was " + outcome);

@@ -99,7 +99,7 @@ public final class ConnectorAssert extends AbstractAssert<ConnectorAssert, Conne
 
     private <T> ConnectorAssert check(String expected, Function<ConnectorHandle, T> read, Predicate<T> condition) {
         isNotNull();
-        Optional<String> mismatch = Polling.until(timeout, () -> mismatch(read, condition), Optional::isEmpty);
+        Optional<String> mismatch = actual.workers().until(timeout, () -> mismatch(read, condition), Optional::isEmpty);
         if (mismatch.isPresent()) {
             throw failure(
                     "%nExpecting %s %s%s, but found:%n  %s%n%n%s",

@@ -87,7 +87,7 @@ public final class ConnectorHandle {
     /** Deletes the connector. Its offsets stay, for the next connector with this name. */
     public void delete() {
         workers.delete(name);
-        if (!Polling.until(Polling.TIMEOUT, () -> !workers.connectors().contains(name), isGone -> isGone)) {
+        if (!workers.until(Polling.TIMEOUT, () -> !workers.connectors().contains(name), isGone -> isGone)) {
             throw timeout("be deleted");
         }
     }
@@ -114,10 +114,14 @@ public final class ConnectorHandle {
 
     /** @param expected completes "Expected the connector to" */
     ConnectorHandle await(String expected, Predicate<ConnectorState> condition) {
-        if (!Polling.until(Polling.TIMEOUT, () -> holds(condition), holds -> holds)) {
+        if (!workers.until(Polling.TIMEOUT, () -> holds(condition), holds -> holds)) {
             throw timeout(expected);
         }
         return this;
+    }
+
+    Workers workers() {
+        return workers;
     }
 
     private boolean holds(Predicate<ConnectorState> condition) {

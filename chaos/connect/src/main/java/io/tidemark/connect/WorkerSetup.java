@@ -27,12 +27,14 @@ final class WorkerSetup {
     private final List<Path> jars = KafkaJars.ofConnect().jars();
     private final Map<String, String> config = new TreeMap<>();
     private final Path folder;
+    private final Cluster cluster;
 
     /** Creates the internal topics, and a folder that is deleted with that of the cluster. */
     WorkerSetup(Cluster cluster, Connect settings) {
         this.settings = settings;
         // Not from the seed: runs with the same seed may use one cluster, and must not find each other's state.
         String name = "workers-" + UUID.randomUUID().toString().substring(0, 8);
+        this.cluster = cluster;
         this.folder = cluster.directory().toAbsolutePath().resolve(name);
         addDefaults(cluster, name);
         config.putAll(settings.config);
@@ -108,6 +110,10 @@ final class WorkerSetup {
                     "[" + key + "] is [" + value + "]; expected 1 to 9999, or -1 for the default");
         }
         return value.equals("-1") ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(value));
+    }
+
+    Cluster cluster() {
+        return cluster;
     }
 
     boolean isDistributed() {

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The processes of one group of workers, and the requests to whichever of them is available. Thread-safe. */
@@ -77,12 +79,22 @@ final class Workers {
 
     /** Sends a request, again after a retriable error, and throws {@link ConnectRequestException} after any other. */
     JsonNode call(String method, String path, String body) {
-        RestResponse response =
-                Polling.until(Polling.TIMEOUT, () -> send(method, path, body), last -> !last.isRetriable());
+        RestResponse response = until(Polling.TIMEOUT, () -> send(method, path, body), last -> !last.isRetriable());
         if (!response.isSuccess()) {
             throw new ConnectRequestException(method + " " + path, response);
         }
         return response.json();
+    }
+
+    /** Polls like {@link Polling#until}, but fails at once if a node of the cluster has halted. */
+    <T> T until(Duration timeout, Supplier<T> read, Predicate<T> isFinal) {
+        return Polling.until(timeout, read, value -> {
+            if (isFinal.test(value)) {
+                return true;
+            }
+            setup.cluster().requireNoHalt();
+            return false;
+        });
     }
 
     List<String> connectors() {

@@ -295,6 +295,7 @@ public final class ExactlyOnceRun implements AutoCloseable {
         long deadlineNanos = System.nanoTime() + settings.patience.toNanos();
         Gateway killed = moment.await(WRITES_WITHIN_MS);
         while (killed == null && System.nanoTime() - deadlineNanos < 0) {
+            cluster.requireNoHalt();
             // The instances may have processed everything before that moment: send more.
             instances.requireRunning();
             if (!gateways.isUsed() && !visible().isEmpty()) {
@@ -449,6 +450,7 @@ public final class ExactlyOnceRun implements AutoCloseable {
     private boolean await(Duration patience, BooleanSupplier condition) {
         long deadlineNanos = System.nanoTime() + patience.toNanos();
         while (!condition.getAsBoolean()) {
+            cluster.requireNoHalt();
             instances.requireRunning();
             if (System.nanoTime() - deadlineNanos > 0) {
                 return false;

@@ -69,6 +69,7 @@ record ExpectedResult(
             } else if (!isLacking(cluster) || nowNanos - committedNanos > 2 * durationNanos + LEAST_GRACE_NANOS) {
                 return true;
             }
+            cluster.requireNoHalt();
             if (nowNanos - startNanos > PATIENCE.toNanos()) {
                 return false;
             }

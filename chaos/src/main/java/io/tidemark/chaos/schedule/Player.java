@@ -72,6 +72,7 @@ final class Player {
                 }
                 return holds;
             });
+            cluster.requireNoHalt();
             if (timed.isEmpty() && System.nanoTime() - endNanos > 0) {
                 throw new AssertionError(
                         "The conditions of some steps never held: " + waiting + ". The schedule:\n" + schedule);

@@ -114,7 +114,7 @@ final class ApacheKafkaNode implements BackendNode {
         List<String> options = new ArrayList<>(OPTIONS);
         options.addAll(LogLine.OPTIONS);
         // A distribution of Kafka logs with Log4j, the jars of the build with slf4j-simple.
-        options.add("-Dlog4j2.configurationFile=" + files.writeLogging());
+        options.add("-Dlog4j2.configurationFile=" + files.writeLogging().toUri().toASCIIString());
         String keySet = spec.properties().get(SecurityConfigs.SASL_OAUTHBEARER_JWKS_ENDPOINT_URL);
         if (keySet != null) {
             options.add("-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=" + keySet);
@@ -149,7 +149,7 @@ final class ApacheKafkaNode implements BackendNode {
     private void onExit(JvmProcess exited) {
         if (!isEnding) {
             fault = fault == null ? new IllegalStateException(exited.describeExit()) : fault;
-            listener.onEvent(new NodeFailed());
+            listener.onEvent(new NodeFailed(String.valueOf(fault)));
         }
         end();
     }

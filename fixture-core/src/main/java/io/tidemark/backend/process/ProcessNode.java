@@ -95,7 +95,7 @@ public final class ProcessNode implements BackendNode {
             if (!isEnding && fault == null) {
                 fault = new IllegalStateException(reason);
                 control.end(reason);
-                listener.onEvent(new NodeFailed());
+                listener.onEvent(new NodeFailed(reason));
             } else {
                 control.end(reason);
             }
@@ -214,8 +214,8 @@ public final class ProcessNode implements BackendNode {
     private final class Reports implements NodeListener {
         @Override
         public void onEvent(NodeEvent event) {
-            if (event instanceof NodeFailed) {
-                fault = new IllegalStateException(name + " was stopped by an error, see its log");
+            if (event instanceof NodeFailed failed) {
+                fault = new IllegalStateException(name + " was stopped by an error: " + failed.reason());
             } else if (event instanceof LineLogged line) {
                 NodeLines.log(name, line);
             } else if (event instanceof ClientRefused refused) {

@@ -74,6 +74,7 @@ public record Story(
     /** Waits until a value is as the story says. */
     static <T> void expect(String name, T expected, Supplier<T> actual) {
         Readiness.awaitNothing(
+                () -> {},
                 () -> Stream.of(actual.get())
                         .filter(found -> !found.equals(expected))
                         .map(found -> "it is " + found + ". If you have changed the cluster, begin the story again")

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * from any thread. A change applies to every operation that begins afterwards.
  */
 public final class DiskFaults {
+    /** How the description of a triggered fault begins if the operation is only delayed. */
+    public static final String DELAY = "slower by ";
+
     private static final String FULL = "no space left on the disk (injected)";
 
     private final List<Predicate<DiskOperation>> failing = new CopyOnWriteArrayList<>();
@@ -97,7 +100,7 @@ public final class DiskFaults {
     void pass(DiskOperation operation) throws IOException {
         for (Slowness slowness : slow) {
             if (slowness.operations().test(operation)) {
-                recordTrigger("slower by " + slowness.delayMs() + " ms", operation);
+                recordTrigger(DELAY + slowness.delayMs() + " ms", operation);
                 pause.accept(slowness.delayMs());
             }
         }

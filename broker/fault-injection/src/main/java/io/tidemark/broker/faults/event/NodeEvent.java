@@ -93,7 +93,7 @@ public sealed interface NodeEvent {
     record MetricsPushed(String clientId, ByteBuffer metrics) implements Journaled {}
 
     /** The node was stopped by an error, as a process that crashes. */
-    record NodeFailed() implements NodeEvent {}
+    record NodeFailed(String reason) implements NodeEvent {}
 
     /**
      * The node has received a request that the fixture observes, or is about to answer it.

@@ -135,7 +135,10 @@ public final class EventEncoding {
                                     in.readShort("version"),
                                     BOOLEAN.read(in),
                                     BYTES.read(in))),
-                    variant(new NodeFailed(), NodeFailed.class)));
+                    variant(
+                            NodeFailed.class,
+                            (out, failed) -> TEXT.write(out, failed.reason()),
+                            in -> new NodeFailed(TEXT.read(in)))));
 
     private EventEncoding() {}
 }
