@@ -50,5 +50,9 @@ sealed interface FolderChange {
         public boolean touches(Folder other) {
             return from == other || to == other;
         }
+
+        boolean freesOtherSpelling(Folder folder, String wanted) {
+            return from == folder && name.equalsIgnoreCase(wanted) && !name.equals(wanted);
+        }
     }
 }

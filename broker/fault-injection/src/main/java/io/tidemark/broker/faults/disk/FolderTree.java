@@ -113,18 +113,12 @@ final class FolderTree<C extends Content> {
         unforced.removeIf(change -> change.touches(folder));
     }
 
-    /**
-     * Forces the parent of a new folder if a name that differs only in case was renamed there. A power loss must not
-     * leave both names, because the file system may take them for one.
-     */
+    /** Keeps a power loss from leaving a new folder beside one whose name differs only in case. */
     void forceOtherSpellings(Path path) throws IOException {
         Folder parent = parentOf(path);
         String name = nameOf(path);
         for (FolderChange change : unforced) {
-            if (change instanceof FolderChange.Move move
-                    && move.touches(parent)
-                    && move.name().equalsIgnoreCase(name)
-                    && !move.name().equals(name)) {
+            if (change instanceof FolderChange.Move move && move.freesOtherSpelling(parent, name)) {
                 force(parent);
                 return;
             }

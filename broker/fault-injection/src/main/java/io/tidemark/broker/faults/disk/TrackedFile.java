@@ -5,7 +5,6 @@ import io.tidemark.broker.disk.DiskFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
@@ -103,14 +102,7 @@ final class TrackedFile extends DiskNode.Content {
     }
 
     private synchronized void forced(DiskFile open, int size) throws IOException {
-        try {
-            unforced.forced(size, ReadableFile.of(open));
-        } catch (IOException e) {
-            // The file may have been deleted for good during the force.
-            if (!(e.getCause() instanceof NoSuchFileException)) {
-                throw e;
-            }
-        }
+        unforced.forced(size, ReadableFile.of(open));
     }
 
     void beforeMap(DiskFile open) throws IOException {

@@ -4,6 +4,7 @@ import io.tidemark.broker.disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** An open file of a {@link PowerLossDisk}. */
@@ -48,7 +49,16 @@ final class TrackedHandle implements DiskFile {
 
     @Override
     public void force(boolean metadata) throws IOException {
-        file.force(open, () -> open.force(metadata));
+        try {
+            file.force(open, () -> open.force(metadata));
+        } catch (IOException e) {
+            if (!(e.getCause() instanceof NoSuchFileException)) {
+                throw e;
+            }
+            // A file that was deleted for good has no content to record. The disk below decides whether that is an
+            // error.
+            open.force(metadata);
+        }
     }
 
     @Override
