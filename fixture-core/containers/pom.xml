@@ -94,6 +94,7 @@
             <configuration>
               <sources>
                 <source>../src/test/java</source>
+                <source>../standalone/src/test/java</source>
                 <source>../../chaos/src/test/java</source>
               </sources>
             </configuration>
@@ -113,6 +114,7 @@
             <testInclude>io/tidemark/chaos/ThreeBrokers.java</testInclude>
             <testInclude>io/tidemark/chaos/*Containers*.java</testInclude>
             <testInclude>io/tidemark/containers/*.java</testInclude>
+            <testInclude>io/tidemark/standalone/ClientWork.java</testInclude>
           </testIncludes>
         </configuration>
       </plugin>

@@ -1,6 +1,7 @@
 package io.tidemark.backend;
 
 import io.tidemark.broker.faults.event.NodeListener;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 
@@ -47,4 +48,18 @@ public interface Backend {
      * from nothing. The node must have ended.
      */
     default void forget(int nodeId) {}
+
+    /** Returns true if the nodes keep their files elsewhere, and {@link #copyFiles} brings them to this machine. */
+    default boolean copiesFiles() {
+        return false;
+    }
+
+    /**
+     * Makes a file or folder in the folder of the cluster a copy of what the nodes have there now. The nodes need not
+     * run. Does nothing unless the backend {@linkplain #copiesFiles copies files}.
+     */
+    default void copyFiles(Path path) {}
+
+    /** Removes what the backend has kept for restarts. Called when the cluster is closed and all nodes have ended. */
+    default void releaseCluster() {}
 }

@@ -19,6 +19,7 @@ import io.tidemark.broker.faults.event.TriggerQuestion;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.journal.ClusterJournal;
 import io.tidemark.requests.RequestFaultRegistry;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -94,6 +95,22 @@ public final class ClusterControl {
         disks.remove(nodeId);
         requestFaults.forget(nodeId);
         commands.forget(nodeId);
+    }
+
+    /** Returns true if the files of the nodes are on this machine, or if {@link #upToDate} copies them here. */
+    public boolean reachesFiles() {
+        return capabilities().contains(Capability.FILES) || backend.copiesFiles();
+    }
+
+    /** Returns a path in the folder of the cluster, after copying its content here if the nodes keep it elsewhere. */
+    public Path upToDate(Path path) {
+        backend.copyFiles(path);
+        return path;
+    }
+
+    /** Removes what the backend has kept for restarts. All nodes must have ended. */
+    public void release() {
+        backend.releaseCluster();
     }
 
     /** Informs the running nodes that a node has crashed, so that they need not wait for a timeout. */

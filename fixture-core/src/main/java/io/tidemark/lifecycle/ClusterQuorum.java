@@ -16,6 +16,7 @@ import io.tidemark.node.ClusterNodes;
 import io.tidemark.node.Node;
 import io.tidemark.node.Readiness;
 import io.tidemark.settings.ListenerNames;
+import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -113,7 +114,8 @@ final class ClusterQuorum {
     }
 
     private static Uuid directoryOf(Node node) {
-        return Uuid.fromString(ClusterFolder.meta(node.directory()).getProperty("directory.id"));
+        Path folder = node.file("meta.properties").resolveSibling("");
+        return Uuid.fromString(ClusterFolder.meta(folder).getProperty("directory.id"));
     }
 
     /** @param done the error that a repeated request gets if an earlier attempt succeeded but its answer was lost */

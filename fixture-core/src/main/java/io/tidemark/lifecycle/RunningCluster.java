@@ -352,11 +352,16 @@ public final class RunningCluster {
     /** Copies the data of all nodes into an empty folder, and pauses the nodes meanwhile. */
     public void saveTo(Path folder) {
         requireOpen();
-        nodes.whilePaused(() -> new ClusterFolder(folder)
-                .copyFrom(Stream.concat(
-                                nodes.all().stream().map(Node::directory),
-                                Stream.of(directory().resolve(TieringConfigs.DEFAULT_FOLDER)))
-                        .toList()));
+        nodes.whilePaused(() -> new ClusterFolder(folder).copyFrom(updateDataFolders()));
+    }
+
+    /** Returns the folders of the nodes and of the remote store, with their current content on this machine. */
+    private List<Path> updateDataFolders() {
+        return Stream.concat(
+                        nodes.all().stream().map(Node::directory),
+                        Stream.of(directory().resolve(TieringConfigs.DEFAULT_FOLDER)))
+                .map(control::upToDate)
+                .toList();
     }
 
     public boolean isClosed() {
@@ -393,9 +398,11 @@ public final class RunningCluster {
         }
         if (spec.keepFiles()) {
             nodes.votersLast().forEach(node -> closing.run(() -> node.close(true)));
+            closing.run(this::updateDataFolders);
         } else {
             ClusterShutdown.of(nodes.all(), closing);
         }
+        closing.run(control::release);
         closing.run(security);
         closing.run(layout);
         closing.run(files);

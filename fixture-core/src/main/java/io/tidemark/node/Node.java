@@ -182,9 +182,14 @@ public final class Node {
         return directory;
     }
 
+    /** Returns a file or folder of the node for reading it now. It is a copy if the node keeps its files elsewhere. */
+    public Path file(String name) {
+        return control.upToDate(directory.resolve(name));
+    }
+
     /** Returns a folder with the current records of one of its replicas. The node may be down if it has files here. */
     public Path recordsOf(TopicPartition partition) {
-        Path folder = directory.resolve(partition.toString());
+        Path folder = file(partition.toString());
         Outcome.await(
                 current.copyRecords(partition, folder),
                 timeout.toMillis(),
@@ -192,9 +197,9 @@ public final class Node {
         return folder;
     }
 
-    /** Returns true if the files of the node can be read, and not only copies of its records. */
+    /** Returns true if each {@link #file} of the node can be read, and not only copies of its records. */
     public boolean hasFiles() {
-        return control.capabilities().contains(Capability.FILES);
+        return control.reachesFiles();
     }
 
     /** Returns true if the node has tiered storage, and the backend can inspect it. */

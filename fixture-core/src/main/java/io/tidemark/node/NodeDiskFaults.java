@@ -37,7 +37,7 @@ public final class NodeDiskFaults {
      * @throws IllegalArgumentException if the replica has no batch with this offset
      */
     public void flipBit(String partition, long offset) {
-        corruptions.add(SegmentCorruption.flipBit(node.directory().resolve(partition), offset));
+        corruptions.add(SegmentCorruption.flipBit(node.readableDirectory().resolve(partition), offset));
     }
 
     /** Heals all faults and reverts flipped bits whose batches still exist. */

@@ -88,7 +88,7 @@ public final class RecordingWriter {
             zip.putNextEntry(new ZipEntry(name + RecordingFile.LOG));
             int leader = entry.getValue().leader();
             Path folder = nodes.brokerIds().contains(leader)
-                    ? nodes.broker(leader).directory().resolve(partition.toString())
+                    ? nodes.broker(leader).file(partition.toString())
                     : newest(partition.toString());
             ReplicaFiles.forEachIntactBatch(folder, batch -> write(batch, zip));
         }
@@ -120,6 +120,6 @@ public final class RecordingWriter {
     }
 
     private Stream<Path> copies(String partition) {
-        return nodes.all().stream().map(node -> node.directory().resolve(partition));
+        return nodes.all().stream().map(node -> node.file(partition));
     }
 }

@@ -27,7 +27,7 @@ public final class ClusterTimeline {
         List<TimelineEvent> longest = List.of();
         for (Node node : nodes.all()) {
             // A node that was down or cut off may lack the newest part of the metadata log.
-            List<TimelineEvent> known = MetadataTimeline.in(node.directory());
+            List<TimelineEvent> known = MetadataTimeline.in(node.file(MetadataTimeline.METADATA_FOLDER));
             if (known.size() > longest.size()) {
                 longest = known;
             }

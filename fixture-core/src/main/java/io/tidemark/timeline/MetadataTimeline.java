@@ -32,7 +32,7 @@ import java.util.OptionalInt;
  * change, registration and config change. It is only read on request, so that it costs a running cluster nothing.
  */
 final class MetadataTimeline {
-    private static final String METADATA_FOLDER = "__cluster_metadata-0";
+    static final String METADATA_FOLDER = "__cluster_metadata-0";
     private static final int LEADER_UNCHANGED = -2;
 
     private final List<TimelineEvent> events = new ArrayList<>();
@@ -46,9 +46,9 @@ final class MetadataTimeline {
     private MetadataTimeline() {}
 
     /** Returns the events in the metadata log of one node, in log order. */
-    static List<TimelineEvent> in(Path nodeFolder) {
+    static List<TimelineEvent> in(Path metadataLog) {
         MetadataTimeline timeline = new MetadataTimeline();
-        ReplicaFiles.forEachIntactBatch(nodeFolder.resolve(METADATA_FOLDER), timeline::take);
+        ReplicaFiles.forEachIntactBatch(metadataLog, timeline::take);
         return timeline.events;
     }
 

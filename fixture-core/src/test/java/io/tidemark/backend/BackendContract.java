@@ -76,6 +76,7 @@ abstract class BackendContract {
     private final Reports reports = new Reports();
     private PortReservation clients;
     private PortReservation controllers;
+    private Backend backend;
     private BackendNode node;
 
     abstract Backend backend();
@@ -99,7 +100,8 @@ abstract class BackendContract {
                 NODE + "@" + HOST + ":" + controllers.port(),
                 BrokerConfigs.LOG_DIRS,
                 folder.resolve("node").toString());
-        node = backend().create(NodeSpec.of(NODE, properties, 42), reports);
+        backend = backend();
+        node = backend.create(NodeSpec.of(NODE, properties, 42), reports);
         // In effect from the start on.
         declare(1, Trigger.always(42), HEARTBEATS.fromClients(Set.of("nobody")), new AnswerAction.Answer(ERROR, false));
         node.start().get(START_TIMEOUT_MS, TimeUnit.MILLISECONDS);
@@ -109,6 +111,7 @@ abstract class BackendContract {
     @AfterAll
     void end() throws IOException {
         node.kill();
+        backend.releaseCluster();
         clients.close();
         controllers.close();
     }

@@ -14,14 +14,17 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs each node in a container of its own. {@code kill} and {@code pause} are those of the container engine. Everything
  * else works as with {@link io.tidemark.backend.process.ProcessBackend}, or with {@link ApacheKafkaBackend} if the
  * containers run Apache Kafka.
  *
- * <p>The engine must run on the machine of the test, or share the folder of the cluster with it as Docker Desktop does,
- * because a node's files are in that folder. The image needs Java 17 or newer and, for Apache Kafka, its jars.
+ * <p>The engine may run on another machine. If it does not see the folder of the cluster, the data is in a volume, and the
+ * cluster lacks {@link Capability#FILES}. The image needs Java 17 or newer and, for Apache Kafka, its jars.
  *
  * <pre>{@code
  * ContainerOptions options = ContainerOptions.DEFAULT.withImage("eclipse-temurin:21-jre");
@@ -32,12 +35,23 @@ public final class ContainerBackend implements Backend {
     /** A port that is only open on the loopback address of the container cannot be published. */
     private static final String ANY_HOST = "0.0.0.0";
 
+    private static final String NO_FILES = Capability.FILES
+            + " is not possible here, because the containers do not share the folder of the cluster with this machine."
+            + " On Linux and macOS, choose a directory() that the engine sees; otherwise run the nodes in processes";
+
     private final ContainerOptions options;
     private final NodeRoutes routes = new NodeRoutes();
-    private final ContainerGuard guard = new ContainerGuard();
+    private final FolderSharing sharing;
     private final KafkaCapabilities ofApacheKafka = new KafkaCapabilities(true);
+    /** Null before the first node is created, and after the end of the cluster. */
+    private volatile @Nullable ClusterStorage storage;
 
     public ContainerBackend(ContainerOptions options) {
+        this(options, FolderSharing.of(System.getProperty(FolderSharing.PROPERTY, "auto")));
+    }
+
+    ContainerBackend(ContainerOptions options, FolderSharing sharing) {
+        this.sharing = sharing;
         this.options = options;
     }
 
@@ -48,14 +62,19 @@ public final class ContainerBackend implements Backend {
 
     @Override
     public Set<Capability> capabilities() {
-        return options.isApacheKafka()
-                ? ofApacheKafka.all()
-                : Collections.unmodifiableSet(EnumSet.allOf(Capability.class));
+        Set<Capability> all =
+                options.isApacheKafka() ? EnumSet.copyOf(ofApacheKafka.all()) : EnumSet.allOf(Capability.class);
+        if (copiesFiles()) {
+            all.remove(Capability.FILES);
+        }
+        return Collections.unmodifiableSet(all);
     }
 
     @Override
     public String limitation() {
-        return options.isApacheKafka() ? ofApacheKafka.limitation() : "";
+        return Stream.of(options.isApacheKafka() ? ofApacheKafka.limitation() : "", copiesFiles() ? NO_FILES : "")
+                .filter(reason -> !reason.isEmpty())
+                .collect(Collectors.joining(". "));
     }
 
     @Override
@@ -63,14 +82,14 @@ public final class ContainerBackend implements Backend {
         BrokerConfig config = BrokerConfig.of(declared.properties(), BrokerConfig.UnknownNames.REJECT);
         ofApacheKafka.restrictTo(config);
         String name = ProcessBackend.nameOf(config);
-        // The container shares this folder with the machine.
-        Path folder = ProcessBackend.folder(config);
-        NodeSpec spec = TokenKeys.copy(declared, folder);
+        ClusterStorage files = storageAt(ProcessBackend.folder(config));
+        NodeSpec spec = TokenKeys.copy(files.addNode(declared, config.metadataLogDir()), files);
         ProcessNode node = new ProcessNode(
                 name,
                 spec.listeningAt((boundName, address) -> ANY_HOST + address.substring(address.lastIndexOf(':'))),
                 (setup, lineListener) -> {
-                    NodeContainer container = new NodeContainer(name, options, spec, folder, routes, guard);
+                    NodeContainer container =
+                            new NodeContainer(new ContainerRecipe(name, options, spec, files), routes);
                     container.launch(setup, lineListener);
                     return container;
                 },
@@ -79,8 +98,45 @@ public final class ContainerBackend implements Backend {
         return node;
     }
 
+    private synchronized ClusterStorage storageAt(Path folder) {
+        ClusterStorage files = storage;
+        if (files == null || !files.isAt(folder)) {
+            releaseCluster();
+            files = ClusterStorage.open(options.image(), folder, sharing);
+            storage = files;
+        }
+        return files;
+    }
+
     @Override
     public void forget(int nodeId) {
         routes.remove(nodeId);
+        ClusterStorage files = storage;
+        if (files != null) {
+            files.removeNode(nodeId);
+        }
+    }
+
+    @Override
+    public boolean copiesFiles() {
+        ClusterStorage files = storage;
+        return files != null && !files.isShared();
+    }
+
+    @Override
+    public void copyFiles(Path path) {
+        ClusterStorage files = storage;
+        if (files != null) {
+            files.copyHere(path);
+        }
+    }
+
+    @Override
+    public synchronized void releaseCluster() {
+        ClusterStorage files = storage;
+        storage = null;
+        if (files != null) {
+            files.close();
+        }
     }
 }

@@ -30,7 +30,7 @@ public final class ContainerBackendProvider implements BackendProvider {
         } catch (NoClassDefFoundError e) {
             throw new IllegalStateException(
                     "The backend [" + id + "] needs Testcontainers: add the dependency"
-                            + " org.testcontainers:testcontainers, 1.21 or newer, to the tests",
+                            + " org.testcontainers:testcontainers, 1.21.4 or newer, to the tests",
                     e);
         }
         return new ContainerBackend(options);

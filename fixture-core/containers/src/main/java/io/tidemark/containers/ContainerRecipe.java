@@ -1,90 +1,52 @@
 package io.tidemark.containers;
 
 import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.command.CreateContainerCmd;
-import com.github.dockerjava.api.model.ExposedPort;
-import com.github.dockerjava.api.model.Mount;
-import com.github.dockerjava.api.model.PortBinding;
-import com.github.dockerjava.api.model.Ports.Binding;
 import io.tidemark.backend.NodeSpec;
 import io.tidemark.backend.process.JvmCommand;
-import io.tidemark.node.ClusterListeners;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
-import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.startupcheck.StartupCheckStrategy;
 import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
 import org.testcontainers.utility.DockerImageName;
 
-/**
- * Describes the container of a node: the jars that this JVM uses for nodes, the folder of the cluster at the same path as
- * on this machine, and each port published on the loopback address of this machine with the same number.
- */
-record ContainerRecipe(String name, ContainerOptions options, NodeSpec spec, Path folder) {
+/** Describes the container of a node: its program, its files, its network and its ports. */
+record ContainerRecipe(String name, ContainerOptions options, NodeSpec spec, ClusterStorage storage) {
     /**
-     * @param setupFile the file that the program reads first, in the shared folder
-     * @param controlPort the port at which the test controls the program
+     * Copies what the program needs, and returns its container without starting it.
+     *
+     * @param setup what the program reads first
      */
-    GenericContainer<?> container(Path setupFile, int controlPort) {
+    GenericContainer<?> prepare(byte[] setup, PublishedPorts ports) throws IOException {
         JvmCommand command = JvmCommand.ofNode(
-                        name, folder, options.program(), setupFile.toString(), Integer.toString(controlPort))
+                        name,
+                        storage.folder(),
+                        options.program(),
+                        storage.write(setupFile(), setup),
+                        Integer.toString(ports.controlPort()))
                 .withPluginsOf(spec.properties());
-        ContainerCommand inContainer = ContainerCommand.of(command);
-        List<Mount> mounts = new ArrayList<>(inContainer.mounts());
-        mounts.add(ContainerCommand.mount(folder, folder.toString()));
+        storage.addLibraries(command.classPath());
         GenericContainer<?> container = new GenericContainer<>(DockerImageName.parse(options.image()));
         if (options.network() != null) {
             container.withNetwork(options.network()).withNetworkAliases(options.hostOf(spec.nodeId()));
         }
-        Set<Integer> ports = new TreeSet<>(spec.ports());
-        ports.add(controlPort);
         options.change().accept(container);
+        storage.applyTo(container);
+        ports.applyTo(container);
         return container
-                .withCommand(inContainer.arguments().toArray(String[]::new))
-                .withCreateContainerCmdModifier(create -> configure(create, mounts, ports))
+                .withCommand(new ContainerCommand(command).arguments())
+                .withCreateContainerCmdModifier(create -> create.withEntrypoint("java"))
                 .withStartupCheckStrategy(new NoCheck())
                 .waitingFor(new NoWait());
     }
 
-    private void configure(CreateContainerCmd create, List<Mount> mounts, Set<Integer> ports) {
-        Objects.requireNonNull(create.getHostConfig())
-                .withMounts(mounts)
-                // SELinux would refuse the access to the mounts, or change the labels of the user's files.
-                .withSecurityOpts(List.of("label=disable"))
-                .withPortBindings(ports.stream()
-                        .map(port -> new PortBinding(
-                                Binding.bindIpAndPort(ClusterListeners.HOST, port), new ExposedPort(port)))
-                        .toList());
-        create.withExposedPorts(ports.stream().map(ExposedPort::new).toList()).withEntrypoint("java");
-        String owner = owner();
-        if (!owner.isEmpty()) {
-            create.withUser(owner);
-        }
+    /** Deletes the setup from the folder of the cluster, where it stays if the program has not read it. */
+    void deleteSetup() throws IOException {
+        Files.deleteIfExists(storage.folder().resolve(setupFile()));
     }
 
-    /**
-     * Returns the user and the group of the shared folder, so that this JVM can delete the files of the node. Empty if the
-     * engine or the system assigns the files to this user anyway.
-     */
-    private String owner() {
-        List<String> security = DockerClientFactory.instance().getInfo().getSecurityOptions();
-        if (security != null && security.contains("name=rootless")) {
-            return "";
-        }
-        try {
-            Map<String, Object> attributes = Files.readAttributes(folder, "unix:uid,gid");
-            return attributes.get("uid") + ":" + attributes.get("gid");
-        } catch (UnsupportedOperationException | IOException e) {
-            return "";
-        }
+    private String setupFile() {
+        return ".setup-of-node-" + spec.nodeId();
     }
 
     /** The test notices itself if the container ends. Testcontainers would only check one container in each second. */

@@ -7,12 +7,9 @@ import com.github.dockerjava.api.exception.NotFoundException;
 import io.tidemark.backend.NodeSpec;
 import io.tidemark.backend.process.NodeProcess;
 import io.tidemark.backend.process.ProcessOutput;
-import io.tidemark.broker.network.PortReservation;
-import io.tidemark.node.ClusterListeners;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -23,7 +20,7 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.output.OutputFrame;
 
 /**
- * The container of one run of a node. A restart has a new container, with the same ports and the same folder. The
+ * The container of one run of a node. A restart has a new container, with the same ports and the same data. The
  * container is removed when its program has ended.
  */
 final class NodeContainer implements NodeProcess {
@@ -31,12 +28,10 @@ final class NodeContainer implements NodeProcess {
     private static final long OUTPUT_SECONDS = 5;
 
     private final String name;
-    private final ContainerOptions options;
+    private final ContainerRecipe recipe;
     private final NodeSpec spec;
-    private final Path folder;
     private final NodeRoutes routes;
-    private final ContainerGuard guard;
-    private final PortReservation controlPort;
+    private final PublishedPorts ports;
     private final ProcessOutput output = new ProcessOutput();
     private final CompletableFuture<Void> outputEnd = new CompletableFuture<>();
     /** Complete when the container runs, or has failed to start. */
@@ -45,27 +40,16 @@ final class NodeContainer implements NodeProcess {
     private final CompletableFuture<Void> exit = new CompletableFuture<>();
     private volatile @Nullable GenericContainer<?> container;
     private volatile boolean isKilled;
+    private volatile boolean isRunning;
     private volatile String end = "has not started";
 
-    /**
-     * @param spec the configuration of the node as the test knows it
-     * @param folder the folder that the container shares with this machine
-     */
-    NodeContainer(
-            String name,
-            ContainerOptions options,
-            NodeSpec spec,
-            Path folder,
-            NodeRoutes routes,
-            ContainerGuard guard) {
-        this.name = name;
-        this.options = options;
-        this.spec = spec;
-        this.folder = folder;
+    NodeContainer(ContainerRecipe recipe, NodeRoutes routes) {
+        this.name = recipe.name();
+        this.recipe = recipe;
+        this.spec = recipe.spec();
         this.routes = routes;
-        this.guard = guard;
         try {
-            this.controlPort = PortReservation.reserve(ClusterListeners.HOST, 0);
+            this.ports = new PublishedPorts(spec.ports());
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot reserve a port to control " + name, e);
         }
@@ -79,37 +63,35 @@ final class NodeContainer implements NodeProcess {
     }
 
     private void run(byte[] setup, Consumer<String> lineListener) {
-        Path setupFile = folder.resolve(".setup-of-node-" + spec.nodeId());
         try {
-            guard.enter();
-            Files.write(setupFile, setup);
-            GenericContainer<?> started = new ContainerRecipe(name, options, spec, folder)
-                    .container(setupFile, controlPort.port())
-                    .withLabels(guard.labels())
-                    .withLogConsumer(frame -> onOutput(frame, lineListener));
+            GenericContainer<?> started =
+                    recipe.prepare(setup, ports).withLogConsumer(frame -> onOutput(frame, lineListener));
             container = started;
             started.start();
             if (isKilled) {
                 // The test may have stopped waiting for it.
                 throw new IllegalStateException("It was killed during its start");
             }
+            ports.open(started);
             routes.open(spec.nodeId(), spec.ports(), addressOf(started));
+            isRunning = true;
             launched.complete(null);
             int code = started.getDockerClient()
                     .waitContainerCmd(started.getContainerId())
                     .exec(new WaitContainerResultCallback())
                     .awaitStatusCode();
             end = "exited unexpectedly with code " + code;
+            isRunning = false;
             outputEnd.completeOnTimeout(null, OUTPUT_SECONDS, TimeUnit.SECONDS).join();
         } catch (IOException | RuntimeException | LinkageError e) {
-            end = "did not start from the image [" + options.image() + "]: " + rootMessage(e);
+            end = "did not start from the image [" + recipe.options().image() + "]: " + ports.explain(rootMessage(e));
             LOG.debug("The container of {} {}", name, end, e);
         } finally {
+            isRunning = false;
             launched.complete(null);
             try {
-                remove(setupFile);
+                remove();
             } finally {
-                guard.leave();
                 exit.complete(null);
             }
         }
@@ -133,7 +115,7 @@ final class NodeContainer implements NodeProcess {
         lineListener.accept(line);
     }
 
-    private static String rootMessage(Throwable e) {
+    static String rootMessage(Throwable e) {
         Throwable cause = e;
         while (cause.getCause() != null) {
             cause = cause.getCause();
@@ -141,8 +123,8 @@ final class NodeContainer implements NodeProcess {
         return cause.toString();
     }
 
-    private void remove(Path setupFile) {
-        try (controlPort) {
+    private void remove() {
+        try (ports) {
             routes.close(spec.nodeId(), spec.ports());
             GenericContainer<?> ended = container;
             if (ended != null) {
@@ -152,9 +134,22 @@ final class NodeContainer implements NodeProcess {
             LOG.warn("Cannot remove the container of {}", name, e);
         }
         try {
-            Files.deleteIfExists(setupFile);
+            recipe.deleteSetup();
         } catch (IOException e) {
             LOG.warn("Cannot delete the setup of {}", name, e);
+        }
+    }
+
+    @Override
+    public Socket connect(int port) throws IOException {
+        launched.join();
+        if (!isRunning) {
+            throw new IOException(describeExit());
+        }
+        try {
+            return ports.connect(port, () -> !isRunning);
+        } catch (IOException e) {
+            throw isRunning ? e : new IOException(describeExit(), e);
         }
     }
 

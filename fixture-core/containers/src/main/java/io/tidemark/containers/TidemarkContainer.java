@@ -1,10 +1,16 @@
 package io.tidemark.containers;
 
+import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.model.ExposedPort;
+import com.github.dockerjava.api.model.Ports;
+import com.github.dockerjava.api.model.Ports.Binding;
 import io.tidemark.backend.process.JvmCommand;
 import io.tidemark.backend.process.SingleNodeProgram;
 import io.tidemark.broker.types.Uuid;
+import io.tidemark.errors.ClusterException;
 import io.tidemark.settings.FixtureDefaults;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +39,9 @@ public final class TidemarkContainer extends GenericContainer<TidemarkContainer>
     private static final int PORT = 9092;
     private static final int NETWORK_PORT = 9093;
     private static final int CONTROLLER_PORT = 9094;
+    /** The coordinators of transactions and share groups connect to the node itself, inside the container. */
+    private static final String OWN_LISTENER = "INTERNAL://127.0.0.1:9095";
+
     private static final String PROPERTIES = "/tmp/tidemark.properties";
 
     private final SortedMap<String, String> config = FixtureDefaults.forBrokers(1);
@@ -46,16 +55,22 @@ public final class TidemarkContainer extends GenericContainer<TidemarkContainer>
     public TidemarkContainer(String image) {
         super(DockerImageName.parse(image));
         ContainerCommand command =
-                ContainerCommand.of(JvmCommand.ofNode("a node", Path.of(""), SingleNodeProgram.class, PROPERTIES));
+                new ContainerCommand(JvmCommand.ofNode("a node", Path.of(""), SingleNodeProgram.class, PROPERTIES));
         withExposedPorts(PORT);
-        withCommand(command.arguments().toArray(String[]::new));
-        withCreateContainerCmdModifier(create -> {
-            create.withEntrypoint("java");
-            Objects.requireNonNull(create.getHostConfig())
-                    .withMounts(command.mounts())
-                    .withSecurityOpts(List.of("label=disable"));
-        });
+        withCommand(command.arguments());
+        withCopyToContainer(command, ContainerCommand.LIBRARIES);
+        withCreateContainerCmdModifier(create -> restrictPort(create.withEntrypoint("java")));
         waitingFor(Wait.forLogMessage("Tidemark node .*\\n", 1));
+    }
+
+    /** Keeps the port of a local engine from other machines, unless the test has chosen how it is published. */
+    private static void restrictPort(CreateContainerCmd create) {
+        Ports ports = Objects.requireNonNull(create.getHostConfig()).getPortBindings();
+        Binding[] restricted = {Binding.bindIp(EngineHost.find().publishAddress())};
+        ports.getBindings()
+                .computeIfPresent(
+                        new ExposedPort(PORT),
+                        (port, bindings) -> List.of(bindings).equals(List.of(Binding.empty())) ? restricted : bindings);
     }
 
     /** Sets a broker config by Kafka's name. */
@@ -91,6 +106,15 @@ public final class TidemarkContainer extends GenericContainer<TidemarkContainer>
         }
     }
 
+    @Override
+    protected void containerIsStarted(InspectContainerResponse containerInfo) {
+        try {
+            EngineHost.find().connect(getMappedPort(PORT), () -> !isRunning()).close();
+        } catch (IOException e) {
+            throw new ClusterException("Cannot connect to the node: " + e.getMessage(), e);
+        }
+    }
+
     private String properties() {
         List<String> listeners = new ArrayList<>(List.of("PLAINTEXT://0.0.0.0:" + PORT));
         List<String> advertised = new ArrayList<>(List.of("PLAINTEXT://" + getBootstrapServers()));
@@ -98,6 +122,8 @@ public final class TidemarkContainer extends GenericContainer<TidemarkContainer>
             listeners.add("NETWORK://0.0.0.0:" + NETWORK_PORT);
             advertised.add("NETWORK://" + getNetworkBootstrapServers());
         }
+        listeners.add(OWN_LISTENER);
+        advertised.add(OWN_LISTENER);
         listeners.add("CONTROLLER://127.0.0.1:" + CONTROLLER_PORT);
         config.putAll(Map.of(
                 "cluster.id", Uuid.random(new SplittableRandom()).toString(),
@@ -105,8 +131,9 @@ public final class TidemarkContainer extends GenericContainer<TidemarkContainer>
                 "node.id", "1",
                 "listeners", String.join(",", listeners),
                 "advertised.listeners", String.join(",", advertised),
-                "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,NETWORK:PLAINTEXT,CONTROLLER:PLAINTEXT",
-                "inter.broker.listener.name", "PLAINTEXT",
+                "listener.security.protocol.map",
+                        "PLAINTEXT:PLAINTEXT,NETWORK:PLAINTEXT,INTERNAL:PLAINTEXT,CONTROLLER:PLAINTEXT",
+                "inter.broker.listener.name", "INTERNAL",
                 "controller.listener.names", "CONTROLLER",
                 "controller.quorum.voters", "1@127.0.0.1:" + CONTROLLER_PORT,
                 "log.dirs", "/tmp/tidemark"));

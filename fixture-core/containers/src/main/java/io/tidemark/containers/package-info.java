@@ -4,7 +4,7 @@
  * for tests that start their containers themselves.
  *
  * <p>A node has the same address on the machine of the test as on every other backend, because its ports are published
- * there. Nodes reach one another at these addresses as well: {@link io.tidemark.containers.NodeRoutes} tells each of
+ * or relayed there. Nodes reach one another at these addresses as well: {@link io.tidemark.containers.NodeRoutes} tells each of
  * them which containers these are. All types are thread-safe unless they say otherwise.
  */
 @NullMarked

@@ -3,14 +3,20 @@ package io.tidemark.backend;
 import com.github.dockerjava.api.DockerClient;
 import io.tidemark.containers.TidemarkContainerCluster;
 import io.tidemark.settings.BackendType;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.Network;
 
-/** No container and no network is left either, also without Ryuk. */
+/** No container, volume or network is left either, also without Ryuk. */
 abstract class AbandonedContainersContract extends AbandonedNodesContract {
+    private static final String SESSION = "session";
+
     AbandonedContainersContract(BackendType type) {
         super(type, AbandonedTest.class);
     }
@@ -18,14 +24,30 @@ abstract class AbandonedContainersContract extends AbandonedNodesContract {
     @Override
     protected List<String> leftOutside(Path folder) {
         String alias = aliasIn(folder);
+        List<String> session = List.of(DockerClientFactory.TESTCONTAINERS_SESSION_ID_LABEL + "=" + sessionIn(folder));
         DockerClient engine = DockerClientFactory.instance().client();
         List<String> left = new ArrayList<>();
-        engine.listContainersCmd().withShowAll(true).exec().stream()
-                .filter(container -> container.getMounts().stream()
-                        .anyMatch(mount -> String.valueOf(mount.getSource()).startsWith(folder.toString())))
+        engine.listContainersCmd()
+                .withShowAll(true)
+                .withLabelFilter(session)
+                .exec()
                 .forEach(container -> left.add("container " + container.getId()));
+        engine.listVolumesCmd()
+                .withFilter("label", session)
+                .exec()
+                .getVolumes()
+                .forEach(volume -> left.add("volume " + volume.getName()));
         engine.listNetworksCmd().withNameFilter(alias).exec().forEach(network -> left.add("network " + alias));
         return left;
+    }
+
+    /** Returns the id of Testcontainers' session in the killed JVM. */
+    private static String sessionIn(Path folder) {
+        try (Stream<Path> files = Files.find(folder, 2, (file, attributes) -> file.endsWith(SESSION))) {
+            return Files.readString(files.findFirst().orElseThrow());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns a name that no other test uses, for the network and the nodes. */
@@ -35,7 +57,7 @@ abstract class AbandonedContainersContract extends AbandonedNodesContract {
 
     /** Starts a cluster in a network of its own, pauses a broker, and never closes the cluster. */
     static final class AbandonedTest {
-        public static void main(String[] arguments) throws InterruptedException {
+        public static void main(String[] arguments) throws IOException, InterruptedException {
             Path folder = Path.of(arguments[1]);
             String alias = aliasIn(folder);
             Network network = Network.builder()
@@ -49,6 +71,7 @@ abstract class AbandonedContainersContract extends AbandonedNodesContract {
                 kafka.withApacheKafka(System.getProperty("tidemark.kafka.image"));
             }
             kafka.start();
+            Files.writeString(kafka.cluster().directory().resolve(SESSION), DockerClientFactory.SESSION_ID);
             kafka.cluster().broker(2).pause();
             waitForever(kafka.cluster());
         }

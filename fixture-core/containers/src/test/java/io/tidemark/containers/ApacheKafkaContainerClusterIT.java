@@ -2,6 +2,7 @@ package io.tidemark.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.standalone.ClientWork;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,6 +21,7 @@ class ApacheKafkaContainerClusterIT {
                         .withApacheKafka(ContainerOptions.APACHE_KAFKA.image())
                         .withNetwork(network, "kafka")) {
             kafka.start();
+            ClientWork.assertDoneAt(kafka.getBootstrapServers());
             TidemarkContainerClusterIT.sendOrder(kafka.getBootstrapServers());
             try (GenericContainer<?> billing =
                     TidemarkContainerClusterIT.billing(network, kafka.getNetworkBootstrapServers())) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.testcontainers.images.builder.ImageFromDockerfile;
 
 /**
- * Makes an image with the layout of {@code apache/kafka} before a test class, from the published jars, because the tests
+ * Makes an image with the layout and the user of {@code apache/kafka} before a test class, from the published jars, because the tests
  * cannot rely on a registry. The build names it for the tests, in {@link ContainerOptions#KAFKA_IMAGE_PROPERTY}.
  */
 @Target(ElementType.TYPE)
@@ -28,6 +28,7 @@ public @interface RequiresKafkaImage {
                     .withFileFromPath("libs", JARS)
                     .withDockerfileFromBuilder(file -> file.from(ContainerOptions.DEFAULT.image())
                             .copy("libs", "/opt/kafka/libs")
+                            .user("1000")
                             .build())
                     .get();
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.tidemark.ClusterNode;
+import io.tidemark.standalone.ClientWork;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +34,8 @@ class TidemarkContainerClusterIT {
                 TidemarkContainerCluster kafka =
                         new TidemarkContainerCluster().withBrokers(2).withNetwork(network, "kafka")) {
             kafka.start();
-            sendOrder(kafka.getBootstrapServers()); // 127.0.0.1:36001,127.0.0.1:36002
-            String inNetwork = kafka.getNetworkBootstrapServers(); // kafka-1:36003,kafka-2:36004
+            sendOrder(kafka.getBootstrapServers()); // 127.0.0.1:26001,127.0.0.1:26002
+            String inNetwork = kafka.getNetworkBootstrapServers(); // kafka-1:26003,kafka-2:26004
             try (GenericContainer<?> billing = billing(network, inNetwork)) {
                 billing.start();
 
@@ -81,7 +82,7 @@ class TidemarkContainerClusterIT {
     }
 
     @Test
-    void showsTheClusterThatItRuns() {
+    void showsTheClusterThatItRuns() throws Exception {
         try (TidemarkContainerCluster kafka =
                 new TidemarkContainerCluster().withSettings(settings -> settings.topic("orders"))) {
             assertThatIllegalStateException()
@@ -95,6 +96,7 @@ class TidemarkContainerClusterIT {
             assertThatIllegalStateException()
                     .isThrownBy(kafka::getNetworkBootstrapServers)
                     .withMessageContaining("withNetwork");
+            ClientWork.assertDoneAt(kafka.getBootstrapServers());
         }
     }
 }

@@ -4,7 +4,10 @@ import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import com.github.dockerjava.api.model.ExposedPort;
+import com.github.dockerjava.api.model.Ports.Binding;
 import io.tidemark.Cluster;
+import io.tidemark.standalone.ClientWork;
 import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -18,10 +21,15 @@ import org.testcontainers.containers.Network;
 @Timeout(120)
 class TidemarkContainerIT {
     @Test
-    void aClientAndAssertionsUseIt() throws Exception {
-        try (TidemarkContainer kafka = new TidemarkContainer().withConfig("num.partitions", "3")) {
+    void clientsAndAssertionsUseIt() throws Exception {
+        try (Network network = Network.newNetwork();
+                TidemarkContainer kafka = new TidemarkContainer()
+                        .withConfig("num.partitions", "3")
+                        .withNetwork(network)
+                        .withNetworkAliases("kafka")) {
             kafka.start();
 
+            ClientWork.assertDoneAt(kafka.getBootstrapServers());
             send(kafka, "order-1");
 
             try (Cluster cluster = Cluster.builder()
@@ -29,7 +37,15 @@ class TidemarkContainerIT {
                     .start()) {
                 assertThat(cluster.topic("orders")).hasPartitions(3).hasValues("order-1");
             }
-            assertThatIllegalStateException().isThrownBy(kafka::getNetworkBootstrapServers);
+            assertThat(kafka.getNetworkBootstrapServers()).isEqualTo("kafka:9093");
+            assertThat(kafka.getLogs()).contains("NETWORK://kafka:9093");
+            assertThat(kafka.getContainerInfo()
+                            .getNetworkSettings()
+                            .getPorts()
+                            .getBindings()
+                            .get(new ExposedPort(9092)))
+                    .extracting(Binding::getHostIp)
+                    .containsExactly(EngineHost.find().publishAddress());
         }
     }
 
@@ -46,18 +62,7 @@ class TidemarkContainerIT {
             assertThat(next.getContainerId()).isEqualTo(first.getContainerId());
             assertThat(next.getBootstrapServers()).isEqualTo(first.getBootstrapServers());
             send(next, "order-2");
-        }
-    }
-
-    @Test
-    void hasAnAddressForItsNetwork() {
-        try (Network network = Network.newNetwork();
-                TidemarkContainer kafka =
-                        new TidemarkContainer().withNetwork(network).withNetworkAliases("kafka")) {
-            kafka.start();
-
-            assertThat(kafka.getNetworkBootstrapServers()).isEqualTo("kafka:9093");
-            assertThat(kafka.getLogs()).contains("NETWORK://kafka:9093");
+            assertThatIllegalStateException().isThrownBy(next::getNetworkBootstrapServers);
         }
     }
 

@@ -9,7 +9,6 @@ import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -33,9 +32,9 @@ final class ControlSocket implements Closeable {
         this.out = socket.getOutputStream();
     }
 
-    /** Connects to a node on this machine and shows the token that it expects. */
-    static ControlSocket connect(int port, String token) throws IOException {
-        ControlSocket connected = new ControlSocket(new Socket(InetAddress.getLoopbackAddress(), port));
+    /** Shows a node the token that it expects on a new connection. */
+    static ControlSocket greet(Socket socket, String token) throws IOException {
+        ControlSocket connected = new ControlSocket(socket);
         MessageWriter greeting = new MessageWriter();
         greeting.writeString("token", token, true, false);
         try {

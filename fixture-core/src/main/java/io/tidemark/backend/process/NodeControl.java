@@ -59,9 +59,8 @@ final class NodeControl {
         return Thread.currentThread() instanceof Receiver;
     }
 
-    /** Connects to the process and sends what was held back. */
-    synchronized void connect(int port, String token) throws IOException {
-        ControlSocket connected = ControlSocket.connect(port, token);
+    /** Begins to use a connection to the process, and sends what was held back. */
+    synchronized void connect(ControlSocket connected) {
         socket = connected;
         Thread receiving = new Receiver(() -> receiveAll(connected), "tidemark-control of " + name);
         receiver = receiving;

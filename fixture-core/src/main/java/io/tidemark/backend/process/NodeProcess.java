@@ -1,5 +1,8 @@
 package io.tidemark.backend.process;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +35,11 @@ public interface NodeProcess {
     void pause();
 
     void resume();
+
+    /** Connects to a port at which the program listens. */
+    default Socket connect(int port) throws IOException {
+        return new Socket(InetAddress.getLoopbackAddress(), port);
+    }
 
     /**
      * Waits until a killed program has ended. An interrupt does not end the wait, because nothing may be left of a node

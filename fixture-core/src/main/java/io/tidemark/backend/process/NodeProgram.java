@@ -19,7 +19,6 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
@@ -109,12 +108,6 @@ public final class NodeProgram {
         Setup setup;
         try (InputStream input = Files.newInputStream(file)) {
             setup = read(input);
-        } catch (NoSuchFileException e) {
-            throw new IOException(
-                    "The folder [" + file.getParent()
-                            + "] of the test is not visible in this container. The engine must"
-                            + " run on the machine of the test and share this folder",
-                    e);
         }
         Files.delete(file);
         run(setup, new InetSocketAddress(port), CONNECT_TIMEOUT_MS, backend);

@@ -80,7 +80,8 @@ public final class ProcessNode implements BackendNode {
     private void onLine(String line) {
         if (line.startsWith(NodeProgram.PORT)) {
             try {
-                control.connect(Integer.parseInt(line.substring(NodeProgram.PORT.length())), setup.token());
+                int port = Integer.parseInt(line.substring(NodeProgram.PORT.length()));
+                control.connect(ControlSocket.greet(running().connect(port), setup.token()));
             } catch (IOException e) {
                 control.end("Cannot connect to the process of " + name + ": " + e.getMessage());
             }
@@ -173,7 +174,8 @@ public final class ProcessNode implements BackendNode {
         }
     }
 
-    private NodeProcess running() {
+    /** Synchronized, because a program can print a line before {@link #start()} has noted it. */
+    private synchronized NodeProcess running() {
         NodeProcess launched = process;
         if (launched == null) {
             throw new IllegalStateException(name + " is not running");

@@ -35,12 +35,12 @@ class ControlListenerTest {
             });
             closed(listener.port());
             oversized(listener.port());
-            try (ControlSocket wrong = ControlSocket.connect(listener.port(), "Secret")) {
+            try (ControlSocket wrong = connect(listener.port(), "Secret")) {
                 assertThat(wrong.receive(1)).as("answer to a wrong token").isNull();
             }
             assertThat(accepted).isNotDone();
 
-            try (ControlSocket right = ControlSocket.connect(listener.port(), "secret");
+            try (ControlSocket right = connect(listener.port(), "secret");
                     ControlSocket node = accepted.get(30, TimeUnit.SECONDS)) {
                 right.send(FrameType.ANSWER.frame(42));
                 MessageReader received = node.receive(ControlSocket.MAX_FRAME_BYTES);
@@ -53,6 +53,10 @@ class ControlListenerTest {
         assertThat(refusals.get(0)).contains("closed without a token");
         assertThat(refusals.get(1)).contains("[1000000] bytes; expected at most 256");
         assertThat(refusals.get(2)).contains("its token is wrong");
+    }
+
+    private static ControlSocket connect(int port, String token) throws IOException {
+        return ControlSocket.greet(new Socket(InetAddress.getLoopbackAddress(), port), token);
     }
 
     private static void closed(int port) throws IOException {

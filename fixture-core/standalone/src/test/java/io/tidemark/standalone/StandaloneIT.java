@@ -78,6 +78,11 @@ class StandaloneIT {
                 .isEqualTo("running");
     }
 
+    @Test
+    void doesEveryKindOfWork() throws Exception {
+        ClientWork.assertDoneAt(bootstrapServers);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"lz4", "snappy", "zstd"})
     void hasTheLibraryOfEachCodec(String codec) throws Exception {

@@ -1,0 +1,105 @@
+package io.tidemark.containers;
+
+import io.tidemark.errors.ClusterException;
+import io.tidemark.node.ClusterListeners;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.Socket;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.testcontainers.DockerClientFactory;
+
+/**
+ * The host on which the engine publishes the ports of containers.
+ *
+ * @param address where this JVM reaches them
+ */
+record EngineHost(InetAddress address) {
+    /** Shorter than the minute for which the program of a node waits for the test. */
+    private static final long CONNECT_SECONDS = 30;
+
+    private static final int ATTEMPT_MS = 2_000;
+    private static final long RETRY_MS = 50;
+
+    /** Returns the host that Testcontainers names. */
+    static EngineHost find() {
+        return of(DockerClientFactory.instance().dockerHostIpAddress());
+    }
+
+    static EngineHost of(String name) {
+        try {
+            return new EngineHost(InetAddress.getByName(name));
+        } catch (IOException e) {
+            throw new ClusterException(
+                    "Cannot resolve [" + name + "], the host of the container engine; check DOCKER_HOST and"
+                            + " TESTCONTAINERS_HOST_OVERRIDE",
+                    e);
+        }
+    }
+
+    /** Returns the loopback address for another address of this machine, such as that of the engine's bridge. */
+    EngineHost preferLoopback() throws IOException {
+        boolean isOwn = address.isLoopbackAddress()
+                ? !(address instanceof Inet4Address)
+                : NetworkInterface.getByInetAddress(address) != null;
+        return isOwn ? of(ClusterListeners.HOST) : this;
+    }
+
+    /** Returns true if this is the host in the addresses of the nodes, so that clients reach published ports directly. */
+    boolean isHostOfNodes() {
+        return address.getHostAddress().equals(ClusterListeners.HOST);
+    }
+
+    /** Returns the address to publish ports on. Another machine may not have the one by which it is known here. */
+    String publishAddress() {
+        return address.isLoopbackAddress() ? address.getHostAddress() : "0.0.0.0";
+    }
+
+    /**
+     * Makes the first connection to a published port. It is retried, because an engine in a virtual machine may forward
+     * the port seconds after the container has started.
+     *
+     * @param isInVain returns true when the container has ended
+     */
+    Socket connect(int port, BooleanSupplier isInVain) throws IOException {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(CONNECT_SECONDS);
+        while (true) {
+            Socket socket = new Socket();
+            try {
+                socket.connect(new InetSocketAddress(address, port), ATTEMPT_MS);
+                if (socket.getLocalSocketAddress().equals(socket.getRemoteSocketAddress())) {
+                    // The system may choose the very port for this end as long as nothing listens there.
+                    socket.setSoLinger(true, 0);
+                    throw new ConnectException("Nothing listens there");
+                }
+                return socket;
+            } catch (IOException e) {
+                socket.close();
+                if (isInVain.getAsBoolean()) {
+                    throw new IOException("Its container has ended", e);
+                }
+                if (System.nanoTime() - deadline > 0) {
+                    throw new IOException(
+                            "The published port [" + address.getHostAddress() + ":" + port + "] was not reached in "
+                                    + CONNECT_SECONDS + " s: " + e.getMessage() + ". If the engine publishes ports on"
+                                    + " another host, name that in TESTCONTAINERS_HOST_OVERRIDE",
+                            e);
+                }
+            }
+            pause();
+        }
+    }
+
+    private static void pause() throws IOException {
+        try {
+            TimeUnit.MILLISECONDS.sleep(RETRY_MS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("Interrupted while connecting to a container", e);
+        }
+    }
+}
