@@ -27,8 +27,8 @@ import org.testcontainers.containers.GenericContainer;
  * relays lead to these.
  */
 final class PublishedPorts implements Closeable {
-    private static final Pattern TAKEN =
-            Pattern.compile("already in use|already allocated|ports are not available", Pattern.CASE_INSENSITIVE);
+    private static final Pattern TAKEN = Pattern.compile(
+            "BindException|already in use|already allocated|ports are not available", Pattern.CASE_INSENSITIVE);
 
     private final EngineHost host;
     private final Set<Integer> ofListeners;
