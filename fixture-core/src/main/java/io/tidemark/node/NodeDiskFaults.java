@@ -3,6 +3,7 @@ package io.tidemark.node;
 import io.tidemark.broker.faults.disk.DiskFault;
 import io.tidemark.control.DiskControl;
 import io.tidemark.files.SegmentCorruption;
+import java.nio.file.Path;
 import java.util.List;
 
 /** The faults of a node's disk. They remain in effect when the node is killed and restarted. Thread-safe. */
@@ -37,8 +38,9 @@ public final class NodeDiskFaults {
      * @throws IllegalArgumentException if the replica has no batch with this offset
      */
     public void flipBit(String partition, long offset) {
+        Path folder = node.readableDirectory().resolve(partition);
         node.onBitFlipped();
-        corruptions.add(SegmentCorruption.flipBit(node.directory().resolve(partition), offset));
+        corruptions.add(SegmentCorruption.flipBit(folder, offset));
     }
 
     /** Heals all faults and reverts flipped bits whose batches still exist. */
