@@ -1,5 +1,8 @@
 package io.tidemark.containers;
 
+import java.io.UncheckedIOException;
+import java.io.StringWriter;
+import java.util.Properties;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.model.ExposedPort;
@@ -137,8 +140,14 @@ public final class TidemarkContainer extends GenericContainer<TidemarkContainer>
                 "controller.listener.names", "CONTROLLER",
                 "controller.quorum.voters", "1@127.0.0.1:" + CONTROLLER_PORT,
                 "log.dirs", "/tmp/tidemark"));
-        return config.entrySet().stream()
-                .map(entry -> entry.getKey() + "=" + entry.getValue())
-                .collect(Collectors.joining("\n", "", "\n" + SingleNodeProgram.END));
+        Properties all = new Properties();
+        all.putAll(config);
+        StringWriter text = new StringWriter();
+        try {
+            all.store(text, null);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return text + SingleNodeProgram.END;
     }
 }

@@ -93,7 +93,11 @@ public sealed interface NodeEvent {
     record MetricsPushed(String clientId, ByteBuffer metrics) implements Journaled {}
 
     /** The node was stopped by an error, as a process that crashes. */
-    record NodeFailed(String reason) implements NodeEvent {}
+    record NodeFailed(String reason) implements NodeEvent {
+        public NodeFailed() {
+            this("its backend gives no reason");
+        }
+    }
 
     /**
      * The node has received a request that the fixture observes, or is about to answer it.
