@@ -1,7 +1,6 @@
 package io.tidemark;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.sun.management.ThreadMXBean;
 import io.tidemark.settings.BackendType;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -99,27 +97,13 @@ class NodeCostIT {
     }
 
     @Test
-    void aFollowerGetsSeveralSmallBatchesAndTheHighWatermarkInOneWrite() throws Exception {
+    void aFollowerGetsTheHighWatermarkWithTheNextBatch() throws Exception {
         Producer<byte[], byte[]> producer =
                 cluster.clients().producer(byte[].class, byte[].class, Map.of("batch.size", "1"));
 
         assertThat(fewestWrites(producer, new ProducerRecord<>("orders", new byte[1_000])))
-                .as("writes for a batch; alone it needs three appends, two fetches, their responses, and its own")
-                .isBetween(1L, 7L);
-    }
-
-    @Test
-    void aProducerWithOneAckGetsSeveralResponsesInOneWrite() throws Exception {
-        cluster.createTopic("single", topic -> topic.replicationFactor(1));
-        Producer<byte[], byte[]> producer = cluster.clients()
-                .producer(
-                        byte[].class,
-                        byte[].class,
-                        Map.of("batch.size", "1", "acks", "1", "enable.idempotence", "false"));
-
-        assertThat(fewestWrites(producer, new ProducerRecord<>("single", new byte[16_000])))
-                .as("writes for a batch, rounded down; alone it needs its append and its response")
-                .isOne();
+                .as("writes for a batch: three appends, two fetches, three for each of their responses, and its own")
+                .isBetween(1L, 15L);
     }
 
     /** Returns the nodes' writes for each batch in the best of three rounds, in which the producer does not wait. */
@@ -153,19 +137,6 @@ class NodeCostIT {
         assertThat(descriptors() - descriptorsBefore)
                 .as("files and sockets of four nodes and a client")
                 .isLessThan(76);
-    }
-
-    @Test
-    void aClusterWithoutClientsFallsAsleep() {
-        AtomicLong before = new AtomicLong(counter("status", "voluntary_ctxt_switches"));
-
-        await("a second with fewer than 10 wake-ups of four nodes")
-                .atMost(Duration.ofSeconds(30))
-                .pollInterval(Duration.ofSeconds(1))
-                .until(() -> {
-                    long now = counter("status", "voluntary_ctxt_switches");
-                    return now - before.getAndSet(now) < 10;
-                });
     }
 
     @Test

@@ -223,11 +223,7 @@ final class BrokerRole {
                         VerificationSettings::of),
                 context.loop(),
                 context.clock());
-        router.add(new ProduceHandler(
-                        partitions,
-                        verification,
-                        context.loop(),
-                        context.config().values()))
+        router.add(new ProduceHandler(partitions, verification, context.loop()))
                 .add(new FetchHandler(
                         partitions,
                         sessions,

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  * reported.
  */
 record FaultyEnvironment(
-        SystemEnvironment real, NodeFaults faults, Disk ownDisk, InProcessCluster cluster, NodeListener listener)
+        SystemEnvironment real, NodeFaults faults, Disk ownDisk, NodeStalls stalls, NodeListener listener)
         implements BrokerEnvironment {
     @Override
     public Clock clock() {
@@ -35,18 +35,13 @@ record FaultyEnvironment(
     }
 
     @Override
-    public NodeStalls stalls() {
-        return cluster.stalls();
-    }
-
-    @Override
     public NodeHost newHost(String threadName, HostLimits limits, Consumer<Throwable> onFault) {
-        NodeHost pulsed = stalls().pulsed(
-                        faults.nodeId(),
-                        clock(),
-                        onFault,
-                        whenFailed -> real.newHost(threadName, limits, whenFailed, faults.journal()));
-        return faults.wrap(pulsed, limits.connectTimeoutMs(), cluster::isHealthy);
+        NodeHost pulsed = stalls.pulsed(
+                faults.nodeId(),
+                clock(),
+                onFault,
+                whenFailed -> real.newHost(threadName, limits, whenFailed, faults.journal()));
+        return faults.wrap(pulsed, limits.connectTimeoutMs());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.tidemark.backend;
 import io.tidemark.broker.BrokerConfig;
 import io.tidemark.broker.SystemEnvironment;
 import io.tidemark.broker.faults.event.NodeListener;
+import io.tidemark.broker.faults.time.NodeStalls;
 import io.tidemark.broker.time.SystemClock;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -24,23 +25,9 @@ public final class InProcessBackend implements Backend {
     /** Shared by all nodes, so that they agree on the time at every moment. */
     private final SystemClock clock = new SystemClock();
 
-    private final InProcessCluster cluster;
+    private final NodeStalls stalls = new NodeStalls();
     /** The disks by node id. They are kept when a node is restarted, with the knowledge of what was forced. */
     private final Map<Integer, InProcessDisk> disks = new ConcurrentHashMap<>();
-
-    /** Creates a backend for all nodes of a cluster. */
-    public InProcessBackend() {
-        this(true);
-    }
-
-    private InProcessBackend(boolean hasAllNodes) {
-        this.cluster = new InProcessCluster(clock, hasAllNodes);
-    }
-
-    /** Returns a backend for a part of a cluster. Its nodes never sleep, because other processes expect heartbeats. */
-    public static InProcessBackend forSomeNodes() {
-        return new InProcessBackend(false);
-    }
 
     @Override
     public String name() {
@@ -56,15 +43,11 @@ public final class InProcessBackend implements Backend {
     public BackendNode create(NodeSpec spec, NodeListener listener) {
         BrokerConfig config = BrokerConfig.of(spec.properties(), BrokerConfig.UnknownNames.REJECT);
         InProcessDisk disk = disks.computeIfAbsent(spec.nodeId(), id -> InProcessDisk.of(config));
-        InProcessNode node =
-                new InProcessNode(config, new SystemEnvironment(clock, spec.seed()), disk, cluster, listener);
-        cluster.add(spec.nodeId(), node);
-        return node;
+        return new InProcessNode(config, new SystemEnvironment(clock, spec.seed()), disk, stalls, listener);
     }
 
     @Override
     public void forget(int nodeId) {
-        cluster.remove(nodeId);
         InProcessDisk disk = disks.remove(nodeId);
         if (disk != null) {
             disk.settle();

@@ -12,11 +12,9 @@ import io.tidemark.broker.faults.control.ControlledNode;
 import io.tidemark.broker.faults.control.NodeCommand;
 import io.tidemark.broker.faults.control.NodeFaults;
 import io.tidemark.broker.faults.control.NodeReport;
-import io.tidemark.broker.faults.event.NodeEvent;
 import io.tidemark.broker.faults.event.NodeEvent.NodeFailed;
 import io.tidemark.broker.faults.event.NodeListener;
-import io.tidemark.broker.faults.event.TriggerQuestion;
-import io.tidemark.broker.faults.time.ClusterSleep;
+import io.tidemark.broker.faults.time.NodeStalls;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.types.Metric;
 import io.tidemark.broker.types.ShareDeliveries;
@@ -28,7 +26,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a node on its own event loop in this JVM. It executes commands without serialization. */
@@ -37,11 +34,6 @@ final class InProcessNode implements BackendNode, ControlledNode {
     private final InProcessDisk disk;
     private final NodeFaults faults;
     private final MetadataReports metadata = new MetadataReports();
-    private final ClusterSleep sleep;
-    private final AtomicInteger clientLinks = new AtomicInteger();
-    private volatile boolean isStarted;
-    private volatile boolean isPaused;
-    private volatile boolean isEnding;
 
     /**
      * @param system the clock and the seed
@@ -50,34 +42,17 @@ final class InProcessNode implements BackendNode, ControlledNode {
             BrokerConfig config,
             SystemEnvironment system,
             InProcessDisk disk,
-            InProcessCluster cluster,
-            NodeListener fixture) {
+            NodeStalls stalls,
+            NodeListener listener) {
         this.disk = disk;
-        this.sleep = cluster.sleep();
-        NodeListener listener = new WakingListener(fixture);
         this.faults =
                 new NodeFaults(config.nodeId(), system.clock(), disk.faulty().faults(), listener, this::topicName);
-        this.broker = Broker.create(config, new FaultyEnvironment(system, faults, disk.faulty(), cluster, listener));
+        this.broker = Broker.create(config, new FaultyEnvironment(system, faults, disk.faulty(), stalls, listener));
         broker.termination().whenComplete((ended, fault) -> {
-            end();
             if (fault != null) {
                 listener.onEvent(new NodeFailed());
             }
         });
-    }
-
-    /** Returns whether the node runs and has no fault. */
-    boolean isHealthy() {
-        return isStarted && !isPaused && !isEnding && !faults.isActive();
-    }
-
-    boolean hasClients() {
-        return clientLinks.get() > 0;
-    }
-
-    private void end() {
-        isEnding = true;
-        sleep.keepAwake();
     }
 
     private @Nullable String topicName(Uuid topicId) {
@@ -86,29 +61,22 @@ final class InProcessNode implements BackendNode, ControlledNode {
 
     @Override
     public CompletableFuture<Void> start() {
-        CompletableFuture<Void> started = broker.start();
-        started.thenRun(() -> {
-            sleep.keepAwake();
-            isStarted = true;
-        });
-        return started;
+        return broker.start();
     }
 
     @Override
     public CompletableFuture<Void> shutdown() {
-        end();
         return broker.shutdown().thenRun(disk::settle);
     }
 
     @Override
     public void kill() {
-        end();
         broker.kill();
     }
 
     @Override
     public void losePower(long seed) {
-        kill();
+        broker.kill();
         disk.losePower(seed);
     }
 
@@ -119,25 +87,17 @@ final class InProcessNode implements BackendNode, ControlledNode {
 
     @Override
     public void pause() {
-        isPaused = true;
-        sleep.keepAwake();
         broker.pause();
     }
 
     @Override
     public void resume() {
-        sleep.keepAwake();
-        isPaused = false;
         broker.resume();
     }
 
     @Override
     public <R> CompletableFuture<R> send(NodeCommand<R> command) {
-        sleep.keepAwake();
-        CompletableFuture<R> reply = command.runOn(this);
-        // This thread may have been delayed for so long that the cluster has fallen asleep before a new fault.
-        sleep.keepAwake();
-        return reply;
+        return command.runOn(this);
     }
 
     @Override
@@ -195,30 +155,5 @@ final class InProcessNode implements BackendNode, ControlledNode {
     @Override
     public CompletableFuture<ByteBuffer> readRemote(TopicPartition partition, long offset) {
         return broker.readRemote(partition, offset);
-    }
-
-    /** Counts the connections of clients, and wakes the cluster up at each event of the node. */
-    private final class WakingListener implements NodeListener {
-        private final NodeListener fixture;
-
-        WakingListener(NodeListener fixture) {
-            this.fixture = fixture;
-        }
-
-        @Override
-        public void onEvent(NodeEvent event) {
-            if (event instanceof NodeEvent.ClientConnected) {
-                clientLinks.incrementAndGet();
-            } else if (event instanceof NodeEvent.ClientDisconnected) {
-                clientLinks.decrementAndGet();
-            }
-            sleep.keepAwake();
-            fixture.onEvent(event);
-        }
-
-        @Override
-        public CompletableFuture<Boolean> onQuestion(TriggerQuestion question) {
-            return fixture.onQuestion(question);
-        }
     }
 }

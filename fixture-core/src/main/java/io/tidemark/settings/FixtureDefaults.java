@@ -67,13 +67,6 @@ public final class FixtureDefaults {
         values.put("log.index.size.max.bytes", "1048576");
         // Most partitions of a large topic stay empty, and their files would take most of the time of its creation.
         values.put("tidemark.log.eager.files.max.partitions", "100");
-
-        // Followers fetch the records of several requests at once. Five is what an idempotent producer has in flight.
-        values.put("tidemark.max.pipelined.produce.requests", "5");
-        // A test that waits for each of many records otherwise spends half its time on waking the nodes up.
-        values.put("tidemark.socket.busy.poll.us", "500");
-        // Sockets between the brokers take half of their time for a small replicated write.
-        values.put("tidemark.replica.fetch.in.memory.enable", "true");
         // If more clients than this connect at once, the system drops some connections, and their clients only retry a
         // second later.
         values.put("socket.listen.backlog.size", "1024");

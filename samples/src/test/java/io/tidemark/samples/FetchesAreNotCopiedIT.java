@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
@@ -63,6 +64,44 @@ class FetchesAreNotCopiedIT {
         // docs: end
     }
 
+    @Test
+    void everyReplicatedByteIsSentFromTheFile(@TempDir Path folder) throws Exception {
+        Path file = folder.resolve("sockets.jfr");
+        try (Cluster replicated = Cluster.builder()
+                        .backend(BackendType.IN_JVM)
+                        .brokers(3)
+                        .topic("orders")
+                        .start();
+                Recording recording = new Recording()) {
+            ClusterNode leader =
+                    replicated.broker(replicated.partition("orders", 0).leader());
+            Producer<String, String> producer = replicated.clients().producer(String.class, String.class);
+            start(recording);
+            for (int order = 0; order < 100; order++) {
+                producer.send(new ProducerRecord<>("orders", "x".repeat(10_000)))
+                        .get();
+            }
+            recording.stop();
+            recording.dump(file);
+
+            List<RecordedEvent> events = RecordingFile.readAllEvents(file);
+            assertThat(bytesReadFrom(leader, events))
+                    .as("bytes that reach two followers")
+                    .isGreaterThan(2 * 100 * 10_000);
+            assertThat(writesOf(leader, events).map(event -> event.getLong("bytesWritten")))
+                    .as("writes of the leader, of which none has room for a record")
+                    .isNotEmpty()
+                    .allMatch(bytes -> bytes < 10_000);
+        }
+    }
+
+    private static void start(Recording recording) {
+        for (String event : List.of(READ, WRITE)) {
+            recording.enable(event).withoutThreshold().withoutStackTrace().with("throttle", "off");
+        }
+        recording.start();
+    }
+
     /** Returns how many bytes more a consumer of all records has read from its sockets than the broker wrote to them. */
     private long bytesReceivedButNeverWritten(Path folder) throws Exception {
         Path file = folder.resolve("sockets.jfr");
@@ -79,10 +118,7 @@ class FetchesAreNotCopiedIT {
         try (Recording recording = new Recording();
                 Consumer<String, String> consumer =
                         new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
-            for (String event : List.of(READ, WRITE)) {
-                recording.enable(event).withoutThreshold().withoutStackTrace().with("throttle", "off");
-            }
-            recording.start();
+            start(recording);
             consumer.assign(List.of(new TopicPartition("orders", 0)));
             assertThat(consumer.poll(Duration.ofSeconds(30)).count()).isEqualTo(100);
             // This runs on the broker's thread, and therefore after its last write is recorded.
@@ -108,12 +144,18 @@ class FetchesAreNotCopiedIT {
 
     private long bytesWrittenToClients(List<RecordedEvent> events) {
         ClusterNode controller = cluster.controller();
-        return events.stream()
-                .filter(event -> event.getEventType().getName().equals(WRITE) && !hasPeer(event, controller))
-                .filter(event -> "tidemark-broker-1".equals(event.getThread().getJavaName()))
-                .filter(event -> !earlierThreads.contains(event.getThread().getJavaThreadId()))
+        return writesOf(cluster.broker(1), events)
+                .filter(event -> !hasPeer(event, controller))
                 .mapToLong(event -> event.getLong("bytesWritten"))
                 .sum();
+    }
+
+    private Stream<RecordedEvent> writesOf(ClusterNode broker, List<RecordedEvent> events) {
+        return events.stream()
+                .filter(event -> event.getEventType().getName().equals(WRITE))
+                .filter(event -> ("tidemark-broker-" + broker.id())
+                        .equals(event.getThread().getJavaName()))
+                .filter(event -> !earlierThreads.contains(event.getThread().getJavaThreadId()));
     }
 
     private static boolean hasPeer(RecordedEvent event, ClusterNode node) {

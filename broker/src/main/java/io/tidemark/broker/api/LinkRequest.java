@@ -5,7 +5,6 @@ import io.tidemark.broker.journal.NodeLog;
 import io.tidemark.broker.metrics.RequestCounter;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
-import io.tidemark.broker.protocol.OutboundFrame;
 import io.tidemark.broker.protocol.ResponseFrames;
 import io.tidemark.broker.transport.Network.Link;
 import io.tidemark.broker.types.KafkaPrincipal;
@@ -24,10 +23,6 @@ final class LinkRequest extends PendingRequest {
     private final int correlationId;
     private final @Nullable String clientId;
     private long throttleTimeMs;
-    private @Nullable ProducePipeline pipeline;
-    private @Nullable ApiMessage response;
-    private boolean closesLink;
-    private boolean respondsWithNext;
 
     /** @param counter counts the request when it is answered */
     LinkRequest(
@@ -107,57 +102,16 @@ final class LinkRequest extends PendingRequest {
         throttleTimeMs = Math.max(throttleTimeMs, timeMs);
     }
 
-    /** Joins the unanswered requests of its link, if there are any. */
-    void onArrival() {
-        pipeline = services.pipelines().get(link);
-        if (pipeline != null) {
-            pipeline.add(this);
-        }
-    }
-
     @Override
-    public void admitNextProduce(int mostInProgress) {
-        if (pipeline == null) {
-            pipeline = new ProducePipeline(link);
-            pipeline.add(this);
-            services.pipelines().put(link, pipeline);
-        }
-        pipeline.admitNext(mostInProgress);
-    }
-
-    @Override
-    public void respondWithNext() {
-        respondsWithNext = true;
-    }
-
-    @Override
-    void onResponse(@Nullable ApiMessage given) {
+    void onResponse(@Nullable ApiMessage response) {
         counter.onAnswered(apiVersion(), services.clock().elapsedMs() - startMs);
-        response = given;
-        end();
-    }
-
-    @Override
-    void onClose() {
-        closesLink = true;
-        end();
-    }
-
-    private void end() {
-        if (pipeline == null) {
-            sendOutcome(true);
-        } else if (pipeline.sendDone()) {
-            services.pipelines().remove(link);
-        }
-    }
-
-    /** @param isLast false if the link has a later request in progress */
-    void sendOutcome(boolean isLast) {
-        if (closesLink || (response != null && link.isOpen() && !send(response))) {
+        if (response != null && link.isOpen() && !send(response)) {
             link.close();
-        } else if (isLast && throttleTimeMs > 0) {
+            return;
+        }
+        if (throttleTimeMs > 0) {
             services.loop().schedule(throttleTimeMs, () -> link.readable(true));
-        } else if (isLast) {
+        } else {
             link.readable(true);
         }
     }
@@ -165,14 +119,9 @@ final class LinkRequest extends PendingRequest {
     /**
      * Sends a response. Returns false if it cannot be encoded in the request's version, which is a bug of this node.
      */
-    private boolean send(ApiMessage message) {
+    private boolean send(ApiMessage response) {
         try {
-            OutboundFrame frame = ResponseFrames.encode(apiKey(), apiVersion(), correlationId, message);
-            if (respondsWithNext) {
-                link.sendWithNext(frame);
-            } else {
-                link.send(frame);
-            }
+            link.send(ResponseFrames.encode(apiKey(), apiVersion(), correlationId, response));
             return true;
         } catch (RuntimeException e) {
             LOG.error(
@@ -183,5 +132,10 @@ final class LinkRequest extends PendingRequest {
                     e);
             return false;
         }
+    }
+
+    @Override
+    void onClose() {
+        link.close();
     }
 }

@@ -79,21 +79,6 @@ public interface RequestContext {
     default void onNextRequest(Consumer<ByteBuf> arrived) {}
 
     /**
-     * Permits the next request on the connection to be served while this one waits, if it is a Produce request. The
-     * responses keep their order. Has no effect for clients with a login, a quota or checked rights, and on a link that
-     * does not {@linkplain io.tidemark.broker.transport.Network.Link#readAhead read ahead}.
-     *
-     * @param mostInProgress the limit for the unanswered requests of the connection, including this one
-     */
-    default void admitNextProduce(int mostInProgress) {}
-
-    /**
-     * Permits the response to wait until the requests that have already arrived on the connection are served, so that one
-     * system call sends all their responses. Has no effect for clients with a login, a quota or checked rights.
-     */
-    default void respondWithNext() {}
-
-    /**
      * Delays the next request on the connection by this time after the response (KIP-219). The longest time counts. Has no
      * effect on requests from this process.
      */

@@ -32,11 +32,10 @@ import org.jspecify.annotations.Nullable;
  * Passes the requests of one kind of listener to the handlers of their API keys, and sends the responses back.
  *
  * <p>A link has one request in progress. The frames behind it stay unread until it is answered, so responses keep the
- * order of requests. Only Produce requests may overlap, see {@link ProducePipeline}.
- *
- * <p>A malformed frame, or an API or version that is not served, closes the link and logs one warning. The exception is
- * an ApiVersions request with a newer version: the response is UNSUPPORTED_VERSION in the format of version 0 and tells
- * the client which versions to use. If a handler throws, the client receives an error response and the node continues.
+ * order of requests. A malformed frame, or an API or version that is not served, closes the link and logs one warning.
+ * The exception is an ApiVersions request with a newer version: the response is UNSUPPORTED_VERSION in the format of
+ * version 0 and tells the client which versions to use. If a handler throws, the client receives an error response and
+ * the node continues.
  *
  * <p>Until {@link #serve} is called, links are accepted but not read, so clients of a node that is still starting wait
  * instead of receiving incomplete answers.
@@ -153,7 +152,6 @@ public final class RequestRouter implements FrameHandler {
         LinkRequest context = new LinkRequest(
                 services, link, counterOf(apiKey, request), apiKey, version, header.correlationId(), header.clientId());
         link.readable(false);
-        context.onArrival();
         dispatch(
                 refusal == ErrorCode.NONE ? gate : (of, refused) -> RequestGate.Decision.refuse(refusal),
                 handler,

@@ -156,9 +156,6 @@ public final class BrokerConfigs {
     public static final String TRANSACTION_TWO_PHASE_COMMIT_ENABLE = "transaction.two.phase.commit.enable";
     public static final String SOCKET_REQUEST_MAX_BYTES = "socket.request.max.bytes";
     public static final String LOG_EAGER_FILES_MAX_PARTITIONS = "tidemark.log.eager.files.max.partitions";
-    public static final String MAX_PIPELINED_PRODUCE_REQUESTS = "tidemark.max.pipelined.produce.requests";
-    public static final String REPLICA_FETCH_IN_MEMORY_ENABLE = "tidemark.replica.fetch.in.memory.enable";
-    public static final String SOCKET_BUSY_POLL_US = "tidemark.socket.busy.poll.us";
     public static final String SOCKET_SEND_BUFFER_BYTES = "socket.send.buffer.bytes";
     public static final String SOCKET_RECEIVE_BUFFER_BYTES = "socket.receive.buffer.bytes";
     public static final String SOCKET_LISTEN_BACKLOG_SIZE = "socket.listen.backlog.size";

@@ -47,9 +47,12 @@ final class NodeKeys {
         keys.add("num.network.threads", INT, "3", atLeast(1)).with(MissingFeatures.THREAD_POOLS);
         keys.add("process.roles", LIST, null, oneOf("broker", "controller"));
         keys.add("queued.max.request.bytes", LONG, "-1");
-        keys.add(BrokerConfigs.MAX_PIPELINED_PRODUCE_REQUESTS, INT, "1", between(1, 5));
-        keys.add(BrokerConfigs.REPLICA_FETCH_IN_MEMORY_ENABLE, BOOLEAN, "false");
-        keys.add(BrokerConfigs.SOCKET_BUSY_POLL_US, INT, "0", between(0, 1_000));
+        keys.add("tidemark.max.pipelined.produce.requests", INT, "1", between(1, 5))
+                .with(new ConfigEffect.None("a connection has one request in progress, as in Kafka"));
+        keys.add("tidemark.replica.fetch.in.memory.enable", BOOLEAN, "false")
+                .with(new ConfigEffect.None("followers always fetch over sockets"));
+        keys.add("tidemark.socket.busy.poll.us", INT, "0", between(0, 1_000))
+                .with(new ConfigEffect.None("a node does not poll its sockets"));
         keys.add("queued.max.requests", INT, "500", atLeast(1))
                 .with(new ConfigEffect.None("requests are handled as soon as they are read, without a queue"));
         keys.add(BrokerConfigs.QUOTA_WINDOW_NUM, INT, "11", atLeast(1));

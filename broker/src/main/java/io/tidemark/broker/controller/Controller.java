@@ -248,11 +248,6 @@ public final class Controller {
         return balancer.balance(image, nowMs);
     }
 
-    /** Returns the monotonic time before which {@link #balanceLeaders} does nothing. */
-    public long nextBalanceMs() {
-        return balancer.nextMs();
-    }
-
     public CommandResult<ApiMessage, UnregisterBrokerResponse> unregisterBroker(UnregisterBrokerRequest request) {
         return unregistration.unregister(request, image);
     }

@@ -35,10 +35,6 @@ final class LeaderBalancer {
         nextMs = nowMs + intervalMs;
     }
 
-    long nextMs() {
-        return nextMs;
-    }
-
     /** Returns the elections that are due. */
     List<ApiMessage> balance(MetadataImage image, long nowMs) {
         List<ApiMessage> records = new ArrayList<>();

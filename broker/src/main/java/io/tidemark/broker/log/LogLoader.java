@@ -53,10 +53,7 @@ final class LogLoader {
         try {
             SwapRecovery.finish(disk, directory);
             openSegments();
-            List<LogSegment> madeAnew;
-            try (SegmentRecovery recovery = new SegmentRecovery(disk, epochs)) {
-                madeAnew = recoverSegments(lastStop, recovery);
-            }
+            List<LogSegment> madeAnew = recoverSegments(lastStop);
             cutEmptyEnd(lastStop);
             for (LogSegment recovered : madeAnew) {
                 if (recovered.baseOffset() < segments.lastKey()) {
@@ -123,7 +120,7 @@ final class LogLoader {
     }
 
     /** Returns the segments whose indexes were rebuilt. */
-    private List<LogSegment> recoverSegments(PreviousShutdown lastStop, SegmentRecovery recovery) throws IOException {
+    private List<LogSegment> recoverSegments(PreviousShutdown lastStop) throws IOException {
         List<LogSegment> recovered = new ArrayList<>();
         boolean clean = lastStop.clean();
         recoveryPoint = clean ? Long.MAX_VALUE : lastStop.recoveryPoint();
@@ -150,10 +147,8 @@ final class LogLoader {
                 // The segment's indexes are no longer durable, so the next start must not trust them.
                 recoveryPoint = Math.min(recoveryPoint, segment.baseOffset());
                 environment.recoveryPoints().lower(partition, segment.baseOffset());
-            } else if (next != null) {
-                recovery.readAhead(segments.higherEntry(segment.baseOffset()).getValue());
             }
-            if (recovery.recover(segment)) {
+            if (SegmentRecovery.recover(segment, epochs)) {
                 deleteSegmentsAbove(segment.baseOffset());
                 break;
             }

@@ -2,7 +2,6 @@ package io.tidemark.broker.network;
 
 import io.tidemark.broker.journal.LogLevels;
 import io.tidemark.broker.journal.NodeJournal;
-import io.tidemark.broker.network.memory.MemoryNetwork;
 import io.tidemark.broker.time.Clock;
 import io.tidemark.broker.time.Loop;
 import io.tidemark.broker.transport.Network;
@@ -12,7 +11,7 @@ import java.util.function.Consumer;
 /** The real host of a node: a Netty event loop and the network on it. */
 public final class NettyHost implements NodeHost {
     private final NettyLoop loop;
-    private final Network network;
+    private final NettyNetwork network;
 
     /**
      * Creates the host.
@@ -24,15 +23,8 @@ public final class NettyHost implements NodeHost {
      */
     public NettyHost(
             String threadName, Clock clock, SocketSettings sockets, Consumer<Throwable> onFault, NodeJournal journal) {
-        loop = new NettyLoop(threadName, clock, sockets.busyPollMicros(), onFault, journal);
-        Network tcp = new NettyNetwork(loop, sockets);
-        network = sockets.replicatesInMemory() ? withMemoryLinks(tcp, sockets) : tcp;
-    }
-
-    private Network withMemoryLinks(Network tcp, SocketSettings sockets) {
-        MemoryNetwork memory = new MemoryNetwork(tcp, loop, loop::mayRun, sockets.maxFrameBytes());
-        loop.closeAtEnd(memory::closeAll);
-        return memory;
+        loop = new NettyLoop(threadName, clock, onFault, journal);
+        network = new NettyNetwork(loop, sockets);
     }
 
     @Override

@@ -64,7 +64,6 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link, Fram
     private boolean closed;
     private boolean readable = true;
     private boolean answering;
-    private boolean hasUnflushed;
 
     /** Whether Netty calls {@link #checkBeforeRead} before each read of the socket. */
     private boolean checksBeforeRead;
@@ -161,7 +160,7 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link, Fram
         }
         delivering = true;
         try {
-            // The lookout may make the link readable.
+            // A lookout may answer the current request, which makes the link readable.
             for (lookAhead(); readable && !answering && !closed && loop.mayRun(); lookAhead()) {
                 ByteBuf frame = next();
                 if (frame == null) {
@@ -271,19 +270,6 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link, Fram
 
     @Override
     public void send(OutboundFrame frame) {
-        write(frame);
-        flush();
-    }
-
-    @Override
-    public void sendWithNext(OutboundFrame frame) {
-        if (!hasUnflushed) {
-            loop.execute(this::flush);
-        }
-        write(frame);
-    }
-
-    private void write(OutboundFrame frame) {
         if (closed || !loop.mayRun()) {
             frame.release();
             return;
@@ -292,18 +278,10 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link, Fram
             beforeOpen.add(frame);
             return;
         }
-        hasUnflushed = true;
         channel.write(channel.alloc().buffer(4, 4).writeInt(frame.sizeInBytes()), channel.voidPromise());
         for (Part part : frame.parts()) {
             write(part);
         }
-    }
-
-    private void flush() {
-        if (!hasUnflushed) {
-            return;
-        }
-        hasUnflushed = false;
         channel.flush();
         if (isAccepted() && !answering && hasUnsent()) {
             awaitSent();
@@ -408,7 +386,6 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link, Fram
 
     @Override
     public void close() {
-        flush();
         channel.close();
     }
 

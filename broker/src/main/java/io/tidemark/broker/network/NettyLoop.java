@@ -10,7 +10,6 @@ import io.tidemark.broker.time.Threads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +36,6 @@ final class NettyLoop implements Loop {
     /** Timers that pushing the clock does not affect; their deadlines are in real elapsed time. */
     private final TimerHeap timeouts = new TimerHeap();
 
-    private final List<Runnable> closings = new CopyOnWriteArrayList<>();
     private final List<Runnable> onPush = new ArrayList<>();
     /** Kept in a field because the clock removes a listener by identity. */
     @SuppressWarnings("UnnecessaryLambda")
@@ -46,22 +44,20 @@ final class NettyLoop implements Loop {
     private volatile boolean halted;
     private volatile @Nullable Thread thread;
     private volatile Runnable onEnd = () -> {};
+    private volatile Runnable closeChannels = () -> {};
     private long wakeAtMs = Long.MAX_VALUE;
     private @Nullable Future<?> wake;
 
     /**
      * Creates the loop and starts its thread on first use.
      *
-     * @param busyPollMicros see {@link BusyPolling}
      * @param onFault called on the loop, after it was halted, with an exception that a task threw
      */
-    NettyLoop(String threadName, Clock clock, int busyPollMicros, Consumer<Throwable> onFault, NodeJournal journal) {
+    NettyLoop(String threadName, Clock clock, Consumer<Throwable> onFault, NodeJournal journal) {
         this.clock = clock;
         this.onFault = onFault;
         this.lanes = new BackgroundLanes(this, threadName, journal, logLevels);
-        this.eventLoop = new QuietEventLoopGroup(
-                        task -> newThread(task, threadName, journal), BusyPolling.of(busyPollMicros))
-                .eventLoop();
+        this.eventLoop = new QuietEventLoopGroup(task -> newThread(task, threadName, journal)).eventLoop();
         clock.addPushListener(pushListener);
     }
 
@@ -89,9 +85,9 @@ final class NettyLoop implements Loop {
         return eventLoop;
     }
 
-    /** @param closing closes the listeners and links of a network; runs on the loop when it ends, for whatever reason */
-    void closeAtEnd(Runnable closing) {
-        closings.add(closing);
+    /** @param closing closes every channel of this loop; runs on the loop when it ends, for whatever reason */
+    void closeChannelsAtEnd(Runnable closing) {
+        closeChannels = closing;
     }
 
     @Override
@@ -272,7 +268,7 @@ final class NettyLoop implements Loop {
         try {
             // Netty 4.2 does not close the channels of a loop that is shut down while it runs its tasks. The listener
             // of a dead node would continue to accept connections that nothing serves.
-            eventLoop.execute(() -> closings.forEach(Runnable::run));
+            eventLoop.execute(closeChannels);
         } catch (RejectedExecutionException e) {
             LOG.trace("The loop has ended already", e);
         }

@@ -57,7 +57,7 @@ final class NettyNetwork implements Network {
             setups.put(SecurityProtocol.SSL, tls);
             setups.put(SecurityProtocol.SASL_SSL, tls);
         }
-        loop.closeAtEnd(this::closeAll);
+        loop.closeChannelsAtEnd(this::closeAll);
     }
 
     @Override

@@ -5,14 +5,12 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.SelectStrategy;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.util.concurrent.AbstractEventExecutor;
 import io.netty.util.concurrent.DefaultPromise;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import io.netty.util.concurrent.Promise;
-import java.nio.channels.spi.SelectorProvider;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -29,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 final class QuietEventLoopGroup extends NioEventLoopGroup {
     private @Nullable EventLoop eventLoop;
 
-    QuietEventLoopGroup(ThreadFactory threads, SelectStrategy strategy) {
-        super(1, threads, SelectorProvider.provider(), () -> strategy);
+    QuietEventLoopGroup(ThreadFactory threads) {
+        super(1, threads);
     }
 
     EventLoop eventLoop() {

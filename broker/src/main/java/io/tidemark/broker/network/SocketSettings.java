@@ -12,7 +12,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The settings of a node's sockets, and the limits for incoming requests and connections. Each one has a property.
+ * The settings of a node's sockets, and the limits for incoming requests and connections. Each one has a Kafka
+ * property.
  *
  * @param maxFrameBytes {@code socket.request.max.bytes}: the maximum size of a request
  * @param maxFramesBytes {@code queued.max.request.bytes}: the maximum memory for the requests of all clients; -1 for
@@ -23,9 +24,6 @@ import java.util.Map;
  * @param connectTimeoutMs {@code socket.connection.setup.timeout.ms}: the timeout for connecting to another node
  * @param maxIdleMs {@code connections.max.idle.ms}: a connection without traffic for this long is closed; never if
  *     negative
- * @param busyPollMicros {@code tidemark.socket.busy.poll.us}: how long a busy node polls its sockets before it sleeps
- * @param replicatesInMemory {@code tidemark.replica.fetch.in.memory.enable}: whether followers and leaders in one JVM
- *     bypass their sockets
  * @param connections the limits for the connections of each listener, until they are changed
  * @param tls the TLS configuration of each listener that uses it, by its name. The map may change; it then applies to new
  *     connections
@@ -38,8 +36,6 @@ public record SocketSettings(
         int backlog,
         int connectTimeoutMs,
         long maxIdleMs,
-        int busyPollMicros,
-        boolean replicatesInMemory,
         ConnectionLimits connections,
         Map<String, TlsContext> tls) {
     /** Uses the system's default size for a socket buffer. */
@@ -69,8 +65,6 @@ public record SocketSettings(
                 values.intValue(BrokerConfigs.SOCKET_LISTEN_BACKLOG_SIZE),
                 (int) values.longValue(BrokerConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MS),
                 values.longValue(BrokerConfigs.CONNECTIONS_MAX_IDLE_MS),
-                values.intValue(BrokerConfigs.SOCKET_BUSY_POLL_US),
-                values.booleanValue(BrokerConfigs.REPLICA_FETCH_IN_MEMORY_ENABLE),
                 connectionLimits(values),
                 Map.of());
     }
@@ -99,8 +93,6 @@ public record SocketSettings(
                 backlog,
                 connectTimeoutMs,
                 maxIdleMs,
-                busyPollMicros,
-                replicatesInMemory,
                 connections,
                 contexts);
     }

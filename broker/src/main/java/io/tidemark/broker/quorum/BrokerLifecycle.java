@@ -260,7 +260,7 @@ public final class BrokerLifecycle {
             @Override
             public void onFailure(IOException cause) {
                 LOG.debug("Broker {} got no answer to a heartbeat: {}", identity.brokerId(), cause.getMessage());
-                afterHeartbeat(heartbeatIntervalMs, false);
+                afterHeartbeat(heartbeatIntervalMs);
             }
         });
     }
@@ -278,20 +278,16 @@ public final class BrokerLifecycle {
             stopped();
             return;
         }
-        boolean isHealthy = response.errorCode() == ErrorCode.NONE.code() && !response.isFenced();
-        afterHeartbeat(phase == Phase.STOPPING ? STOPPING_HEARTBEAT_MS : heartbeatIntervalMs, isHealthy);
+        afterHeartbeat(phase == Phase.STOPPING ? STOPPING_HEARTBEAT_MS : heartbeatIntervalMs);
     }
 
-    /** @param isHealthy whether the next heartbeat only has to show that this broker is alive */
-    private void afterHeartbeat(long delayMs, boolean isHealthy) {
+    private void afterHeartbeat(long delayMs) {
         isHeartbeatUnderWay = false;
         if (isClosed || phase == Phase.STOPPED) {
             return;
         }
         if (isHeartbeatWanted) {
             heartbeat();
-        } else if (isHealthy) {
-            nextHeartbeat = loop.scheduleWhenAwake(delayMs, this::heartbeat);
         } else {
             nextHeartbeat = loop.schedule(delayMs, this::heartbeat);
         }

@@ -4,10 +4,8 @@ import io.tidemark.broker.controller.Controller;
 import io.tidemark.broker.coordinator.CommandResult;
 import io.tidemark.broker.metadata.MetadataDelta;
 import io.tidemark.broker.protocol.ApiMessage;
-import io.tidemark.broker.protocol.metadata.NoOpRecord;
 import io.tidemark.broker.purgatory.CommitWaiters;
 import io.tidemark.broker.raft.Leader;
-import io.tidemark.broker.time.Loop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -24,7 +22,6 @@ final class ControllerCommands {
     private final Controller controller;
     private final CommittedMetadata committed;
     private final QuorumReplica replica;
-    private final Loop loop;
     private final Runnable onAppended;
     private final CommitWaiters<PendingReply> replies = new CommitWaiters<>();
     private boolean isClosed;
@@ -35,13 +32,11 @@ final class ControllerCommands {
             Controller controller,
             CommittedMetadata committed,
             QuorumReplica replica,
-            Loop loop,
             Runnable onAppended) {
         this.settings = settings;
         this.controller = controller;
         this.committed = committed;
         this.replica = replica;
-        this.loop = loop;
         this.onAppended = onAppended;
     }
 
@@ -77,9 +72,6 @@ final class ControllerCommands {
             committed.onAppended(baseOffset + records.size(), leader.leaderEpoch(), records);
         } catch (IOException e) {
             throw new UncheckedIOException("Controller " + settings.nodeId() + " could not write its metadata log", e);
-        }
-        if (!(records.get(0) instanceof NoOpRecord)) {
-            loop.keepAwake();
         }
         onAppended.run();
     }

@@ -47,10 +47,6 @@ final class ElectionTimer {
      * not every fetch needs a new timer.
      */
     void schedule() {
-        if (raft.leaderId() < 0) {
-            // A new leader needs the fetches of the others.
-            loop.keepAwake();
-        }
         long deadlineMs = raft.deadlineMs();
         if (deadlineMs == Role.NEVER || (timer != null && timerMs <= deadlineMs)) {
             return;
@@ -59,16 +55,7 @@ final class ElectionTimer {
             timer.cancel();
         }
         timerMs = deadlineMs;
-        timer = loop.schedule(Math.max(0, deadlineMs - clock.monotonicMs()), this::onDue);
-    }
-
-    /** Only a quorum with a leader sleeps. The cluster may have fallen asleep during a long election timeout. */
-    private void onDue() {
-        if (raft.leaderId() < 0) {
-            onTimer();
-        } else {
-            loop.whenAwake(this::onTimer);
-        }
+        timer = loop.schedule(Math.max(0, deadlineMs - clock.monotonicMs()), this::onTimer);
     }
 
     private void onTimer() {

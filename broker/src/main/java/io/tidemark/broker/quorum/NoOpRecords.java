@@ -29,7 +29,7 @@ final class NoOpRecords {
 
     void start() {
         if (intervalMs > 0) {
-            timer = loop.scheduleWhenAwake(intervalMs, () -> {
+            timer = loop.schedule(intervalMs, () -> {
                 append.accept(List.of(new NoOpRecord()));
                 start();
             });

@@ -62,7 +62,6 @@ public final class QuorumController implements MetadataSource {
     private final TokenExpiry tokenExpiry;
     private boolean isClosed;
     private Loop.@Nullable Timer ticker;
-    private long wakeUpMs;
 
     /**
      * Opens the metadata log. {@link #start} then joins the quorum.
@@ -106,7 +105,7 @@ public final class QuorumController implements MetadataSource {
         this.fetches = new MetadataFetches(
                 settings, doors, replica.raft(), replica.log(), this::endpoint, controller::onMetadataApplied);
         this.quorumRequests = new QuorumRequests(settings, replica, addresses, this::endpoint);
-        this.commands = new ControllerCommands(settings, controller, committed, replica, loop, fetches::onAppended);
+        this.commands = new ControllerCommands(settings, controller, committed, replica, fetches::onAppended);
         this.voterRequests = new VoterRequests(
                 settings,
                 replica.raft(),
@@ -131,7 +130,7 @@ public final class QuorumController implements MetadataSource {
         }
         replica.start();
         sessions.start();
-        ticker = loop.scheduleWhenAwake(sessions.checkIntervalMs(), this::tick);
+        ticker = loop.schedule(sessions.checkIntervalMs(), this::tick);
         noOps.start();
         tokenExpiry.start();
     }
@@ -383,20 +382,11 @@ public final class QuorumController implements MetadataSource {
         if (isActive()) {
             sessions.fenceExpired(nowMs);
             commands.append(controller.balanceLeaders(nowMs));
-            wakeUpAt(controller.nextBalanceMs(), nowMs);
         } else {
             register();
             voterRegistrar.onTime(replica, nowMs);
         }
-        ticker = loop.scheduleWhenAwake(sessions.checkIntervalMs(), this::tick);
-    }
-
-    /** Lets the next election of preferred leaders take place in time, also if the cluster sleeps then. */
-    private void wakeUpAt(long balanceMs, long nowMs) {
-        if (balanceMs != wakeUpMs) {
-            wakeUpMs = balanceMs;
-            loop.schedule(Math.max(0, balanceMs - nowMs), loop::keepAwake);
-        }
+        ticker = loop.schedule(sessions.checkIntervalMs(), this::tick);
     }
 
     /** Registers a standby with the active controller. The active controller registers itself. */

@@ -249,13 +249,7 @@ final class QuorumFetcher {
             append(partition.records());
             driver.perform(raft.onFetched(partition.highWatermark(), clock.monotonicMs()));
         }
-        Records records = partition.records();
-        if (diverging.epoch() >= 0 || (records != null && records.sizeInBytes() > 0)) {
-            next();
-        } else {
-            isUnderWay = false;
-            loop.whenAwake(this::fetch);
-        }
+        next();
     }
 
     private void next() {

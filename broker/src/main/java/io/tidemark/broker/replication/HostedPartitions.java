@@ -94,7 +94,7 @@ public final class HostedPartitions implements MetadataListener {
         this.fetchers =
                 new ReplicaFetchers(brokerId, brokerEpoch, settings, followerThrottle, doors, interBrokerListener);
         this.isrChanges = new IsrChangeSender(brokerId, brokerEpoch, controller, loop);
-        this.dispatcher = new PartitionEventDispatcher(doors.clock(), loop, partitions);
+        this.dispatcher = new PartitionEventDispatcher(loop, partitions);
         this.context =
                 new ReplicaContext(brokerId, doors.clock(), new ImageBrokers(this::image), new Events(), metrics);
         List<LogDirectory> opened = List.copyOf(directories);

@@ -1,15 +1,15 @@
 package io.tidemark.broker.replication;
 
-import io.tidemark.broker.fetch.HighWatermarkAnnouncements;
 import io.tidemark.broker.purgatory.Purgatory;
-import io.tidemark.broker.time.Clock;
 import io.tidemark.broker.time.Loop;
 import io.tidemark.broker.types.TopicPartition;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -26,16 +26,15 @@ final class PartitionEventDispatcher {
     private final Map<TopicPartition, Boolean> changed = new LinkedHashMap<>();
 
     private final List<Runnable> notices = new ArrayList<>();
-    private final HighWatermarkAnnouncements announcements;
+    private final Set<TopicPartition> unannounced = new LinkedHashSet<>();
     private ReplicaWatch watch = ReplicaWatch.NONE;
     private boolean isScheduled;
 
     /** @param partitions a live view of the replicas on this broker */
-    PartitionEventDispatcher(Clock clock, Loop loop, Map<TopicPartition, HostedPartition> partitions) {
+    PartitionEventDispatcher(Loop loop, Map<TopicPartition, HostedPartition> partitions) {
         this.loop = loop;
         this.partitions = partitions;
         this.waiting = new Purgatory<>(loop);
-        this.announcements = new HighWatermarkAnnouncements(clock, loop, waiting::onEvents);
     }
 
     void watchedBy(ReplicaWatch newWatch) {
@@ -70,16 +69,20 @@ final class PartitionEventDispatcher {
         schedule();
     }
 
+    /**
+     * Lets the followers wait for a new high watermark until the next turn of the loop. A producer that is acknowledged
+     * now has often sent its next request already. The followers then get both in one response.
+     */
     void highWatermarkAdvanced(HostedPartition leader) {
         if (leader.registration().replicas().size() > 1) {
-            announcements.onAdvanced(leader.topicPartition());
+            unannounced.add(leader.topicPartition());
             schedule();
         }
     }
 
     /** Returns whether a new high watermark alone ends the wait of a follower's fetch now. */
     boolean announcesHighWatermark(TopicPartition partition) {
-        return announcements.isDue(partition);
+        return !unannounced.contains(partition);
     }
 
     /** Queues an event for all listeners of the partition's topic. */
@@ -114,7 +117,16 @@ final class PartitionEventDispatcher {
         changed.clear();
         told.forEach(Runnable::run);
         waiting.onEvents(woken);
-        announcements.schedule();
+        if (!unannounced.isEmpty()) {
+            List<TopicPartition> leaders = List.copyOf(unannounced);
+            // Unlike a task, a timer runs after the loop has read its sockets once more.
+            loop.schedule(0, () -> announce(leaders));
+        }
+    }
+
+    private void announce(List<TopicPartition> leaders) {
+        leaders.forEach(unannounced::remove);
+        waiting.onEvents(leaders);
     }
 
     private void show(TopicPartition id) {

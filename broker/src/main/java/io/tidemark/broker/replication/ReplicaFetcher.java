@@ -182,19 +182,7 @@ final class ReplicaFetcher {
         underWay = null;
         linkBackoff.reset();
         exchange.taker.take(response);
-        if (isIdle(response)) {
-            loop.whenAwake(this::send);
-        } else {
-            send();
-        }
-    }
-
-    /** Returns whether the leader had nothing to tell, and this broker is in the ISR of all its partitions. */
-    private boolean isIdle(ApiMessage response) {
-        return response instanceof FetchResponse fetched
-                && fetched.responses().isEmpty()
-                && followed.values().stream()
-                        .allMatch(each -> each.partition().registration().isr().contains(brokerId));
+        send();
     }
 
     private void onFailure(Exchange exchange, IOException cause) {

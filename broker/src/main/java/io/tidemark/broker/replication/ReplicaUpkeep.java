@@ -69,8 +69,6 @@ final class ReplicaUpkeep {
         intervals.every(delayMs, settings.flushCheckIntervalMs(), this::flushWhatIsDue);
         intervals.every(delayMs, settings.offsetCheckpointIntervalMs(), checkpoints::writeLogOffsets);
         loop.onClockPush(this::lookAtAges);
-        // Otherwise the sleep would excuse a follower that falls behind after it.
-        loop.onWakeUp(() -> forgiveStalls(clock.monotonicMs()));
     }
 
     /** Applies retention, expiry and flush times at once after a test has moved the clock, not after the interval. */

@@ -21,7 +21,6 @@ import io.tidemark.broker.protocol.message.ApiVersionsResponse;
 import io.tidemark.broker.protocol.message.HeartbeatRequest;
 import io.tidemark.broker.protocol.message.HeartbeatResponse;
 import io.tidemark.broker.protocol.message.MetadataRequest;
-import io.tidemark.broker.protocol.message.ProduceRequest;
 import io.tidemark.broker.transport.Network.Link;
 import io.tidemark.broker.types.KafkaPrincipal;
 import io.tidemark.broker.types.Metric;
@@ -29,7 +28,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 class RequestRouterTest {
@@ -286,83 +284,6 @@ class RequestRouterTest {
         assertThat(link.readable).isTrue();
     }
 
-    @Test
-    void pipelinedResponsesKeepTheOrderOfTheirRequests() {
-        pipeline(3, 5);
-
-        heartbeats.get(2).respond(new HeartbeatResponse());
-        heartbeats.get(1).respond(new HeartbeatResponse());
-        assertThat(link.sent).isEmpty();
-        assertThat(link.readable).isFalse();
-        heartbeats.get(0).respond(new HeartbeatResponse());
-
-        assertThat(link.sent).extracting(frame -> join(frame).readInt()).containsExactly(0, 1, 2);
-        assertThat(link.readable).isTrue();
-    }
-
-    @Test
-    void aFullPipelineReadsAheadWhenItsFirstRequestIsAnswered() {
-        pipeline(2, 2);
-        assertThat(link.readAheads).hasSize(1);
-
-        heartbeats.get(0).respond(new HeartbeatResponse());
-
-        assertThat(link.readAheads).hasSize(2);
-        assertThat(link.readable).isFalse();
-    }
-
-    @Test
-    void aPipelineReadsNothingAfterARequestThatHasNotAppendedYet() {
-        pipeline(1, 2);
-        send(ApiKey.HEARTBEAT, 4, 1, new HeartbeatRequest());
-
-        heartbeats.get(0).respond(new HeartbeatResponse());
-
-        assertThat(link.readAheads).hasSize(1);
-        assertThat(link.readable).isFalse();
-    }
-
-    @Test
-    void aPipelinedRequestClosesItsLinkAfterTheEarlierResponses() {
-        pipeline(2, 5);
-
-        heartbeats.get(1).closeConnection();
-        assertThat(link.isOpen()).isTrue();
-        heartbeats.get(0).respond(new HeartbeatResponse());
-
-        assertThat(link.sent).hasSize(1);
-        assertThat(link.isOpen()).isFalse();
-    }
-
-    @Test
-    void aPipelineAdmitsOnlyProduceRequests() {
-        pipeline(1, 5);
-
-        assertThat(link.readAheads.get(0))
-                .accepts(encode(ApiKey.PRODUCE, 9, 1, new ProduceRequest()))
-                .rejects(encode(ApiKey.HEARTBEAT, 4, 1, new HeartbeatRequest()), Unpooled.wrappedBuffer(new byte[1]));
-    }
-
-    @Test
-    void onlyAResponseThatMayWaitIsSentWithTheNext() {
-        send(ApiKey.HEARTBEAT, 4, 0, new HeartbeatRequest());
-        heartbeats.get(0).respondWithNext();
-        heartbeats.get(0).respond(new HeartbeatResponse());
-        send(ApiKey.HEARTBEAT, 4, 1, new HeartbeatRequest());
-        heartbeats.get(1).respond(new HeartbeatResponse());
-
-        assertThat(link.sent).hasSize(2);
-        assertThat(link.sentWithNext).containsExactly(link.sent.get(0));
-    }
-
-    /** Delivers requests that each admit the next one, as a link does that reads ahead. */
-    private void pipeline(int requests, int mostInProgress) {
-        for (int id = 0; id < requests; id++) {
-            send(ApiKey.HEARTBEAT, 4, id, new HeartbeatRequest());
-            heartbeats.get(id).admitNextProduce(mostInProgress);
-        }
-    }
-
     private void send(ApiKey apiKey, int version, int correlationId, ApiMessage request) {
         router.onFrame(link, encode(apiKey, version, correlationId, request));
     }
@@ -372,11 +293,19 @@ class RequestRouterTest {
     }
 
     private static ByteBuf join(OutboundFrame frame) {
-        try {
-            return Unpooled.copiedBuffer(frame.toByteArray());
-        } catch (IOException e) {
-            throw new AssertionError(e);
+        ByteBuf whole = Unpooled.buffer();
+        for (OutboundFrame.Part part : frame.parts()) {
+            if (part instanceof OutboundFrame.Bytes bytes) {
+                whole.writeBytes(bytes.buffer());
+            } else if (part instanceof OutboundFrame.RecordBytes records) {
+                try {
+                    whole.writeBytes(records.records().toByteBuf());
+                } catch (IOException e) {
+                    throw new AssertionError(e);
+                }
+            }
         }
+        return whole;
     }
 
     private static final class Unwritable implements ApiMessage {
@@ -449,8 +378,6 @@ class RequestRouterTest {
 
     private static final class RecordingLink implements Link {
         final List<OutboundFrame> sent = new ArrayList<>();
-        final List<OutboundFrame> sentWithNext = new ArrayList<>();
-        final List<Predicate<ByteBuf>> readAheads = new ArrayList<>();
         boolean readable = true;
         private boolean open = true;
 
@@ -462,17 +389,6 @@ class RequestRouterTest {
         @Override
         public void send(OutboundFrame frame) {
             sent.add(frame);
-        }
-
-        @Override
-        public void sendWithNext(OutboundFrame frame) {
-            sentWithNext.add(frame);
-            send(frame);
-        }
-
-        @Override
-        public void readAhead(Predicate<ByteBuf> accepts) {
-            readAheads.add(accepts);
         }
 
         @Override

@@ -153,18 +153,15 @@ final class Doors {
 
     /**
      * Single classes that are exempt from a ban. {@code Platform} detects the operating system and the Java version for
-     * the disk door, and {@code BackgroundRead} is the thread of that door. {@code BusyPolling} counts cores and measures
-     * how long the real loop waits. {@code FrameMemory} bounds requests by the size of the heap, and {@code NodeLog}
+     * the disk door. {@code FrameMemory} bounds requests by the size of the heap, and {@code NodeLog}
      * finds the node on whose thread a line is logged. {@code Threads} waits for the threads of the doors.
      * {@code PortReservation} chooses ports, which must differ between clusters with the same seed.
      */
     private static final Map<Ban, Set<String>> DOOR_CLASSES = Map.of(
-            SYSTEM_TIME,
-            Set.of("network.BusyPolling"),
             PROCESS,
-            Set.of("disk.Platform", "network.BusyPolling", "network.FrameMemory"),
+            Set.of("disk.Platform", "network.FrameMemory"),
             THREADS,
-            Set.of("disk.BackgroundRead", "journal.NodeLog", "time.Threads"),
+            Set.of("journal.NodeLog", "time.Threads"),
             UNSEEDED_RANDOM,
             Set.of("network.PortReservation"));
 

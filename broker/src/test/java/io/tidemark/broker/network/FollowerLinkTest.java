@@ -13,7 +13,6 @@ import io.tidemark.broker.protocol.OutboundFrame;
 import io.tidemark.broker.protocol.OutboundFrame.Bytes;
 import io.tidemark.broker.protocol.OutboundFrame.RecordBytes;
 import io.tidemark.broker.time.SystemClock;
-import io.tidemark.broker.transport.LinkPurpose;
 import io.tidemark.broker.transport.Network.FrameHandler;
 import io.tidemark.broker.transport.Network.Link;
 import io.tidemark.broker.transport.Network.Listener;
@@ -29,17 +28,17 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** A link from a follower to its leader behaves the same in memory and on a socket. */
+/** Tests both ends of a link from a follower to its leader. */
 class FollowerLinkTest {
     private static final int MAX_REQUEST_BYTES = 100;
 
     private final List<NettyHost> hosts = new CopyOnWriteArrayList<>();
     private final List<Throwable> faults = new CopyOnWriteArrayList<>();
+    private final End leader = new End();
+    private final End follower = new End();
+    private Endpoint address;
 
     @AfterEach
     void halt() {
@@ -47,163 +46,116 @@ class FollowerLinkTest {
         assertThat(faults).isEmpty();
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "true, true, replica-fetcher, PLAINTEXT, true",
-        "false, true, replica-fetcher, PLAINTEXT, false",
-        "true, false, replica-fetcher, PLAINTEXT, false",
-        "true, true, transaction-markers, PLAINTEXT, false",
-        "true, true, replica-fetcher, SASL_PLAINTEXT, false"
-    })
-    void onlyAFollowerWithoutALoginUsesMemoryAndOnlyIfBothNodesAllowIt(
-            boolean leaderAllows, boolean followerAllows, String purpose, SecurityProtocol protocol, boolean isInMemory)
-            throws Exception {
-        End leader = new End(leaderAllows, "");
-
-        new End(followerAllows, purpose).connect(leader.listen(protocol));
-
-        boolean hasPort = leader.link().remoteAddress().getPort() > 0;
-        assertThat(hasPort).isNotEqualTo(isInMemory);
+    @BeforeEach
+    void connect() throws Exception {
+        address = leader.listen(SecurityProtocol.PLAINTEXT);
+        follower.connect(address);
     }
 
-    @Nested
-    class InMemory extends Contract {
-        InMemory() {
-            super(true);
-        }
+    @Test
+    void carriesAllPartsOfAFrameAndReleasesThem() throws Exception {
+        ByteBuf head = bytes("skipped head ").skipBytes("skipped ".length());
+
+        leader.send(new OutboundFrame(List.of(
+                new Bytes(head), new RecordBytes(new BufferRecords(bytes("records"))), new Bytes(bytes(" tail")))));
+
+        assertThat(follower.next()).isEqualTo("head records tail");
+        assertThat(head.refCnt()).isZero();
     }
 
-    @Nested
-    class OnASocket extends Contract {
-        OnASocket() {
-            super(false);
-        }
+    @Test
+    void theLeaderKnowsTheListenerAndTheHostOfTheFollower() throws Exception {
+        assertThat(leader.link().listenerName()).isEqualTo("TEST");
+        assertThat(leader.link().remoteAddress().getAddress().getHostAddress()).isEqualTo("127.0.0.1");
+        assertThat(follower.link().listenerName()).isEmpty();
     }
 
-    abstract class Contract {
-        private final End leader;
-        private final End follower;
-        private Endpoint address;
+    @Test
+    void framesAndTheCloseBehindThemWaitWhileALinkIsNotReadable() throws Exception {
+        Link accepted = leader.link();
+        leader.run(() -> accepted.readable(false));
+        follower.send(frameOf("first"));
+        follower.send(frameOf("second"));
+        follower.run(follower.link()::close);
+        assertThat(follower.next()).isEqualTo("closed");
 
-        Contract(boolean isInMemory) {
-            leader = new End(isInMemory, "");
-            follower = new End(isInMemory, LinkPurpose.REPLICA_FETCHER);
-        }
+        leader.run(() -> {
+            leader.events.add("readable");
+            accepted.readable(true);
+        });
 
-        @BeforeEach
-        void connect() throws Exception {
-            address = leader.listen(SecurityProtocol.PLAINTEXT);
-            follower.connect(address);
-        }
+        assertThat(List.of(leader.next(), leader.next(), leader.next(), leader.next()))
+                .containsExactly("readable", "first", "second", "closed");
+    }
 
-        @Test
-        void carriesAllPartsOfAFrameAndReleasesThem() throws Exception {
-            ByteBuf head = bytes("skipped head ").skipBytes("skipped ".length());
+    @Test
+    void aPausedLeaderGetsItsFramesWhenItResumes() throws Exception {
+        leader.link();
+        leader.host.pause();
+        follower.send(frameOf("fetch"));
 
-            leader.send(new OutboundFrame(List.of(
-                    new Bytes(head), new RecordBytes(new BufferRecords(bytes("records"))), new Bytes(bytes(" tail")))));
+        leader.events.add("resumed");
+        leader.host.resume();
 
-            assertThat(follower.next()).isEqualTo("head records tail");
-            assertThat(head.refCnt()).isZero();
-        }
+        assertThat(List.of(leader.next(), leader.next())).containsExactly("resumed", "fetch");
+    }
 
-        @Test
-        void theLeaderKnowsTheListenerAndTheHostOfTheFollower() throws Exception {
-            assertThat(leader.link().listenerName()).isEqualTo("TEST");
-            assertThat(leader.link().remoteAddress().getAddress().getHostAddress())
-                    .isEqualTo("127.0.0.1");
-            assertThat(follower.link().listenerName()).isEmpty();
-        }
-
-        @Test
-        void framesAndTheCloseBehindThemWaitWhileALinkIsNotReadable() throws Exception {
-            Link accepted = leader.link();
-            leader.run(() -> accepted.readable(false));
-            follower.send(frameOf("first"));
-            follower.send(frameOf("second"));
-            follower.run(follower.link()::close);
-            assertThat(follower.next()).isEqualTo("closed");
-
-            leader.run(() -> {
-                leader.events.add("readable");
-                accepted.readable(true);
-            });
-
-            assertThat(List.of(leader.next(), leader.next(), leader.next(), leader.next()))
-                    .containsExactly("readable", "first", "second", "closed");
-        }
-
-        @Test
-        void aPausedLeaderGetsItsFramesWhenItResumes() throws Exception {
-            leader.link();
-            leader.host.pause();
-            follower.send(frameOf("fetch"));
-
-            leader.events.add("resumed");
-            leader.host.resume();
-
-            assertThat(List.of(leader.next(), leader.next())).containsExactly("resumed", "fetch");
-        }
-
-        @Test
-        void aLeaderThatIsKilledSendsNothingMoreAndRefusesTheNextLink() throws Exception {
-            Link accepted = leader.link();
-            leader.run(() -> {
-                leader.host.halt();
-                accepted.send(frameOf("from the dead"));
-            });
-            assertThat(follower.next()).isEqualTo("closed");
+    @Test
+    void aLeaderThatIsKilledSendsNothingMoreAndRefusesTheNextLink() throws Exception {
+        Link accepted = leader.link();
+        leader.run(() -> {
             leader.host.halt();
+            accepted.send(frameOf("from the dead"));
+        });
+        assertThat(follower.next()).isEqualTo("closed");
+        leader.host.halt();
 
-            follower.connect(address);
+        follower.connect(address);
 
-            assertThat(follower.next()).isEqualTo("closed");
-            assertThat(follower.closeCause).hasMessageContaining("refused");
-        }
+        assertThat(follower.next()).isEqualTo("closed");
+        assertThat(follower.closeCause).hasMessageContaining("refused");
+    }
 
-        @Test
-        void theLeaderNoticesThatItsFollowerWasKilled() throws Exception {
-            leader.link();
+    @Test
+    void theLeaderNoticesThatItsFollowerWasKilled() throws Exception {
+        leader.link();
 
-            follower.host.halt();
+        follower.host.halt();
 
-            assertThat(leader.next()).isEqualTo("closed");
-        }
+        assertThat(leader.next()).isEqualTo("closed");
+    }
 
-        @Test
-        void closingTheListenerClosesItsLinks() throws Exception {
-            leader.link();
+    @Test
+    void closingTheListenerClosesItsLinks() throws Exception {
+        leader.link();
 
-            leader.run(leader.listener::close);
+        leader.run(leader.listener::close);
 
-            assertThat(List.of(leader.next(), follower.next())).containsOnly("closed");
-        }
+        assertThat(List.of(leader.next(), follower.next())).containsOnly("closed");
+    }
 
-        @Test
-        void recordsThatCannotBeReadCloseTheLink() throws Exception {
-            leader.send(new OutboundFrame(List.of(new RecordBytes(new TruncatedRecords()))));
+    @Test
+    void recordsThatCannotBeReadCloseTheLink() throws Exception {
+        leader.send(new OutboundFrame(List.of(new RecordBytes(new TruncatedRecords()))));
 
-            assertThat(List.of(leader.next(), follower.next())).containsOnly("closed");
-        }
+        assertThat(List.of(leader.next(), follower.next())).containsOnly("closed");
+    }
 
-        @Test
-        void aRequestAboveTheLimitClosesTheLink() throws Exception {
-            follower.send(frameOf("x".repeat(MAX_REQUEST_BYTES)));
-            follower.send(frameOf("x".repeat(MAX_REQUEST_BYTES + 1)));
+    @Test
+    void aRequestAboveTheLimitClosesTheLink() throws Exception {
+        follower.send(frameOf("x".repeat(MAX_REQUEST_BYTES)));
+        follower.send(frameOf("x".repeat(MAX_REQUEST_BYTES + 1)));
 
-            assertThat(leader.next()).hasSize(MAX_REQUEST_BYTES);
-            assertThat(leader.next()).isEqualTo("closed");
-            assertThat(leader.closeCause)
-                    .hasMessageContaining("[101]")
-                    .hasMessageContaining("socket.request.max.bytes");
-        }
+        assertThat(leader.next()).hasSize(MAX_REQUEST_BYTES);
+        assertThat(leader.next()).isEqualTo("closed");
+        assertThat(leader.closeCause).hasMessageContaining("[101]").hasMessageContaining("socket.request.max.bytes");
+    }
 
-        @Test
-        void aResponseMayBeLargerThanARequest() throws Exception {
-            leader.send(frameOf("x".repeat(MAX_REQUEST_BYTES + 1)));
+    @Test
+    void aResponseMayBeLargerThanARequest() throws Exception {
+        leader.send(frameOf("x".repeat(MAX_REQUEST_BYTES + 1)));
 
-            assertThat(follower.next()).hasSize(MAX_REQUEST_BYTES + 1);
-        }
+        assertThat(follower.next()).hasSize(MAX_REQUEST_BYTES + 1);
     }
 
     private static ByteBuf bytes(String text) {
@@ -221,14 +173,11 @@ class FollowerLinkTest {
         volatile Throwable closeCause;
         Listener listener;
         private final CompletableFuture<Link> opened = new CompletableFuture<>();
-        private final String purpose;
 
-        End(boolean allowsMemory, String purpose) {
-            SocketSettings settings = SocketSettings.of(BrokerConfigs.DEFINITION.parse(Map.of(
-                    BrokerConfigs.REPLICA_FETCH_IN_MEMORY_ENABLE, String.valueOf(allowsMemory),
-                    BrokerConfigs.SOCKET_REQUEST_MAX_BYTES, String.valueOf(MAX_REQUEST_BYTES))));
+        End() {
+            SocketSettings settings = SocketSettings.of(BrokerConfigs.DEFINITION.parse(
+                    Map.of(BrokerConfigs.SOCKET_REQUEST_MAX_BYTES, String.valueOf(MAX_REQUEST_BYTES))));
             this.host = new NettyHost("tidemark-link", new SystemClock(), settings, faults::add, NodeJournal.NONE);
-            this.purpose = purpose;
             hosts.add(host);
         }
 
@@ -265,11 +214,6 @@ class FollowerLinkTest {
             FutureTask<T> task = new FutureTask<>(call);
             host.loop().execute(task);
             return task.get(30, SECONDS);
-        }
-
-        @Override
-        public String purpose() {
-            return purpose;
         }
 
         @Override

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class NettyLoopTest {
     private final ManualClock clock = new ManualClock();
     private final List<Throwable> faults = new ArrayList<>();
-    private final NettyLoop loop = new NettyLoop("tidemark-test-7", clock, 500, faults::add, NodeJournal.NONE);
+    private final NettyLoop loop = new NettyLoop("tidemark-test-7", clock, faults::add, NodeJournal.NONE);
 
     @AfterEach
     void halt() {
@@ -64,7 +64,7 @@ class NettyLoopTest {
     @Test
     void aPushBringsATimeoutNoNearer() throws Exception {
         SystemClock pushed = new SystemClock();
-        NettyLoop real = new NettyLoop("tidemark-test-9", pushed, 500, faults::add, NodeJournal.NONE);
+        NettyLoop real = new NettyLoop("tidemark-test-9", pushed, faults::add, NodeJournal.NONE);
         List<String> fired = new CopyOnWriteArrayList<>();
         try {
             CompletableFuture<Void> timedOut = new CompletableFuture<>();
@@ -91,7 +91,7 @@ class NettyLoopTest {
 
     @Test
     void firesTimersAsRealTimePasses() throws Exception {
-        NettyLoop real = new NettyLoop("tidemark-test-8", new SystemClock(), 500, faults::add, NodeJournal.NONE);
+        NettyLoop real = new NettyLoop("tidemark-test-8", new SystemClock(), faults::add, NodeJournal.NONE);
         try {
             CompletableFuture<Void> fired = new CompletableFuture<>();
 

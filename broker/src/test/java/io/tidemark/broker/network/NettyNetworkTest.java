@@ -1,7 +1,5 @@
 package io.tidemark.broker.network;
 
-import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.condition.EnabledOnOs;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -48,9 +46,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class NettyNetworkTest {
     private static final String HOST = "127.0.0.1";
@@ -204,23 +202,6 @@ class NettyNetworkTest {
 
             assertThat(seen.poll(30, SECONDS)).isEqualTo("next c");
             assertThat(seen.poll(30, SECONDS)).isEqualTo("got c");
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aFrameThatWaitsForTheNextOneIsSentWithoutIt(boolean closes) throws Exception {
-        Listener listener = listen((link, frame) -> {
-            link.sendWithNext(new OutboundFrame(List.of(new OutboundFrame.Bytes(frame.copy()))));
-            if (closes) {
-                link.close();
-            }
-        });
-        try (Socket socket = new Socket(HOST, listener.port())) {
-            socket.setSoTimeout(30_000);
-            socket.getOutputStream().write(new byte[] {0, 0, 0, 1, 'a'});
-
-            assertThat(socket.getInputStream().readNBytes(5)).containsExactly(0, 0, 0, 1, 'a');
         }
     }
 

@@ -56,16 +56,6 @@ class ControllerFailoverTest {
     }
 
     @Test
-    void anElectionDoesNotWaitForASleepingClusterToWakeUp() throws IOException {
-        harness.isAsleep = true;
-
-        harness.startControllers();
-        harness.time.runFor(10_000);
-
-        assertThat(harness.active()).hasSize(1);
-    }
-
-    @Test
     void threeControllersElectOneAndHaveTheSameLog() throws IOException {
         harness.startControllers();
         RunningBroker broker = harness.startBroker(1);

@@ -30,7 +30,6 @@ import io.tidemark.broker.types.KafkaPrincipal;
 import io.tidemark.broker.types.SecurityProtocol;
 import io.tidemark.broker.types.Uuid;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,9 +74,6 @@ final class QuorumHarness implements AutoCloseable {
     Stalls stalls = Stalls.NONE;
 
     /** Creates a harness with one controller. */
-    /** Whether controllers that start from now on are in a cluster that sleeps. */
-    boolean isAsleep;
-
     QuorumHarness(Path folder) {
         this(folder, 1);
     }
@@ -88,18 +84,6 @@ final class QuorumHarness implements AutoCloseable {
     }
 
     /** Returns true for a controller that is not one of the configured voters, but knows their addresses. */
-    /** Returns a loop that never runs the tasks that wait while a cluster sleeps. */
-    private static Loop asleep(Loop loop) {
-        return (Loop) Proxy.newProxyInstance(
-                Loop.class.getClassLoader(),
-                new Class<?>[] {Loop.class},
-                (proxy, method, arguments) -> switch (method.getName()) {
-                    case "whenAwake" -> null;
-                    case "scheduleWhenAwake" -> loop.schedule(0, () -> {});
-                    default -> method.invoke(loop, arguments);
-                });
-    }
-
     private boolean isJoining(int nodeId) {
         return nodeId >= CONTROLLER_ID + controllers;
     }
@@ -190,12 +174,7 @@ final class QuorumHarness implements AutoCloseable {
         LogDirectory directory = openDirectory(id, loop);
         QuorumController node = new QuorumController(
                 settings(id),
-                new NodeDoors(
-                        time,
-                        nodeId -> stalls.stalledMs(nodeId),
-                        isAsleep ? asleep(loop) : loop,
-                        new CallPeers(id, loop),
-                        disk),
+                new NodeDoors(time, nodeId -> stalls.stalledMs(nodeId), loop, new CallPeers(id, loop), disk),
                 directory,
                 List.of(new Endpoint(
                         "CONTROLLER", hosts.getOrDefault(id, "controller-" + id), 9093, SecurityProtocol.PLAINTEXT)),

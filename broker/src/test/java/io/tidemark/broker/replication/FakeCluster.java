@@ -362,7 +362,7 @@ final class FakeCluster {
                     () -> VerificationSettings.of(values),
                     loop,
                     time);
-            add(new ProduceHandler(partitions, verification, loop, values));
+            add(new ProduceHandler(partitions, verification, loop));
             add(new WriteTxnMarkersHandler(
                     partitions, (partition, marker, timeoutMs, done) -> done.accept(ErrorCode.NONE), time, 30_000));
             add(new DeleteRecordsHandler(partitions));

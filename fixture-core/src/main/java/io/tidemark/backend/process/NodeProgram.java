@@ -37,7 +37,7 @@ import java.util.function.Supplier;
  *
  * <pre>{@code
  * public static void main(String[] arguments) {
- *     NodeProgram.run(arguments, InProcessBackend::forSomeNodes);
+ *     NodeProgram.run(arguments, InProcessBackend::new);
  * }
  * }</pre>
  */
@@ -75,7 +75,7 @@ public final class NodeProgram {
     }
 
     public static void main(String[] arguments) {
-        run(arguments, InProcessBackend::forSomeNodes);
+        run(arguments, InProcessBackend::new);
     }
 
     /**

@@ -74,15 +74,6 @@ public interface Disk {
     /** Forces a folder, which makes the creation, renaming and deletion of its entries durable. */
     void forceDirectory(Path directory) throws IOException;
 
-    /**
-     * Starts reads on another thread, so that a long scan can use a second core. The caller must wait for their end.
-     *
-     * @return null if this disk does not do that now; the reads have not run then
-     */
-    default @Nullable BackgroundRead readInBackground(BackgroundRead.Reads reads) {
-        return null;
-    }
-
     /** Returns the total and the free space of the volume on which a folder is. */
     default DiskSpace space(Path directory) throws IOException {
         return DiskSpace.UNKNOWN;

@@ -263,11 +263,6 @@ public final class FileSystemDisk implements Disk {
     }
 
     @Override
-    public BackgroundRead readInBackground(BackgroundRead.Reads reads) {
-        return BackgroundRead.start(reads);
-    }
-
-    @Override
     public DiskSpace space(Path directory) throws IOException {
         try {
             FileStore volume = Files.getFileStore(directory);

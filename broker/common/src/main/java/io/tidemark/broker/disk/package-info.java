@@ -5,9 +5,8 @@
  * <p>{@link io.tidemark.broker.disk.PageCache} controls which parts of the files the operating system keeps in memory.
  * It is the only place with native code, which is loaded on first use.
  *
- * <p>Thread rule: a {@code Disk} is used from its node's loop, from that loop's background pool, and for a {@link
- * io.tidemark.broker.disk.BackgroundRead}. A single file is not used from two of them at the same time, except
- * for positional reads and {@code force}, which are safe from any thread.
+ * <p>Thread rule: a {@code Disk} is used from its node's loop and from that loop's background pool. A single file is
+ * not used from both at the same time, except for positional reads and {@code force}, which are safe from any thread.
  */
 @NullMarked
 package io.tidemark.broker.disk;

@@ -40,30 +40,6 @@ public interface Loop {
     default void onClockPush(Runnable task) {}
 
     /**
-     * Runs the task at once, or when the cluster wakes up if it sleeps. For work that only shows that this node is alive
-     * or asks another node for changes. An idle cluster in one process may sleep; that time counts as a stall of all its
-     * nodes (see {@link Stalls}), and timers run as usual. On the loop only.
-     */
-    default void whenAwake(Runnable task) {
-        task.run();
-    }
-
-    /**
-     * Like {@link #schedule}, but a task that is due while the cluster sleeps waits until it wakes up. On the loop only.
-     *
-     * @return a handle that cancels it
-     */
-    default Timer scheduleWhenAwake(long delayMs, Runnable task) {
-        return schedule(delayMs, task);
-    }
-
-    /** Runs the task each time the cluster wakes up, before the tasks that have waited for that. On the loop only. */
-    default void onWakeUp(Runnable task) {}
-
-    /** Wakes the cluster up if it sleeps, because this node has work for the others. From any thread. */
-    default void keepAwake() {}
-
-    /**
      * Runs work that may block for long (a force, a compaction, a deletion) outside the loop, and passes its outcome to
      * {@code done} on the loop. On the loop only. Work with the same {@code lane} runs in order, one piece at a time;
      * there is no order between lanes.

@@ -7,7 +7,6 @@ import io.tidemark.broker.types.KafkaPrincipal;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The network door of one node. All calls are made on the node's loop, and all callbacks run there. */
@@ -45,11 +44,6 @@ public interface Network {
         /** Sends a frame and takes ownership of its buffers. A frame for a closed link is dropped silently. */
         void send(OutboundFrame frame);
 
-        /** Sends a frame like {@link #send}, but may keep it for the rest of this turn, to write it with the next ones. */
-        default void sendWithNext(OutboundFrame frame) {
-            send(frame);
-        }
-
         /** Sets whether further frames are read from the peer. Used for back-pressure, like Kafka's muted channels. */
         void readable(boolean readable);
 
@@ -60,15 +54,6 @@ public interface Network {
          * @param arrived called on the loop, perhaps before this method returns, with the frame, which it does not own
          */
         default void onNextFrame(Consumer<ByteBuf> arrived) {}
-
-        /**
-         * Permits the link to deliver the next frame although it is not readable, and the current request is not
-         * answered. The handler must still send one response for the current request, and all responses in the order of
-         * their requests. A link is free to ignore this, and does so by default.
-         *
-         * @param accepts called on the loop with the next frame, which it does not own; returns whether to deliver it
-         */
-        default void readAhead(Predicate<ByteBuf> accepts) {}
 
         /**
          * Limits the size of the following frames, for a client that has not logged in yet. A larger frame closes the

@@ -13,7 +13,6 @@ import io.tidemark.broker.protocol.BufferRecords;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.InvalidMessageException;
 import io.tidemark.broker.protocol.MessageReader;
-import io.tidemark.broker.protocol.Records;
 import io.tidemark.broker.protocol.RequestFrames;
 import io.tidemark.broker.protocol.message.FetchRequest;
 import io.tidemark.broker.protocol.message.FetchResponse;
@@ -27,7 +26,6 @@ import io.tidemark.broker.replication.ReadReplicas;
 import io.tidemark.broker.replication.Reader;
 import io.tidemark.broker.time.Clock;
 import io.tidemark.broker.types.TopicPartition;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,9 +35,6 @@ import org.jspecify.annotations.Nullable;
 /** A fetch request in progress: reads records, waits until there are enough of them, and reads again. */
 final class FetchOperation implements DelayedOperation {
     private static final short FIRST_VERSION_WITH_LEADER_HINTS = 16;
-
-    /** Up to this size, one write of a copy costs less than sendfile between two writes. */
-    private static final int MAX_COPIED_BYTES = 32 * 1024;
 
     private final HostedPartitions partitions;
     private final Clock clock;
@@ -168,7 +163,6 @@ final class FetchOperation implements DelayedOperation {
         int bytesLeft = context.isConnectionOpen() ? params.maxBytes() : 0;
         // The first batch is sent whole, whatever its size, so that every reader makes progress (KIP-74).
         boolean minOneBatch = true;
-        long recordBytes = 0;
         for (FetchItem item : fetch.items()) {
             Found found = find(item);
             HostedPartition partition = found.partition();
@@ -193,12 +187,8 @@ final class FetchOperation implements DelayedOperation {
             fetched.add(new FetchedPartition(item, data));
             if (error == ErrorCode.NONE && read != null && read.sizeInBytes() > 0) {
                 bytesLeft = Math.max(0, bytesLeft - read.sizeInBytes());
-                recordBytes += read.sizeInBytes();
                 minOneBatch = false;
             }
-        }
-        if (reader instanceof Reader.Follower && recordBytes <= MAX_COPIED_BYTES) {
-            fetched.forEach(partition -> copyRecords(partition.data()));
         }
         FetchResponse response = fetch.respond(fetched, clock.monotonicMs());
         for (LeaderHints.Node node : hints.nodes()) {
@@ -210,17 +200,6 @@ final class FetchOperation implements DelayedOperation {
                             .setRack(node.rack()));
         }
         context.respond(response);
-    }
-
-    private static void copyRecords(FetchResponse.PartitionData data) {
-        Records records = data.records();
-        if (records != null && records.sizeInBytes() > 0) {
-            try {
-                data.setRecords(new BufferRecords(records.toByteBuf()));
-            } catch (IOException e) {
-                // The records stay in their file. If sendfile cannot read them either, the link is closed, as in Kafka.
-            }
-        }
     }
 
     /** Returns the broker that the consumer should read from, or {@link ReadReplicas#HERE}. */

@@ -5,8 +5,6 @@ import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.RequestContext;
 import io.tidemark.broker.api.transaction.AppendPermission;
 import io.tidemark.broker.api.transaction.TransactionVerification;
-import io.tidemark.broker.config.BrokerConfigs;
-import io.tidemark.broker.config.ConfigValues;
 import io.tidemark.broker.journal.NodeLog;
 import io.tidemark.broker.metadata.TopicImage;
 import io.tidemark.broker.protocol.ApiKey;
@@ -60,14 +58,8 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
     private final HostedPartitions partitions;
     private final TransactionVerification verification;
     private final Loop loop;
-    private final int mostInProgress;
 
-    public ProduceHandler(
-            HostedPartitions partitions, TransactionVerification verification, Loop loop, ConfigValues config) {
-        // A test that makes followers wait for more bytes expects each request to wait for them.
-        this.mostInProgress = config.intValue(BrokerConfigs.REPLICA_FETCH_MIN_BYTES) > 1
-                ? 1
-                : config.intValue(BrokerConfigs.MAX_PIPELINED_PRODUCE_REQUESTS);
+    public ProduceHandler(HostedPartitions partitions, TransactionVerification verification, Loop loop) {
         this.partitions = partitions;
         this.verification = verification;
         this.loop = loop;
@@ -182,11 +174,8 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
             }
         }
         if (acks == ACKS_ALL) {
-            operation.answerWhenCommitted(request.timeoutMs(), mostInProgress);
+            operation.answerWhenCommitted(request.timeoutMs());
         } else if (acks == ACKS_LEADER) {
-            if (mostInProgress > 1) {
-                context.respondWithNext();
-            }
             operation.answer();
         } else {
             operation.endUnanswered();

@@ -25,7 +25,6 @@ final class ProduceOperation implements DelayedOperation {
     private final ProduceResponse response = new ProduceResponse();
     private final List<Write> writes = new ArrayList<>();
     private boolean hasFailed;
-    private boolean isAnswered;
 
     ProduceOperation(HostedPartitions partitions, RequestContext context) {
         this.partitions = partitions;
@@ -77,7 +76,6 @@ final class ProduceOperation implements DelayedOperation {
     }
 
     void answer() {
-        isAnswered = true;
         for (LeaderHints.Node node : hints.nodes()) {
             response.nodeEndpoints()
                     .add(new ProduceResponse.NodeEndpoint()
@@ -100,16 +98,12 @@ final class ProduceOperation implements DelayedOperation {
         }
     }
 
-    /** @param mostInProgress how many Produce requests of the connection may wait at a time */
-    void answerWhenCommitted(long timeoutMs, int mostInProgress) {
+    void answerWhenCommitted(long timeoutMs) {
         List<TopicPartition> keys = new ArrayList<>();
         for (Write write : writes) {
             keys.add(write.partition.topicPartition());
         }
         partitions.waiting().completeOrWatch(this, keys, timeoutMs);
-        if (!isAnswered && !hasFailed && mostInProgress > 1) {
-            context.admitNextProduce(mostInProgress);
-        }
     }
 
     @Override

@@ -28,13 +28,9 @@ public final class BatchHeaders {
         void visit(RecordBatch header, int position) throws IOException;
     }
 
-    public boolean hasRoom() {
-        return entries.maxWritableBytes() >= ENTRY_BYTES;
-    }
-
     /** Adds a copy of a header if there is room for it. */
     public void add(RecordBatch header, int position) {
-        isComplete = hasRoom();
+        isComplete = entries.maxWritableBytes() >= ENTRY_BYTES;
         if (isComplete) {
             entries.writeInt(position).writeBytes(header.headerBytes());
         }

@@ -27,7 +27,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -71,11 +70,6 @@ public final class NodeFaults {
         return nodeId;
     }
 
-    /** Returns whether any fault of the disk, the links, the requests or the remote store is in force. */
-    public boolean isActive() {
-        return disk.isActive() || !holds.isEmpty() || !remote.isEmpty() || requests.isActive() || requests.isRefusing();
-    }
-
     /** Returns the clock that the node reads. */
     public Clock clock() {
         return clock;
@@ -96,13 +90,9 @@ public final class NodeFaults {
         };
     }
 
-    /**
-     * Wraps the node's host so that faults apply to its links and requests.
-     *
-     * @param isClusterHealthy returns whether all nodes run and no fault is in force in any of them
-     */
-    public NodeHost wrap(NodeHost real, int connectTimeoutMs, BooleanSupplier isClusterHealthy) {
-        return links.on(nodeId, intercept(real, SenderNames.CLIENT_IDS, isClusterHealthy), connectTimeoutMs);
+    /** Wraps the node's host so that faults apply to its links and requests. */
+    public NodeHost wrap(NodeHost real, int connectTimeoutMs) {
+        return links.on(nodeId, wrapDoor(real, SenderNames.CLIENT_IDS), connectTimeoutMs);
     }
 
     /**
@@ -111,11 +101,7 @@ public final class NodeFaults {
      * @param names recognizes the requests of other nodes
      */
     public NodeHost wrapDoor(NodeHost real, SenderNames names) {
-        return intercept(real, names, () -> false);
-    }
-
-    private NodeHost intercept(NodeHost real, SenderNames names, BooleanSupplier isClusterHealthy) {
-        return new InterceptingHost(nodeId, new WatchedHost(real, listener, names), requests, names, isClusterHealthy);
+        return new InterceptingHost(nodeId, new WatchedHost(real, listener, names), requests, names);
     }
 
     /**

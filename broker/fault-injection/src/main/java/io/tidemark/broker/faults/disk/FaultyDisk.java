@@ -1,6 +1,5 @@
 package io.tidemark.broker.faults.disk;
 
-import io.tidemark.broker.disk.BackgroundRead;
 import io.tidemark.broker.disk.Disk;
 import io.tidemark.broker.disk.DiskFile;
 import io.tidemark.broker.disk.DiskSpace;
@@ -183,12 +182,6 @@ public final class FaultyDisk implements Disk {
     public void forceDirectory(Path directory) throws IOException {
         pass("force folder", Kind.FORCE_FOLDER, directory);
         under.forceDirectory(directory);
-    }
-
-    /** While a fault is in force, reads keep their order, and the delays of a slow disk add up. */
-    @Override
-    public @Nullable BackgroundRead readInBackground(BackgroundRead.Reads reads) {
-        return faults.isActive() ? null : under.readInBackground(reads);
     }
 
     @Override

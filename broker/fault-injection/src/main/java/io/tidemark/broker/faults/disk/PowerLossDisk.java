@@ -1,6 +1,5 @@
 package io.tidemark.broker.faults.disk;
 
-import io.tidemark.broker.disk.BackgroundRead;
 import io.tidemark.broker.disk.Disk;
 import io.tidemark.broker.disk.DiskFile;
 import io.tidemark.broker.disk.DiskSpace;
@@ -268,11 +267,6 @@ public final class PowerLossDisk implements Disk {
                 aside.onForced(tree);
             }
         }
-    }
-
-    @Override
-    public @Nullable BackgroundRead readInBackground(BackgroundRead.Reads reads) {
-        return under.readInBackground(reads);
     }
 
     @Override

@@ -82,11 +82,6 @@ final class FaultyLink implements Link, FrameHandler {
     }
 
     @Override
-    public String purpose() {
-        return handler.purpose();
-    }
-
-    @Override
     public void onOpen(Link opened) {
         if (isHeldFrom()) {
             isOpenHeld = true;

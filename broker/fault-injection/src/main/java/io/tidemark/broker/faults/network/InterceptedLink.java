@@ -9,13 +9,11 @@ import io.tidemark.broker.transport.Network.Link;
 import io.tidemark.broker.types.KafkaPrincipal;
 import java.net.InetSocketAddress;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An accepted link whose requests and responses pass through {@link RequestFaults}. It has one request at a time.
- * While a fault delays that request, the link is not read. Only in a cluster without faults, the node may
- * {@linkplain #readAhead read ahead}. A fault that is declared meanwhile applies from the last request's response on.
+ * While a fault delays that request, the link is not read.
  *
  * <pre>
  *   idle --frame--> waiting --pass--> handled by the node --response--> responding --sent--> idle
@@ -31,11 +29,6 @@ final class InterceptedLink implements Link {
     private @Nullable Object attachment;
     private boolean isWanted = true;
     private boolean isMute;
-    private boolean isReadingAhead;
-    private boolean isSendingWithNext;
-
-    /** The number of unanswered requests before the current one. */
-    private int earlierRequests;
 
     InterceptedLink(InterceptingHost host, Link real, FrameHandler handler, RequestFaults faults) {
         this.host = host;
@@ -52,15 +45,11 @@ final class InterceptedLink implements Link {
             }
             return;
         }
-        if (isReadingAhead) {
-            isReadingAhead = false;
-            earlierRequests++;
-        }
         current = request;
         if (activity.onRequest(request)) {
             host.changes.add(request);
         }
-        if (!faults.isActive() || earlierRequests > 0) {
+        if (!faults.isActive()) {
             request.pass();
             return;
         }
@@ -78,22 +67,11 @@ final class InterceptedLink implements Link {
     @Override
     public void send(OutboundFrame frame) {
         InterceptedRequest request = current;
-        if (earlierRequests > 0) {
-            earlierRequests--;
-            real.sendWithNext(frame);
-        } else if (request == null || !request.isInHand()) {
+        if (request == null || !request.isInHand()) {
             real.send(frame);
         } else {
             request.answered(frame);
         }
-    }
-
-    /** In a cluster with a fault, the response is sent at once, because a fault may kill the node right after it. */
-    @Override
-    public void sendWithNext(OutboundFrame frame) {
-        isSendingWithNext = host.isClusterHealthy();
-        send(frame);
-        isSendingWithNext = false;
     }
 
     @Override
@@ -114,18 +92,6 @@ final class InterceptedLink implements Link {
     }
 
     @Override
-    public void readAhead(Predicate<ByteBuf> accepts) {
-        if (host.isClusterHealthy()) {
-            onNextFrame(frame -> {
-                if (current != null && current.isInHand() && host.isClusterHealthy() && accepts.test(frame)) {
-                    isReadingAhead = true;
-                    real.readable(true);
-                }
-            });
-        }
-    }
-
-    @Override
     public void maxFrameBytes(int bytes) {
         real.maxFrameBytes(bytes);
     }
@@ -140,10 +106,7 @@ final class InterceptedLink implements Link {
             activity.onAnswer(current, answer);
         }
         current = null;
-        isReadingAhead = false;
-        if (answer != null && isSendingWithNext) {
-            real.sendWithNext(answer);
-        } else if (answer != null) {
+        if (answer != null) {
             real.send(answer);
         }
         apply();

@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * nodes alike. It can also refuse connections.
  *
  * <pre>{@code
- * NodeHost host = new InterceptingHost(1, real, faults, SenderNames.CLIENT_IDS, () -> false);
+ * NodeHost host = new InterceptingHost(1, real, faults, SenderNames.CLIENT_IDS);
  * }</pre>
  */
 public final class InterceptingHost extends ForwardingHost implements Network {
@@ -30,20 +29,12 @@ public final class InterceptingHost extends ForwardingHost implements Network {
     private final int nodeId;
     private final RequestFaults faults;
     private final SenderNames names;
-    private final BooleanSupplier isClusterHealthy;
     private final List<InterceptedListener> listeners = new ArrayList<>();
     final ClientChanges changes = new ClientChanges();
     private boolean isRefusing;
 
-    /**
-     * Creates a host whose links may {@linkplain Link#readAhead read ahead}.
-     *
-     * @param isClusterHealthy returns whether all nodes run and no fault is in force; links read ahead only then
-     */
-    public InterceptingHost(
-            int nodeId, NodeHost real, RequestFaults faults, SenderNames names, BooleanSupplier isClusterHealthy) {
+    public InterceptingHost(int nodeId, NodeHost real, RequestFaults faults, SenderNames names) {
         super(real);
-        this.isClusterHealthy = isClusterHealthy;
         this.nodeId = nodeId;
         this.faults = faults;
         this.names = names;
@@ -52,10 +43,6 @@ public final class InterceptingHost extends ForwardingHost implements Network {
 
     public int nodeId() {
         return nodeId;
-    }
-
-    boolean isClusterHealthy() {
-        return isClusterHealthy.getAsBoolean();
     }
 
     /** Returns the client id by which faults select the requests of a link. */

@@ -113,11 +113,6 @@ public final class NodeRequestFaults implements RequestFaults {
         host = null;
     }
 
-    /** Returns whether the node refuses connections. */
-    public boolean isRefusing() {
-        return isRefusing.get();
-    }
-
     @Override
     public boolean isActive() {
         return !faults.isEmpty() || !firstBatches.isEmpty();

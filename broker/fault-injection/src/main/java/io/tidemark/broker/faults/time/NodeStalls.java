@@ -15,7 +15,7 @@ import java.util.function.Function;
 /**
  * Measures how long the event loops of a cluster's nodes were stalled, for example because the machine was busy. Each
  * loop runs a periodic task, called its pulse; the time by which a pulse is late counts as a stall. Nodes that are down
- * or that a test has paused have no pulse. Time in which the cluster sleeps counts as a stall too.
+ * or that a test has paused have no pulse.
  */
 public final class NodeStalls implements Stalls {
     /** Short enough for several pulses in the shortest session timeout that tests use. */
@@ -25,23 +25,6 @@ public final class NodeStalls implements Stalls {
     private static final long TOLERATED_LATENESS_MS = 10;
 
     private final Map<Integer, Pulse> pulses = new ConcurrentHashMap<>();
-    private final ClusterSleep sleep;
-
-    public NodeStalls(ClusterSleep sleep) {
-        this.sleep = sleep;
-    }
-
-    /** Includes the time in which the cluster slept, because a client could have woken it up at any moment. */
-    @Override
-    public long runningTimeMs(Clock clock, int nodeId) {
-        Pulse pulse = pulses.get(nodeId);
-        if (pulse == null) {
-            return clock.elapsedMs();
-        }
-        Beat last = pulse.last();
-        long nowMs = clock.elapsedMs();
-        return nowMs - last.stalledMs(nowMs) + last.sleptMs(nowMs);
-    }
 
     @Override
     public long stalledMs(int nodeId) {
@@ -63,27 +46,19 @@ public final class NodeStalls implements Stalls {
             onFault.accept(fault);
         });
         pulses.put(nodeId, pulse);
-        SleepingLoop loop = new SleepingLoop(host.loop(), sleep);
-        loop.execute(() -> pulse.beatOn(loop));
-        return new PulsedHost(nodeId, host, loop, pulse);
+        host.loop().execute(() -> pulse.beatOn(host.loop()));
+        return new PulsedHost(nodeId, host, pulse);
     }
 
     /** Forwards all calls, and stops the pulse while the loop is paused on purpose or after it has ended. */
     private final class PulsedHost extends ForwardingHost {
         private final int nodeId;
-        private final Loop loop;
         private final Pulse pulse;
 
-        PulsedHost(int nodeId, NodeHost real, Loop loop, Pulse pulse) {
+        PulsedHost(int nodeId, NodeHost real, Pulse pulse) {
             super(real);
             this.nodeId = nodeId;
-            this.loop = loop;
             this.pulse = pulse;
-        }
-
-        @Override
-        public Loop loop() {
-            return loop;
         }
 
         @Override
@@ -118,7 +93,7 @@ public final class NodeStalls implements Stalls {
 
         Pulse(Clock clock) {
             this.clock = clock;
-            this.last = new AtomicReference<>(new Beat(0, 0, machineMs(), Mode.RUNNING));
+            this.last = new AtomicReference<>(new Beat(0, machineMs(), false));
         }
 
         /** Returns a time that does not jump when a test advances the clock, which is not a stall. */
@@ -126,60 +101,39 @@ public final class NodeStalls implements Stalls {
             return clock.elapsedMs();
         }
 
-        void beatOn(SleepingLoop loop) {
-            Mode mode = loop.fallsAsleep() ? Mode.ASLEEP : Mode.RUNNING;
-            last.updateAndGet(beat -> beat.next(machineMs(), beat.mode() == Mode.HELD ? Mode.HELD : mode));
-            if (mode == Mode.ASLEEP) {
-                loop.hold(() -> beatOn(loop));
-            } else {
-                loop.schedule(PULSE_MS, () -> beatOn(loop));
-            }
+        void beatOn(Loop loop) {
+            last.updateAndGet(beat -> beat.next(machineMs(), beat.isHeld()));
+            loop.schedule(PULSE_MS, () -> beatOn(loop));
         }
 
         void hold() {
-            last.updateAndGet(beat -> beat.next(machineMs(), Mode.HELD));
+            last.updateAndGet(beat -> beat.next(machineMs(), true));
         }
 
         void goOn() {
-            last.updateAndGet(beat -> beat.next(machineMs(), Mode.RUNNING));
+            last.updateAndGet(beat -> beat.next(machineMs(), false));
         }
 
         long stalledMs() {
-            return last().stalledMs(machineMs());
+            return Objects.requireNonNull(last.get()).stalledMs(machineMs());
         }
-
-        Beat last() {
-            return Objects.requireNonNull(last.get());
-        }
-    }
-
-    private enum Mode {
-        RUNNING,
-        /** Paused on purpose. */
-        HELD,
-        ASLEEP
     }
 
     /**
-     * One pulse. The sums and the time are replaced together, so that no stall is counted twice.
+     * One pulse. The sum and the time are replaced together, so that no stall is counted twice.
      *
      * @param sumMs how long the loop was stalled in total until then
-     * @param asleepMs the part of that sum in which the cluster slept
      * @param atMs the time of the pulse
-     * @param mode what the loop has been doing since then
+     * @param isHeld true if the loop has been paused on purpose since then
      */
-    private record Beat(long sumMs, long asleepMs, long atMs, Mode mode) {
-        Beat next(long nowMs, Mode nextMode) {
-            return new Beat(stalledMs(nowMs), sleptMs(nowMs), nowMs, nextMode);
-        }
-
-        long sleptMs(long nowMs) {
-            return mode == Mode.ASLEEP ? asleepMs + stalledMs(nowMs) - sumMs : asleepMs;
+    private record Beat(long sumMs, long atMs, boolean isHeld) {
+        Beat next(long nowMs, boolean held) {
+            return new Beat(stalledMs(nowMs), nowMs, held);
         }
 
         long stalledMs(long nowMs) {
             long lateMs = nowMs - atMs - PULSE_MS;
-            return mode == Mode.HELD || lateMs <= TOLERATED_LATENESS_MS ? sumMs : sumMs + lateMs;
+            return isHeld || lateMs <= TOLERATED_LATENESS_MS ? sumMs : sumMs + lateMs;
         }
     }
 }

@@ -1,9 +1,8 @@
 /**
  * Clocks and loops for nodes under test. {@link io.tidemark.broker.faults.time.VirtualTime} only moves when a test
  * moves it, and runs the tasks of its loops in the thread of the test. The other classes belong to nodes in real time:
- * {@link io.tidemark.broker.faults.time.SkewedClock} is a wrong wall clock, {@link
- * io.tidemark.broker.faults.time.NodeStalls} measures how long the loops of nodes stood still, and {@link
- * io.tidemark.broker.faults.time.ClusterSleep} decides when an idle cluster stops its heartbeats.
+ * {@link io.tidemark.broker.faults.time.SkewedClock} is a wrong wall clock, and {@link
+ * io.tidemark.broker.faults.time.NodeStalls} measures how long the loops of nodes stood still.
  *
  * <p>Thread rule: {@code VirtualTime} on the thread of the test only; the others on any thread.
  */

@@ -42,8 +42,7 @@ class InterceptingHostTest {
     private final VirtualTime time = new VirtualTime();
     private final Faults faults = new Faults();
     private final Host host = new Host(time.newLoop());
-    private final InterceptingHost intercepting =
-            new InterceptingHost(1, host, faults, SenderNames.CLIENT_IDS, () -> !faults.isActive);
+    private final InterceptingHost intercepting = new InterceptingHost(1, host, faults, SenderNames.CLIENT_IDS);
     private final Node node = new Node();
     private final Wire wire = new Wire();
 
@@ -204,63 +203,6 @@ class InterceptingHostTest {
                 .withMessageContaining("Node 1 cannot listen on port 9092 again");
     }
 
-    @Test
-    void aFaultThatIsDeclaredAfterReadingAheadCannotOvertakeEarlierResponses() {
-        Link link = beginToReadAhead();
-        wire.lookout.accept(Unpooled.EMPTY_BUFFER);
-        assertThat(wire.isReadable).isTrue();
-
-        faults.isActive = true;
-        faults.onRequest = request -> request.answer(new HeartbeatResponse().setErrorCode(FROM_DOOR));
-        faults.onAnswer = request -> request.replace(new HeartbeatResponse().setErrorCode(FROM_DOOR));
-        ask("second");
-        assertThat(wire.errors).isEmpty();
-        Node.answer(link, 5);
-        Node.answer(link, 5);
-
-        assertThat(node.groups).containsExactly("first", "second");
-        assertThat(wire.errors).containsExactly(FROM_NODE, FROM_DOOR);
-    }
-
-    @Test
-    void aFrameThatArrivesAfterAFaultIsNotReadAhead() {
-        beginToReadAhead();
-
-        faults.isActive = true;
-        wire.lookout.accept(Unpooled.EMPTY_BUFFER);
-
-        assertThat(wire.isReadable).isFalse();
-    }
-
-    @Test
-    void aResponseWaitsForTheNextOnesOnlyWithoutFaults() {
-        faults.isActive = false;
-        node.isSlow = true;
-        OutboundFrame response = ResponseFrames.encode(ApiKey.HEARTBEAT, VERSION, 5, new HeartbeatResponse());
-        ask("healthy");
-        node.waiting.get(0).sendWithNext(response);
-        assertThat(wire.waitingFrames).isOne();
-
-        node.isSlow = false;
-        ask("urgent");
-        node.isSlow = true;
-        ask("before a fault");
-        faults.isActive = true;
-        node.waiting.get(0).sendWithNext(ResponseFrames.encode(ApiKey.HEARTBEAT, VERSION, 6, new HeartbeatResponse()));
-
-        assertThat(wire.correlationIds).containsExactly(5, 5, 6);
-        assertThat(wire.waitingFrames).isOne();
-    }
-
-    private Link beginToReadAhead() {
-        faults.isActive = false;
-        node.isSlow = true;
-        ask("first");
-        Link link = node.waiting.get(0);
-        link.readAhead(frame -> true);
-        return link;
-    }
-
     private void ask(String group) {
         OutboundFrame frame =
                 RequestFrames.encode(ApiKey.HEARTBEAT, VERSION, 5, "app", new HeartbeatRequest().setGroupId(group));
@@ -300,12 +242,10 @@ class InterceptingHostTest {
         }
     }
 
-    /** Responds to every heartbeat immediately, unless it is slow, and then continues to read. */
+    /** Responds to every heartbeat immediately and then continues to read. */
     private static final class Node implements FrameHandler {
         final List<String> groups = new ArrayList<>();
         private @Nullable KafkaPrincipal principal;
-        final List<Link> waiting = new ArrayList<>();
-        boolean isSlow;
         int malformed;
         int closed;
 
@@ -321,16 +261,8 @@ class InterceptingHostTest {
             ApiMessage request = RequestFrames.readBody(in, ApiKey.HEARTBEAT, VERSION);
             groups.add(((HeartbeatRequest) request).groupId());
             link.readable(false);
-            if (isSlow) {
-                waiting.add(link);
-            } else {
-                answer(link, correlationId);
-                link.readable(true);
-            }
-        }
-
-        static void answer(Link link, int correlationId) {
             link.send(ResponseFrames.encode(ApiKey.HEARTBEAT, VERSION, correlationId, new HeartbeatResponse()));
+            link.readable(true);
         }
 
         @Override
@@ -345,19 +277,6 @@ class InterceptingHostTest {
         final List<Integer> correlationIds = new ArrayList<>();
         boolean isReadable = true;
         boolean isOpen = true;
-        int waitingFrames;
-        Consumer<ByteBuf> lookout = frame -> {};
-
-        @Override
-        public void sendWithNext(OutboundFrame frame) {
-            waitingFrames++;
-            send(frame);
-        }
-
-        @Override
-        public void onNextFrame(Consumer<ByteBuf> arrived) {
-            lookout = arrived;
-        }
 
         @Override
         public void send(OutboundFrame frame) {

@@ -16,8 +16,7 @@ class NodeStallsTest {
     private static final int NODE = 1;
 
     private final HandMachine machine = new HandMachine();
-    private final ClusterSleep sleep = new ClusterSleep(machine, () -> false);
-    private final NodeStalls stalls = new NodeStalls(sleep);
+    private final NodeStalls stalls = new NodeStalls();
     private final List<Throwable> faults = new ArrayList<>();
     private final NodeHost host = host();
 
@@ -58,20 +57,6 @@ class NodeStallsTest {
         assertThat(stalls.stalledMs(NODE)).isEqualTo(200);
         machine.passes(350);
         assertThat(stalls.stalledMs(NODE)).as("stalled again, by the machine").isEqualTo(500);
-    }
-
-    @Test
-    void sleepExcusesSilenceAndCountsAsRunningTime() {
-        for (int beats = 0; beats < 40; beats++) {
-            machine.passes(50);
-            machine.servesTheLoop();
-        }
-        machine.passes(60_050);
-        sleep.keepAwake();
-        machine.passes(350);
-
-        assertThat(stalls.stalledMs(NODE)).isEqualTo(60_000 + 300);
-        assertThat(stalls.runningTimeMs(machine, NODE)).isEqualTo(machine.elapsedMs() - 300);
     }
 
     @Test

@@ -13,45 +13,30 @@ import io.tidemark.broker.record.AppendOrigin;
 import io.tidemark.broker.record.RecordBatchBuilder;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the recovery of segments that are large enough to be read by a second thread. */
-class ReadAheadRecoveryTest {
+/** Tests the recovery of segments that are large enough to be read through a direct buffer. */
+class LargeSegmentRecoveryTest {
     private static final int SEGMENT_BYTES = 17 << 20;
     private static final int LARGE_VALUE = 16_000;
 
-    /** A segment has more batches with this value than the second thread keeps headers. */
+    /** A segment has more batches with this value than recovery keeps headers. */
     private static final int SMALL_VALUE = 150;
 
     @TempDir
     Path folder;
 
-    private final Set<Thread> readers = ConcurrentHashMap.newKeySet();
     private final DiskFaults faults = new DiskFaults();
 
-    /** Sees every operation, on the thread that runs it, without being a fault of the log's disk. */
-    private final DiskFaults below = new DiskFaults();
-
     private int sequence;
-
-    @AfterEach
-    void noReaderIsLeft() {
-        assertThat(readers).filteredOn(Thread::isAlive).isSubsetOf(Thread.currentThread());
-    }
 
     @ParameterizedTest
     @ValueSource(ints = {LARGE_VALUE, SMALL_VALUE})
@@ -62,7 +47,6 @@ class ReadAheadRecoveryTest {
 
             bench.crash();
 
-            assertThat(readers).hasSize(2);
             assertThat(bench.log.logEndOffset()).isEqualTo(sequence);
             assertThat(index).hasBinaryContent(indexBefore);
             assertThat(bench.produce(9, 0, sequence - 3, 1).firstOffset())
@@ -93,27 +77,15 @@ class ReadAheadRecoveryTest {
     }
 
     @Test
-    void aReadErrorOfTheSecondThreadFailsTheStartAndTruncatesNothing() throws IOException {
+    void aReadErrorFailsTheStartAndTruncatesNothing() throws IOException {
         try (LogBench bench = withFullSegments(3, LARGE_VALUE)) {
             Path file = segment(bench, 1).file().path();
-            below.failWhere(readsOf(file));
+            faults.failWhere(readsOf(file));
 
             assertThatThrownBy(bench::crash).hasStackTraceContaining(file + ": input/output error");
 
-            below.heal();
+            faults.heal();
             bench.crash();
-            assertThat(bench.log.logEndOffset()).isEqualTo(sequence);
-        }
-    }
-
-    @Test
-    void aDiskWithAFaultIsReadByOneThread() throws IOException {
-        try (LogBench bench = withFullSegments(2, LARGE_VALUE)) {
-            faults.failWhere(readsOf(folder.resolve("another-file")));
-
-            bench.crash();
-
-            assertThat(readers).containsExactly(Thread.currentThread());
             assertThat(bench.log.logEndOffset()).isEqualTo(sequence);
         }
     }
@@ -127,27 +99,9 @@ class ReadAheadRecoveryTest {
         return List.copyOf(bench.log.segments().from(0)).get(index);
     }
 
-    /** Returns a disk that reads in the background in spite of its faults, like a real disk that fails. */
-    private static Disk realDiskWith(DiskFaults hidden) {
-        Disk real = FileSystemDisk.withoutForces();
-        Disk faulty = new FaultyDisk(real, hidden);
-        InvocationHandler calls = (proxy, method, arguments) -> {
-            try {
-                return method.invoke(method.getName().equals("readInBackground") ? real : faulty, arguments);
-            } catch (InvocationTargetException e) {
-                throw e.getCause();
-            }
-        };
-        return (Disk) Proxy.newProxyInstance(Disk.class.getClassLoader(), new Class<?>[] {Disk.class}, calls);
-    }
-
     /** Writes full segments and one more batch, with a record in each batch. */
     private LogBench withFullSegments(int count, int valueBytes) throws IOException {
-        below.failWhere(operation -> {
-            readers.add(Thread.currentThread());
-            return false;
-        });
-        Disk disk = new FaultyDisk(realDiskWith(below), faults);
+        Disk disk = new FaultyDisk(FileSystemDisk.withoutForces(), faults);
         LogBench bench = new LogBench(folder, disk, "segment.bytes", Integer.toString(SEGMENT_BYTES));
         while (bench.log.segmentCount() <= count) {
             RecordBatchBuilder batch =
