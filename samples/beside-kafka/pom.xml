@@ -172,7 +172,7 @@
         <skipTests>true</skipTests>
         <bench.forks>3</bench.forks>
         <bench.warm.rounds>5</bench.warm.rounds>
-        <!-- What each round under load writes. With 0, only starts are measured; below 100, no large sizes. -->
+        <!-- What each round under load writes. With 0, only starts and failovers are measured. -->
         <bench.megabytes>100</bench.megabytes>
         <!-- Or io.tidemark.beside.bench.JoinBenchmark: the first record of a new consumer, by group protocol. -->
         <bench.main>io.tidemark.beside.bench.Benchmark</bench.main>
@@ -199,7 +199,6 @@
               <!-- The tests need a newer Kafka than the test kit. -->
               <testIncludes>
                 <testInclude>io/tidemark/beside/bench/**</testInclude>
-                <testInclude>io/tidemark/beside/logbench/**</testInclude>
               </testIncludes>
             </configuration>
           </plugin>
@@ -216,7 +215,6 @@
                 <configuration>
                   <sources>
                     <source>src/bench/java</source>
-                    <source>src/bench-log/java</source>
                   </sources>
                 </configuration>
               </execution>

@@ -8,14 +8,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ObjDoubleConsumer;
 
 /**
  * Measures Tidemark's log, the same log on the fixture's disks, and Apache Kafka's log in turn, each time in a separate
  * JVM, and prints a table. Arguments: the number of JVMs for each log, the measurements (a part of their name, or
  * {@code all}), the working folder, the clock ({@code wall} or {@code cpu}), and the version of Kafka.
  */
-public final class LogBenchmark {
+final class LogBenchmark {
     private static final List<String> CONTENDERS = List.of("tidemark", "in the fixture", "kafka");
     private static final String HEAP = "1g";
 
@@ -24,19 +23,6 @@ public final class LogBenchmark {
     public static void main(String[] args) throws Exception {
         int forks = Integer.parseInt(args[0]);
         print(measure(CONTENDERS, forks, args[1], Path.of(args[2]), args[3]), forks, args[3], args[4]);
-    }
-
-    /**
-     * Measures the recovery of a log with several segments, of which nothing was flushed.
-     *
-     * @param take receives each time in milliseconds, with true for Tidemark's log and false for Apache Kafka's
-     */
-    public static void recoveries(int forks, ObjDoubleConsumer<Boolean> take) throws IOException, InterruptedException {
-        List<String> contenders = List.of("tidemark", "kafka");
-        measure(contenders, forks, "segments of 64 MiB, 0 %", Path.of("target", "bench-log"), "wall")
-                .values()
-                .forEach(byContender -> byContender.forEach((contender, results) ->
-                        results.forEach(result -> take.accept(contender.equals("tidemark"), result.value()))));
     }
 
     /** Returns the results by the names of the measurement and of the log. */

@@ -1,6 +1,5 @@
 package io.tidemark.beside.bench;
 
-import io.tidemark.beside.logbench.LogBenchmark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,38 +15,32 @@ import java.util.Map;
 /**
  * Measures all clusters in turn, each in JVMs of its own, prints a table and writes a page with plots. Arguments: the
  * number of JVMs for each cluster, the number of warm rounds in each JVM, a description of the other cluster, and the
- * megabytes that each round under load writes. With 0, only starts are measured; below 100, the measurements of a fixed
- * large size are left out.
+ * megabytes that each round under load writes. With 0, only starts and failovers are measured.
  */
 final class Benchmark {
-    /** The test kit is measured with the settings of Tidemark's fixture that make a test shorter, and as it comes. */
-    private static final List<String> CONTENDERS = List.of("tidemark", "same-settings", "kafka-test-kit");
-
-    private static final int FULL_MEGABYTES = 100;
-    private static final int LATENCY_MS_PER_MEGABYTE = 15;
+    /** The test kit is measured with the settings of Tidemark's fixture that make a test shorter. */
+    private static final List<String> CONTENDERS = List.of("tidemark", "same-settings");
 
     private Benchmark() {}
 
     public static void main(String[] args) throws Exception {
+        System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "off");
         Results results = new Results(CONTENDERS);
         for (int fork = 0; fork < Integer.parseInt(args[0]); fork++) {
             for (String contender : CONTENDERS) {
                 run(results, StartMeasurement.class, List.of(contender), args[1]);
                 run(results, JUnitMeasurement.class, List.of(contender));
             }
+            // One test before the measured one warms the brokers of this JVM up.
+            StartMeasurement.wholeTest(new TidemarkContender(), start -> {});
+            try (Contender.Running running = new TidemarkContender().start(3)) {
+                run(results, JUnitMeasurement.class, CONTENDERS.subList(0, 1), running.bootstrapServers());
+            }
         }
+        run(results, FailoverMeasurement.class, CONTENDERS, args[1]);
         int megabytes = Integer.parseInt(args[3]);
         if (megabytes > 0) {
-            // The settings are those of groups, and make no difference here.
-            String roundMs = Integer.toString(LATENCY_MS_PER_MEGABYTE * megabytes);
-            run(results, LatencyMeasurement.class, CONTENDERS.subList(0, 2), args[1], roundMs);
-            run(results, LoadMeasurement.class, CONTENDERS.subList(0, 2), args[1], args[3]);
-        }
-        if (megabytes >= FULL_MEGABYTES) {
-            run(results, ScaleMeasurement.class, CONTENDERS.subList(0, 1), args[1]);
-            LogBenchmark.recoveries(
-                    Integer.parseInt(args[0]),
-                    (isOurs, ms) -> results.add(CONTENDERS.get(isOurs ? 0 : 1), Figure.RECOVERY, ms));
+            run(results, LoadMeasurement.class, CONTENDERS, args[1], args[3]);
         }
         String conditions = String.format(
                 "Nodes and clients in one JVM, beside %s; Java %s, %d cores, %s.",
@@ -56,8 +49,7 @@ final class Benchmark {
                 Runtime.getRuntime().availableProcessors(),
                 LocalDate.now(ZoneOffset.UTC));
         Path page = Files.writeString(Path.of("target", "benchmark.html"), results.page(conditions));
-        System.out.println(
-                conditions + "\n" + results.table() + "\n" + Target.summary(results) + "Plots: " + page.toUri());
+        System.out.println(conditions + "\n" + results.table() + "\nPlots: " + page.toUri());
     }
 
     /** Runs a measurement in one JVM for each contender. The JVMs take {@link Turns} until all have ended. */

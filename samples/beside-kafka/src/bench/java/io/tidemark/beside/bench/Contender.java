@@ -10,12 +10,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /** A way to start a cluster in this JVM. */
 interface Contender {
     /** Starts a new cluster with one controller and this many brokers, and returns when all brokers are available. */
-    default Running start(int brokers) throws Exception {
-        return start(brokers, false);
-    }
-
-    /** @param isCombined true if every broker is a controller too, and there is no other one */
-    Running start(int brokers, boolean isCombined) throws Exception;
+    Running start(int brokers) throws Exception;
 
     /** A running cluster. */
     interface Running extends AutoCloseable {
@@ -35,6 +30,9 @@ interface Contender {
                     new ByteArraySerializer(),
                     new ByteArraySerializer());
         }
+
+        /** Ends a broker, and returns when it is gone. */
+        void kill(int brokerId);
 
         /** Stops all nodes and deletes their files. */
         @Override

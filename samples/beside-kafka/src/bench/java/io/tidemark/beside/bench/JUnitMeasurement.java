@@ -7,12 +7,20 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
-/** Runs one whole test with JUnit in a separate JVM, and reports the age of that JVM. Argument: the name of the cluster. */
+/**
+ * Runs one whole test with JUnit in a separate JVM, and reports the age of that JVM.
+ * Arguments: the name of the cluster, and its address if it already runs.
+ */
 final class JUnitMeasurement {
     private static final String CONTENDER = "bench.contender";
+    private static final String ADDRESS = "bench.address";
 
     public static void main(String[] args) {
         System.setProperty(CONTENDER, args[0]);
+        boolean isRunning = args.length > 1;
+        if (isRunning) {
+            System.setProperty(ADDRESS, args[1]);
+        }
         SummaryGeneratingListener outcome = new SummaryGeneratingListener();
         LauncherFactory.create()
                 .execute(
@@ -22,7 +30,8 @@ final class JUnitMeasurement {
                         outcome);
         boolean hasPassed = outcome.getSummary().getTestsSucceededCount() == 1;
         if (hasPassed) {
-            Figure.JUNIT_PROCESS.report(ManagementFactory.getRuntimeMXBean().getUptime());
+            Figure figure = isRunning ? Figure.JUNIT_ON_RUNNING : Figure.JUNIT_PROCESS;
+            figure.report(ManagementFactory.getRuntimeMXBean().getUptime());
         }
         outcome.getSummary().getFailures().forEach(failure -> failure.getException()
                 .printStackTrace());
@@ -32,6 +41,9 @@ final class JUnitMeasurement {
 
     @Test
     void aRecordIsWrittenAndRead() throws Exception {
-        StartMeasurement.wholeTest(Contender.named(System.getProperty(CONTENDER)), start -> {});
+        String address = System.getProperty(ADDRESS);
+        StartMeasurement.wholeTest(
+                address == null ? Contender.named(System.getProperty(CONTENDER)) : new RunningContender(address),
+                start -> {});
     }
 }

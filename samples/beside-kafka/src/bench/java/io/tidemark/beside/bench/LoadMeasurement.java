@@ -1,37 +1,24 @@
 package io.tidemark.beside.bench;
 
-import static org.awaitility.Awaitility.await;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
 
 /**
- * Measures a cluster under load and at rest, in a separate JVM. Arguments: the name of the cluster, the number of rounds,
+ * Measures a cluster under load, in a separate JVM. Arguments: the name of the cluster, the number of rounds,
  * and the megabytes that each round writes. The clusters take {@link Turns} round by round. They run more rounds, of
  * which the {@link QuietRounds} count.
  */
 final class LoadMeasurement {
     private static final int SMALL = 100;
     private static final int LARGE = 1024;
-    private static final int PARTITIONS = 1_000;
-
-    /** Apache Kafka needs many seconds to close a cluster with that many partitions. */
-    private static final int MOST_TOPIC_ROUNDS = 3;
 
     /** On two cores, the optimizing compiler is busy for up to ten rounds of a new kind of load. */
     private static final int WARM_UP_ROUNDS_PER_COUNTED = 2;
@@ -50,21 +37,11 @@ final class LoadMeasurement {
     public static void main(String[] args) throws Exception {
         Contender contender = Contender.named(args[0]);
         LoadMeasurement measurement = new LoadMeasurement(Integer.parseInt(args[1]), Integer.parseInt(args[2]));
-        int threadsOfJvm = Thread.activeCount();
         try (Contender.Running three = contender.start(3)) {
             measurement.produce(three, 3, SMALL, Figure.REPLICATED_SMALL);
             measurement.produce(three, 3, LARGE, Figure.REPLICATED_LARGE);
-            Figure.IDLE_CPU.report(NodeUsage.idleCpuMsPerSecond());
-            Figure.THREADS.report(Thread.activeCount() - threadsOfJvm);
-        }
-        for (int round = 0; round < Math.min(measurement.rounds, MOST_TOPIC_ROUNDS); round++) {
-            try (Contender.Running three = contender.start(3)) {
-                Turns.next();
-                manyPartitions(three);
-            }
         }
         try (Contender.Running one = contender.start(1)) {
-            measurement.produce(one, 1, SMALL, Figure.SINGLE_SMALL);
             measurement.produce(one, 1, LARGE, Figure.SINGLE_LARGE);
             measurement.fetch(one, Figure.SINGLE_LARGE.name());
         }
@@ -84,7 +61,7 @@ final class LoadMeasurement {
             new QuietRounds(rounds)
                     // Large records follow small ones, and run the same code.
                     .afterWarmUp(recordBytes == SMALL ? WARM_UP_ROUNDS_PER_COUNTED * rounds : 0)
-                    .outOf(ROUNDS_PER_COUNTED * rounds, ROUNDS_PER_COUNTED * rounds)
+                    .outOf(rounds, ROUNDS_PER_COUNTED * rounds)
                     .eachAfter(() -> touchPageCache(replicas * megabytes))
                     .measure(Figure.PRODUCE_STOLEN, () -> produceRound(producer, value, figure));
         }
@@ -95,7 +72,6 @@ final class LoadMeasurement {
         long records = megabytes * 1_000_000L / value.length;
         AtomicReference<Exception> failure = new AtomicReference<>();
         Callback keepFailure = (written, exception) -> failure.compareAndSet(null, exception);
-        NodeUsage cpu = new NodeUsage();
         long start = System.nanoTime();
         for (long record = 0; record < records; record++) {
             producer.send(new ProducerRecord<>(figure.name(), value), keepFailure);
@@ -105,13 +81,7 @@ final class LoadMeasurement {
             throw failure.get();
         }
         double rate = Figure.rate(records * value.length, System.nanoTime() - start);
-        double cpuMs = cpu.usedMs() * 1_000_000 / records;
-        return () -> {
-            figure.report(rate);
-            if (figure == Figure.REPLICATED_SMALL) {
-                Figure.PRODUCE_CPU.report(cpuMs);
-            }
-        };
+        return () -> figure.report(rate);
     }
 
     private void fetch(Contender.Running cluster, String topic) throws Exception {
@@ -134,31 +104,5 @@ final class LoadMeasurement {
                 channel.write(megabyte.clear());
             }
         }
-    }
-
-    /** A new partition has its full ISR at once, so the time ends when each leader has answered. */
-    private static void manyPartitions(Contender.Running cluster) throws Exception {
-        Map<TopicPartition, OffsetSpec> all = IntStream.range(0, PARTITIONS)
-                .boxed()
-                .collect(Collectors.toMap(
-                        partition -> new TopicPartition("many", partition), partition -> OffsetSpec.latest()));
-        try (Admin admin = Admin.create(Map.of(
-                "bootstrap.servers",
-                cluster.bootstrapServers(),
-                "retry.backoff.ms",
-                "10",
-                "retry.backoff.max.ms",
-                "50"))) {
-            long start = System.nanoTime();
-            cluster.createTopic("many", PARTITIONS, 3);
-            await("all leaders")
-                    .atMost(Duration.ofMinutes(2))
-                    .pollDelay(Duration.ZERO)
-                    .pollInterval(Duration.ofMillis(10))
-                    .ignoreExceptions()
-                    .until(() -> admin.listOffsets(all).all().get().size() == PARTITIONS);
-            Figure.MANY_PARTITIONS.reportMillisSince(start);
-        }
-        Figure.OPEN_FILES.report(NodeUsage.openFiles());
     }
 }

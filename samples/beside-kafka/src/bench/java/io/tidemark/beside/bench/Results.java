@@ -59,10 +59,6 @@ final class Results {
         return text.toString();
     }
 
-    boolean has(Figure figure) {
-        return figures.containsKey(figure);
-    }
-
     /** Returns Tidemark's median. */
     double ours(Figure figure) {
         return valuesOf(figure).iterator().next().median();

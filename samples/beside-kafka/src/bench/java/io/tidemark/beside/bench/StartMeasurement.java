@@ -24,11 +24,6 @@ final class StartMeasurement {
         wholeTest(contender, Figure.READY_COLD::reportMillisSince);
         for (int round = 0; round < Integer.parseInt(args[1]); round++) {
             long start = System.nanoTime();
-            Contender.Running combined = contender.start(BROKERS, true);
-            Figure.READY_COMBINED.reportMillisSince(start);
-            combined.close();
-
-            start = System.nanoTime();
             long closeStart = wholeTest(contender, Figure.READY::reportMillisSince);
             Figure.CLOSE.reportMillisSince(closeStart);
             Figure.WHOLE_TEST.reportMillisSince(start);
@@ -38,7 +33,7 @@ final class StartMeasurement {
     }
 
     /**
-     * Starts a cluster, creates a topic, writes a record, reads it in a consumer group, and closes everything.
+     * Starts a cluster, creates a topic with three partitions, writes a record, reads it in a consumer group, and closes everything.
      *
      * @param onReady receives the {@link System#nanoTime} at which the start began
      * @return the {@link System#nanoTime} at which the cluster began to close
@@ -47,7 +42,7 @@ final class StartMeasurement {
         long start = System.nanoTime();
         try (Contender.Running running = contender.start(BROKERS)) {
             onReady.accept(start);
-            running.createTopic("first", 1, BROKERS);
+            running.createTopic("first", BROKERS, BROKERS);
             try (KafkaProducer<byte[], byte[]> producer = running.producer("all", 5)) {
                 producer.send(new ProducerRecord<>("first", new byte[1])).get();
             }

@@ -1,6 +1,7 @@
 package io.tidemark.beside.bench;
 
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.common.test.KafkaClusterTestKit;
 import org.apache.kafka.common.test.TestKitNodes;
 
@@ -26,10 +27,9 @@ final class TestKitContender implements Contender {
     }
 
     @Override
-    public Running start(int brokers, boolean isCombined) throws Exception {
+    public Running start(int brokers) throws Exception {
         KafkaClusterTestKit.Builder builder = new KafkaClusterTestKit.Builder(new TestKitNodes.Builder()
-                .setCombined(isCombined)
-                .setNumControllerNodes(isCombined ? brokers : 1)
+                .setNumControllerNodes(1)
                 .setNumBrokerNodes(brokers)
                 .build());
         settings.forEach(builder::setConfigProp);
@@ -41,6 +41,11 @@ final class TestKitContender implements Contender {
             @Override
             public String bootstrapServers() {
                 return cluster.bootstrapServers();
+            }
+
+            @Override
+            public void kill(int brokerId) {
+                Objects.requireNonNull(cluster.brokers().get(brokerId)).shutdown();
             }
 
             @Override
