@@ -88,6 +88,37 @@ class WaitingFetchIT {
         }
     }
 
+    @Test
+    void isAnsweredWhenAConsumerClosesThatHasNoSessionYet() throws IOException {
+        try (RawConnection connection = new RawConnection(cluster.broker(1).address())) {
+            connection.send(
+                    1, ApiKey.FETCH, FETCH_VERSION, fetch(10 * MINUTE_MS).setSessionEpoch(0));
+            connection.send(
+                    2, ApiKey.FETCH, FETCH_VERSION, fetch(10 * MINUTE_MS).setTopics(List.of()));
+
+            assertThat(connection.nextAnswered()).isEqualTo(1);
+            assertThat(connection.nextAnswered()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void waitsItsTimeAsInKafkaIfDeparturesAreOff() throws IOException {
+        int waitMs = 1_000;
+        try (Cluster exact = Cluster.builder()
+                        .config("tidemark.departures", "off")
+                        .topic(ORDERS.topic())
+                        .start();
+                RawConnection connection = new RawConnection(exact.broker(1).address())) {
+            long beforeNanos = System.nanoTime();
+
+            connection.send(1, ApiKey.FETCH, FETCH_VERSION, fetch(waitMs));
+            connection.send(2, ApiKey.METADATA, METADATA_VERSION, new MetadataRequest());
+
+            assertThat(connection.nextAnswered()).isEqualTo(1);
+            assertThat(Duration.ofNanos(System.nanoTime() - beforeNanos)).isGreaterThanOrEqualTo(millis(waitMs));
+        }
+    }
+
     /** Otherwise clients that send several fetches in a row would send them again and again. */
     @Test
     void waitsItsTimeWhereNothingButAnotherFetchFollows() throws IOException {

@@ -2,6 +2,7 @@ package io.tidemark.broker;
 
 import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.BrokerEnvironment.HostLimits;
+import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.InvalidConfigException;
 import io.tidemark.broker.disk.PageCacheAction;
 import io.tidemark.broker.journal.NodeLog;
@@ -191,11 +192,12 @@ public final class Broker {
      * Informs this node that another node has crashed, so that it need not wait for a timeout. An active controller
      * ends the crashed broker's session at once and elects other leaders; voters elect another active controller.
      * Without this call, nodes detect a crash as in Kafka: after {@code broker.session.timeout.ms} or
-     * {@code controller.quorum.fetch.timeout.ms}. Returns at once, and does nothing if this node is not running.
+     * {@code controller.quorum.fetch.timeout.ms}. Returns at once, and does nothing if this node is not running
+     * or has {@code tidemark.crash.notice.enable=false}.
      */
     public void onPeerCrash(int nodeId) {
         NodeHost running = host;
-        if (running != null && !ended.isDone()) {
+        if (running != null && !ended.isDone() && config.values().booleanValue(BrokerConfigs.CRASH_NOTICE_ENABLE)) {
             running.loop().execute(() -> {
                 Node informed = node;
                 ControllerRole controller = informed == null ? null : informed.controller();

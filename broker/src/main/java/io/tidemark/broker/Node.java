@@ -110,7 +110,8 @@ final class Node {
                 config.nodeId(), config.values(), clock, host.loop(), new HostNameLookup(host.loop()), this::image);
         this.connectionLimits = new ConnectionLimitChanges(config, host);
         this.flushes = new LogFlushes(clock, host.loop());
-        this.brokerRouter = new RequestRouter(RequestGate.OPEN, host.loop(), clock, requests);
+        boolean looksAhead = config.values().booleanValue(BrokerConfigs.FETCH_EARLY_RESPONSE_ENABLE);
+        this.brokerRouter = new RequestRouter(RequestGate.OPEN, host.loop(), clock, requests, looksAhead);
         this.controllerRouter = new RequestRouter(RequestGate.OPEN, host.loop(), clock, requests);
         QuotaControl quotas = new QuotaControl(config.values(), clock, this::image);
         brokerRouter.guardWith(quotas::guard);

@@ -129,6 +129,23 @@ class CrashNoticedIT {
     }
 
     @Test
+    void withoutDeparturesAKilledBrokerLeadsUntilItsSessionEnds() {
+        try (Cluster exact = Cluster.builder()
+                .brokers(2)
+                .config("tidemark.departures", "off")
+                .config("broker.session.timeout.ms", TEN_MINUTES_MS)
+                .topic("orders", topic -> topic.replicas(0, 1, 2))
+                .start()) {
+            exact.broker(1).kill();
+
+            // The controller would have handled a notice of the crash before this request.
+            exact.createTopic("later", topic -> topic.replicas(0, 2));
+
+            assertThat(exact.partition("orders", 0)).hasLeaderEpoch(0).hasIsr(1, 2);
+        }
+    }
+
+    @Test
     void aSilentKillIsNoticedWhenTheSessionEnds() throws Exception {
         Duration session = Duration.ofSeconds(3);
         try (Cluster patient = Cluster.builder()

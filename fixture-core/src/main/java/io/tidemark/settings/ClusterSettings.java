@@ -429,7 +429,9 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
             all.putAll(FixtureDefaults.forTieredStorage(brokers));
         }
         all.putAll(backend.defaults());
+        Departures.apply(config, all);
         all.putAll(config);
+        all.remove(Departures.SETTING);
         if (!features.isEmpty()) {
             all.put(BrokerConfigs.CLUSTER_FEATURES, allFeatures());
         }

@@ -44,6 +44,10 @@ final class ConfigCheck {
                     + "] is set by the fixture; use brokers(), controllers(), combined(), listeners() or"
                     + " directory() instead");
         }
+        if (name.equals(Departures.SETTING)) {
+            Departures.parse(value);
+            return;
+        }
         if (PluginConfigs.isSetting(name)) {
             return;
         }

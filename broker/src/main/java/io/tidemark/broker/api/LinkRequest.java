@@ -89,7 +89,9 @@ final class LinkRequest extends PendingRequest {
 
     @Override
     public void onNextRequest(Consumer<ByteBuf> arrived) {
-        link.onNextFrame(arrived);
+        if (services.looksAhead()) {
+            link.onNextFrame(arrived);
+        }
     }
 
     @Override

@@ -12,9 +12,16 @@ import io.tidemark.broker.time.Loop;
  * @param metrics counts the answered requests of the node
  * @param endings notifies requests when their link is closed
  * @param software the client software of each link
+ * @param looksAhead whether a waiting request learns of the next one on its link
  */
-record LinkServices(Loop loop, Clock clock, RequestMetrics metrics, LinkEndings endings, LinkSoftware software) {
-    LinkServices(Loop loop, Clock clock, RequestMetrics metrics) {
-        this(loop, clock, metrics, new LinkEndings(), new LinkSoftware());
+record LinkServices(
+        Loop loop,
+        Clock clock,
+        RequestMetrics metrics,
+        LinkEndings endings,
+        LinkSoftware software,
+        boolean looksAhead) {
+    LinkServices(Loop loop, Clock clock, RequestMetrics metrics, boolean looksAhead) {
+        this(loop, clock, metrics, new LinkEndings(), new LinkSoftware(), looksAhead);
     }
 }

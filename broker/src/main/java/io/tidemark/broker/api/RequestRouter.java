@@ -59,8 +59,13 @@ public final class RequestRouter implements FrameHandler {
      * @param metrics counts the answered requests
      */
     public RequestRouter(RequestGate gate, Loop loop, Clock clock, RequestMetrics metrics) {
+        this(gate, loop, clock, metrics, true);
+    }
+
+    /** @param looksAhead whether a waiting request {@linkplain RequestContext#onNextRequest learns of the next one} */
+    public RequestRouter(RequestGate gate, Loop loop, Clock clock, RequestMetrics metrics, boolean looksAhead) {
         this.gate = gate;
-        this.services = new LinkServices(loop, clock, metrics);
+        this.services = new LinkServices(loop, clock, metrics, looksAhead);
     }
 
     /** Wraps every handler that is added from now on, for example in one that checks the client's rights. */

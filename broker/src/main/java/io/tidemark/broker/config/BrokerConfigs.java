@@ -155,6 +155,8 @@ public final class BrokerConfigs {
     public static final String TRANSACTION_STATE_LOG_LOAD_BUFFER_SIZE = "transaction.state.log.load.buffer.size";
     public static final String TRANSACTION_TWO_PHASE_COMMIT_ENABLE = "transaction.two.phase.commit.enable";
     public static final String SOCKET_REQUEST_MAX_BYTES = "socket.request.max.bytes";
+    public static final String CRASH_NOTICE_ENABLE = "tidemark.crash.notice.enable";
+    public static final String FETCH_EARLY_RESPONSE_ENABLE = "tidemark.fetch.early.response.enable";
     public static final String LOG_EAGER_FILES_MAX_PARTITIONS = "tidemark.log.eager.files.max.partitions";
     public static final String SOCKET_SEND_BUFFER_BYTES = "socket.send.buffer.bytes";
     public static final String SOCKET_RECEIVE_BUFFER_BYTES = "socket.receive.buffer.bytes";

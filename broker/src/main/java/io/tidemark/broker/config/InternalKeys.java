@@ -47,6 +47,8 @@ final class InternalKeys {
             "streams.num.warmup.replicas",
             "streams.task.offset.interval.ms",
             "tidemark.controller.quorum.early.election.enable",
+            "tidemark.crash.notice.enable",
+            "tidemark.fetch.early.response.enable",
             "tidemark.group.disconnect.timeout.ms",
             "tidemark.log.eager.files.max.partitions",
             "tidemark.max.pipelined.produce.requests",

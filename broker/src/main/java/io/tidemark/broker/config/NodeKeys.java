@@ -47,6 +47,8 @@ final class NodeKeys {
         keys.add("num.network.threads", INT, "3", atLeast(1)).with(MissingFeatures.THREAD_POOLS);
         keys.add("process.roles", LIST, null, oneOf("broker", "controller"));
         keys.add("queued.max.request.bytes", LONG, "-1");
+        keys.add(BrokerConfigs.CRASH_NOTICE_ENABLE, BOOLEAN, "true");
+        keys.add(BrokerConfigs.FETCH_EARLY_RESPONSE_ENABLE, BOOLEAN, "true");
         keys.add("tidemark.max.pipelined.produce.requests", INT, "1", between(1, 5))
                 .with(new ConfigEffect.None("a connection has one request in progress, as in Kafka"));
         keys.add("tidemark.replica.fetch.in.memory.enable", BOOLEAN, "false")

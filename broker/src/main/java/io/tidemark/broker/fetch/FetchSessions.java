@@ -37,9 +37,11 @@ public final class FetchSessions {
 
     /**
      * Returns whether a request closes its session. A request without a session has the same epoch but no session id.
+     * A consumer whose first fetch still waits has no id yet either, and closes with a request for no partition.
      */
     public static boolean isClosing(FetchRequest request) {
-        return request.sessionId() != 0 && request.sessionEpoch() == FetchSession.CLOSING_EPOCH;
+        return request.sessionEpoch() == FetchSession.CLOSING_EPOCH
+                && (request.sessionId() != 0 || request.topics().isEmpty());
     }
 
     /** Returns whether a request comes from a follower. The field that says so depends on the request's version. */

@@ -1,0 +1,69 @@
+package io.tidemark.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tidemark.Cluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+
+@Isolated // sets a system property
+class DeparturesTest {
+    private static final String SETTING = "tidemark.departures";
+
+    @Test
+    void offLeavesOnlyTheDefaultsThatAClusterNeeds() {
+        Map<String, String> config = Cluster.builder()
+                .config(SETTING, " Off")
+                .config("broker.session.timeout.ms", "5000")
+                .spec()
+                .config();
+
+        assertThat(config)
+                .isEqualTo(Map.of(
+                        "broker.session.timeout.ms", "5000",
+                        "default.replication.factor", "1",
+                        "metadata.max.retention.ms", "-1",
+                        "offsets.topic.replication.factor", "1",
+                        "share.coordinator.state.topic.min.isr", "1",
+                        "share.coordinator.state.topic.replication.factor", "1",
+                        "tidemark.crash.notice.enable", "false",
+                        "tidemark.fetch.early.response.enable", "false",
+                        "transaction.state.log.min.isr", "1",
+                        "transaction.state.log.replication.factor", "1"));
+    }
+
+    @Test
+    void theSystemPropertyAppliesUnlessAClusterHasTheSetting() {
+        System.setProperty(SETTING, "off");
+        try {
+            assertThat(Cluster.builder().spec().config()).doesNotContainKey("group.initial.rebalance.delay.ms");
+            assertThat(Cluster.builder().config(SETTING, "on").spec().config())
+                    .containsEntry("group.initial.rebalance.delay.ms", "0");
+        } finally {
+            System.clearProperty(SETTING);
+        }
+    }
+
+    @Test
+    void anotherValueIsRefused() {
+        assertThatThrownBy(() -> Cluster.builder().config(SETTING, "kafka"))
+                .hasMessage("tidemark.departures cannot be [kafka]: set it to on or off");
+    }
+
+    @Test
+    void thePageOfDeparturesNamesEachSwitch() throws IOException {
+        String page = Files.readString(Path.of("..", "samples", "docs", "departures.md"));
+
+        assertThat(Stream.of("on", "off")
+                        .flatMap(value -> Cluster.builder().config(SETTING, value).spec().config().keySet().stream())
+                        .filter(name -> name.startsWith("tidemark.")))
+                .isNotEmpty()
+                .allMatch(page::contains);
+    }
+}
