@@ -50,7 +50,7 @@ final class InProcessNode implements BackendNode, ControlledNode {
         this.broker = Broker.create(config, new FaultyEnvironment(system, faults, disk.faulty(), stalls, listener));
         broker.termination().whenComplete((ended, fault) -> {
             if (fault != null) {
-                listener.onEvent(new NodeFailed());
+                listener.onEvent(new NodeFailed(String.valueOf(broker.fault())));
             }
         });
     }

@@ -11,6 +11,7 @@ import io.tidemark.broker.log.directory.MetaProperties;
 import io.tidemark.broker.log.directory.PartitionFolder;
 import io.tidemark.broker.log.directory.PreviousShutdown;
 import io.tidemark.broker.time.Loop;
+import io.tidemark.broker.types.FolderNames;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.broker.types.Uuid;
@@ -103,6 +104,11 @@ public final class LogDirectory {
     /** Returns the online state. Report every failed operation on this directory to {@link DirectoryHealth#fail}. */
     public DirectoryHealth health() {
         return health;
+    }
+
+    /** Returns the limits that the file system puts on the names of topics. */
+    public FolderNames folderNames() {
+        return disk.folderNames(path.resolve(LOCK_FILE));
     }
 
     /** Returns the total and the free space of the volume. */
@@ -297,9 +303,8 @@ public final class LogDirectory {
         }
         checkpoints.onCreate(partition);
         Path folder = path.resolve(partition.toString());
-        disk.rename(future.directory(), folder);
+        future.moveTo(folder);
         disk.forceDirectory(path);
-        future.moved(folder);
         futureReplicas.remove(partition);
         logs.put(partition, future);
     }
@@ -325,13 +330,17 @@ public final class LogDirectory {
         if (!log.hasFiles()) {
             return null;
         }
-        Path target = path.resolve(names.apply(0));
-        for (int attempt = 1; disk.exists(target); attempt++) {
-            target = path.resolve(names.apply(attempt));
+        try {
+            Path target = path.resolve(names.apply(0));
+            for (int attempt = 1; disk.exists(target); attempt++) {
+                target = path.resolve(names.apply(attempt));
+            }
+            log.moveTo(target);
+            return target;
+        } catch (IOException e) {
+            release(List.of(log));
+            throw e;
         }
-        disk.rename(log.directory(), target);
-        log.moved(target);
-        return target;
     }
 
     /** Reads the checkpointed high watermarks; empty if there are none. */

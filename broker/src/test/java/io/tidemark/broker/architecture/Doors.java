@@ -156,12 +156,13 @@ final class Doors {
      * the disk door. {@code FrameMemory} bounds requests by the size of the heap, and {@code NodeLog}
      * finds the node on whose thread a line is logged. {@code Threads} waits for the threads of the doors.
      * {@code PortReservation} chooses ports, which must differ between clusters with the same seed.
+     * {@code BusyFiles} and {@code OpenFiles} wait for real files that are in use.
      */
     private static final Map<Ban, Set<String>> DOOR_CLASSES = Map.of(
             PROCESS,
             Set.of("disk.Platform", "network.FrameMemory"),
             THREADS,
-            Set.of("journal.NodeLog", "time.Threads"),
+            Set.of("disk.BusyFiles", "disk.OpenFiles", "journal.NodeLog", "time.Threads"),
             UNSEEDED_RANDOM,
             Set.of("network.PortReservation"));
 

@@ -1,5 +1,6 @@
 package io.tidemark.broker.disk;
 
+import io.tidemark.broker.types.FolderNames;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,6 +10,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * The disk door of one node: all file access goes through it. Paths are absolute. Errors are {@link IOException}s whose
  * message names the operation and the path.
+ *
+ * <p>Callers keep the rules of NTFS on every system:
+ *
+ * <ul>
+ *   <li>A mapped file must not be renamed, replaced, deleted or shortened, and no folder above it may be renamed. Unmap it
+ *       first.
+ *   <li>An open file may be renamed, and so may a folder above it. The file stays usable: a disk closes its descriptor
+ *       meanwhile if necessary.
+ *   <li>A deleted or replaced file is gone also for those who have it open. Their reads and writes fail, and a force has
+ *       no effect. To keep a file for its readers, give it an unused name and delete it later.
+ *   <li>Another program may hold a file for a moment. A rename, deletion or truncation then waits, see {@link BusyFiles}.
+ * </ul>
  */
 public interface Disk {
     /** Opens a file for reading and writing, and creates it if it does not exist. */
@@ -73,6 +86,21 @@ public interface Disk {
 
     /** Forces a folder, which makes the creation, renaming and deletion of its entries durable. */
     void forceDirectory(Path directory) throws IOException;
+
+    /** @deprecated Returns null, and does not run the reads. Run them on the calling thread. */
+    @Deprecated
+    default @Nullable BackgroundRead readInBackground(BackgroundRead.Reads reads) {
+        return null;
+    }
+
+    /**
+     * Returns the limits on the names in a folder.
+     *
+     * @param sample an existing file in that folder whose name is in lower case
+     */
+    default FolderNames folderNames(Path sample) {
+        return FolderNames.UNLIMITED;
+    }
 
     /** Returns the total and the free space of the volume on which a folder is. */
     default DiskSpace space(Path directory) throws IOException {

@@ -1,5 +1,6 @@
 package io.tidemark.broker.transport;
 
+import java.util.function.Predicate;
 import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.protocol.OutboundFrame;
 import io.tidemark.broker.types.Endpoint;
@@ -43,6 +44,16 @@ public interface Network {
     interface Link {
         /** Sends a frame and takes ownership of its buffers. A frame for a closed link is dropped silently. */
         void send(OutboundFrame frame);
+
+        /** @deprecated Use {@link #send}. */
+        @Deprecated
+        default void sendWithNext(OutboundFrame frame) {
+            send(frame);
+        }
+
+        /** @deprecated Has no effect, because a link has one request in progress. */
+        @Deprecated
+        default void readAhead(Predicate<ByteBuf> accepts) {}
 
         /** Sets whether further frames are read from the peer. Used for back-pressure, like Kafka's muted channels. */
         void readable(boolean readable);

@@ -1,5 +1,6 @@
 package io.tidemark.broker.faults.control;
 
+import java.util.function.BooleanSupplier;
 import io.tidemark.broker.disk.RemoteAccess;
 import io.tidemark.broker.faults.disk.DiskFaults;
 import io.tidemark.broker.faults.disk.RemoteFault;
@@ -70,6 +71,11 @@ public final class NodeFaults {
         return nodeId;
     }
 
+    /** Returns whether any fault of the disk, the links, the requests or the remote store is in force. */
+    public boolean isActive() {
+        return disk.isActive() || !holds.isEmpty() || !remote.isEmpty() || requests.isActive() || requests.isRefusing();
+    }
+
     /** Returns the clock that the node reads. */
     public Clock clock() {
         return clock;
@@ -93,6 +99,12 @@ public final class NodeFaults {
     /** Wraps the node's host so that faults apply to its links and requests. */
     public NodeHost wrap(NodeHost real, int connectTimeoutMs) {
         return links.on(nodeId, wrapDoor(real, SenderNames.CLIENT_IDS), connectTimeoutMs);
+    }
+
+    /** @deprecated Use {@link #wrap(NodeHost, int)}; the health of the cluster has no effect. */
+    @Deprecated
+    public NodeHost wrap(NodeHost real, int connectTimeoutMs, BooleanSupplier isClusterHealthy) {
+        return wrap(real, connectTimeoutMs);
     }
 
     /**

@@ -7,6 +7,7 @@ import io.tidemark.broker.disk.FileSystemDisk;
 import io.tidemark.broker.disk.MappedFile;
 import io.tidemark.broker.disk.PageCache;
 import io.tidemark.broker.faults.disk.DiskOperation.Kind;
+import io.tidemark.broker.types.FolderNames;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -182,6 +183,11 @@ public final class FaultyDisk implements Disk {
     public void forceDirectory(Path directory) throws IOException {
         pass("force folder", Kind.FORCE_FOLDER, directory);
         under.forceDirectory(directory);
+    }
+
+    @Override
+    public FolderNames folderNames(Path sample) {
+        return under.folderNames(sample);
     }
 
     @Override

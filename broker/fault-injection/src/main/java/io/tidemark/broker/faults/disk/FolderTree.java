@@ -113,6 +113,18 @@ final class FolderTree<C extends Content> {
         unforced.removeIf(change -> change.touches(folder));
     }
 
+    /** Keeps a power loss from leaving a new folder beside one whose name differs only in case. */
+    void forceOtherSpellings(Path path) throws IOException {
+        Folder parent = parentOf(path);
+        String name = nameOf(path);
+        for (FolderChange change : unforced) {
+            if (change instanceof FolderChange.Move move && move.freesOtherSpelling(parent, name)) {
+                force(parent);
+                return;
+            }
+        }
+    }
+
     /** Makes all names durable. */
     void forceAll() {
         unforced.forEach(FolderChange::makeDurable);

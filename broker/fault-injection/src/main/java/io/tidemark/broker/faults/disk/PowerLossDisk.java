@@ -6,6 +6,7 @@ import io.tidemark.broker.disk.DiskSpace;
 import io.tidemark.broker.disk.MappedFile;
 import io.tidemark.broker.disk.PageCache;
 import io.tidemark.broker.faults.disk.DiskNode.Folder;
+import io.tidemark.broker.types.FolderNames;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -193,6 +194,7 @@ public final class PowerLossDisk implements Disk {
             }
             under.createDirectories(directory);
             if (tree.find(directory) == null) {
+                tree.forceOtherSpellings(directory);
                 tree.link(directory, new Folder());
                 boundNames();
             }
@@ -267,6 +269,11 @@ public final class PowerLossDisk implements Disk {
                 aside.onForced(tree);
             }
         }
+    }
+
+    @Override
+    public FolderNames folderNames(Path sample) {
+        return under.folderNames(sample);
     }
 
     @Override
