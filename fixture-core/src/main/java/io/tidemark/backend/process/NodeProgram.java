@@ -36,7 +36,7 @@ import java.util.function.Supplier;
  *
  * <pre>{@code
  * public static void main(String[] arguments) {
- *     NodeProgram.run(arguments, InProcessBackend::forSomeNodes);
+ *     NodeProgram.run(arguments, InProcessBackend::new);
  * }
  * }</pre>
  */
@@ -74,7 +74,7 @@ public final class NodeProgram {
     }
 
     public static void main(String[] arguments) {
-        run(arguments, InProcessBackend::forSomeNodes);
+        run(arguments, InProcessBackend::new);
     }
 
     /**

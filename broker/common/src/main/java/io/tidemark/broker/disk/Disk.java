@@ -87,11 +87,8 @@ public interface Disk {
     /** Forces a folder, which makes the creation, renaming and deletion of its entries durable. */
     void forceDirectory(Path directory) throws IOException;
 
-    /**
-     * Starts reads on another thread, so that a long scan can use a second core. The caller must wait for their end.
-     *
-     * @return null if this disk does not do that now; the reads have not run then
-     */
+    /** @deprecated Returns null, and does not run the reads. Run them on the calling thread. */
+    @Deprecated
     default @Nullable BackgroundRead readInBackground(BackgroundRead.Reads reads) {
         return null;
     }

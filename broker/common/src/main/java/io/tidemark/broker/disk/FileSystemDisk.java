@@ -260,11 +260,6 @@ public final class FileSystemDisk implements Disk {
     }
 
     @Override
-    public BackgroundRead readInBackground(BackgroundRead.Reads reads) {
-        return BackgroundRead.start(reads);
-    }
-
-    @Override
     public FolderNames folderNames(Path sample) {
         Path upperCase = sample.resolveSibling(sample.getFileName().toString().toUpperCase(Locale.ROOT));
         return new FolderNames(exists(upperCase), isWindows());

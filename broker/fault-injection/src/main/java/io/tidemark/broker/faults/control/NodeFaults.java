@@ -1,5 +1,6 @@
 package io.tidemark.broker.faults.control;
 
+import java.util.function.BooleanSupplier;
 import io.tidemark.broker.disk.RemoteAccess;
 import io.tidemark.broker.faults.disk.DiskFaults;
 import io.tidemark.broker.faults.disk.RemoteFault;
@@ -27,7 +28,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -96,13 +96,15 @@ public final class NodeFaults {
         };
     }
 
-    /**
-     * Wraps the node's host so that faults apply to its links and requests.
-     *
-     * @param isClusterHealthy returns whether all nodes run and no fault is in force in any of them
-     */
+    /** Wraps the node's host so that faults apply to its links and requests. */
+    public NodeHost wrap(NodeHost real, int connectTimeoutMs) {
+        return links.on(nodeId, wrapDoor(real, SenderNames.CLIENT_IDS), connectTimeoutMs);
+    }
+
+    /** @deprecated Use {@link #wrap(NodeHost, int)}; the health of the cluster has no effect. */
+    @Deprecated
     public NodeHost wrap(NodeHost real, int connectTimeoutMs, BooleanSupplier isClusterHealthy) {
-        return links.on(nodeId, intercept(real, SenderNames.CLIENT_IDS, isClusterHealthy), connectTimeoutMs);
+        return wrap(real, connectTimeoutMs);
     }
 
     /**
@@ -111,11 +113,7 @@ public final class NodeFaults {
      * @param names recognizes the requests of other nodes
      */
     public NodeHost wrapDoor(NodeHost real, SenderNames names) {
-        return intercept(real, names, () -> false);
-    }
-
-    private NodeHost intercept(NodeHost real, SenderNames names, BooleanSupplier isClusterHealthy) {
-        return new InterceptingHost(nodeId, new WatchedHost(real, listener, names), requests, names, isClusterHealthy);
+        return new InterceptingHost(nodeId, new WatchedHost(real, listener, names), requests, names);
     }
 
     /**
