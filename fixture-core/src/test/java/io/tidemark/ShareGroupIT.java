@@ -103,6 +103,25 @@ class ShareGroupIT {
                 .hasLag(1);
     }
 
+    /** The brokers store no start offset before the first acknowledgement. */
+    @Test
+    void showsTheLagOfAGroupThatLeftBeforeItsFirstRecord() throws Exception {
+        ShareConsumer<String, String> worker = join("worker");
+        await("the first fetch").atMost(SOON).ignoreExceptions().untilAsserted(() -> {
+            worker.poll(Duration.ofMillis(50));
+            assertThat(cluster.group(groupId)).hasMembers(1).hasStartOffset(topic, 0, 0);
+        });
+        worker.close();
+
+        produce(2);
+
+        assertThat(cluster.group(groupId))
+                .eventually()
+                .hasMembers(0)
+                .hasStartOffset(topic, 0, 0)
+                .hasLag(2);
+    }
+
     @Test
     void expiredLocksMakeRecordsAvailableAgain() throws Exception {
         produce(1);

@@ -12,6 +12,7 @@ import io.tidemark.broker.api.quorum.EnvelopeHandler;
 import io.tidemark.broker.api.quota.MutationControl;
 import io.tidemark.broker.api.security.DescribeDelegationTokenHandler;
 import io.tidemark.broker.api.security.DescribeUserScramCredentialsHandler;
+import io.tidemark.broker.api.security.LoginHandlers;
 import io.tidemark.broker.api.security.TokenAccess;
 import io.tidemark.broker.controller.ControllerFeatures;
 import io.tidemark.broker.controller.EffectiveConfigs;
@@ -62,6 +63,7 @@ final class ControllerRole {
                 .add(new DescribeAclsHandler(quorum::image, AccessControl.isEnabled(context.values())))
                 .add(new DescribeUserScramCredentialsHandler(quorum::image))
                 .add(tokens.guard(new DescribeDelegationTokenHandler(quorum::image, context.values())));
+        LoginHandlers.all().forEach(router::add);
     }
 
     void start() {

@@ -62,7 +62,7 @@ final class SecuredNode implements Closeable {
         properties.put("listener.name.controller.sasl.enabled.mechanisms", "PLAIN");
         properties.put(
                 "listener.name.controller.plain.sasl.jaas.config",
-                "PlainLoginModule required username=node password=node user_node=node;");
+                "PlainLoginModule required username=node password=node user_node=node user_client=client;");
         properties.merge("super.users", "User:node", (users, node) -> users + ";" + node);
     }
 

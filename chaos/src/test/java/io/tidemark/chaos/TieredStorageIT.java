@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
 import io.tidemark.broker.acl.AclOperation;
+import io.tidemark.broker.protocol.message.FetchRequest;
+import io.tidemark.broker.protocol.message.FetchResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,6 +49,34 @@ class TieredStorageIT extends TieredOrders {
         assertThat(read(consumerAt(7), 5)).isEqualTo(written.subList(7, 12));
         assertThat(orders.committedRecords()).hasSize(12);
         assertThat(cluster.describe()).contains("orders-0 on broker 1: starts at 0, copied below 10, local from 10");
+    }
+
+    @Test
+    void oneFetchReadsTheRemoteRecordsOfAllItsPartitions() throws Exception {
+        use(builder(1)
+                .topic("orders", topic -> topic.partitions(3).config("remote.storage.enable", "true"))
+                .start());
+        FetchRequest.FetchTopic topic = new FetchRequest.FetchTopic().setTopic("orders");
+        for (int partition = 0; partition < 3; partition++) {
+            producer.send(new ProducerRecord<>("orders", partition, null, "order"))
+                    .get();
+            cluster.partition("orders", partition).tiers().awaitTiered(0);
+            topic.partitions()
+                    .add(new FetchRequest.FetchPartition()
+                            .setPartition(partition)
+                            .setPartitionMaxBytes(1000));
+        }
+        FetchRequest request =
+                new FetchRequest().setMaxWaitMs(20_000).setMinBytes(1).setTopics(List.of(topic));
+
+        // The reads of the store end in another order each time.
+        for (int i = 0; i < 20; i++) {
+            FetchResponse response = cluster.broker(1).send(request, 12).as(FetchResponse.class);
+
+            assertThat(response.responses().get(0).partitions())
+                    .hasSize(3)
+                    .allMatch(read -> read.records() != null && read.records().sizeInBytes() > 0);
+        }
     }
 
     @Test

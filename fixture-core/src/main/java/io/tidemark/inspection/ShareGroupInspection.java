@@ -169,7 +169,10 @@ public final class ShareGroupInspection {
                                 batch.deliveryCount(),
                                 ""))
                         .toList();
-        return state(name, known.startOffset(), inFlight);
+        boolean startsAgain = known.startOffset() < 0
+                && known.errorCode() == ErrorCode.NONE.code()
+                && group.members().isEmpty();
+        return state(name, startsAgain ? NextShareStart.of(nodes, group, name) : known.startOffset(), inFlight);
     }
 
     private SharePartitionState state(TopicPartition name, long startOffset, List<InFlight> inFlight) {

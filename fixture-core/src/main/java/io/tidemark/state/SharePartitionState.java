@@ -13,7 +13,8 @@ import java.util.stream.LongStream;
  * }</pre>
  *
  * @param partition the name of the partition, as in {@code jobs-0}
- * @param startOffset the first offset that the group has not finished; -1 until a member reads the partition
+ * @param startOffset the first offset that the group has not finished; -1 until a member reads the partition.
+ *     If all members have left before the first acknowledgement, the offset at which the next one would start
  * @param lag the number of records that the group has not finished; -1 if it is unknown
  * @param inFlight the records from the start offset to the last one that was delivered, in the order of their offsets
  */

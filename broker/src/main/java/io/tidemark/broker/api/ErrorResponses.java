@@ -103,6 +103,13 @@ public final class ErrorResponses {
         return response;
     }
 
+    /** Removes what a version cannot carry: version 0 of ElectLeaders has only the errors of its partitions. */
+    public static ApiMessage inVersion(ApiMessage response, short version) {
+        return version == 0 && response instanceof ElectLeadersResponse elections
+                ? elections.setErrorCode(ErrorCode.NONE.code())
+                : response;
+    }
+
     public static ApiMessage reassignPartitions(AlterPartitionReassignmentsRequest request, ErrorCode error) {
         AlterPartitionReassignmentsResponse response = new AlterPartitionReassignmentsResponse()
                 .setAllowReplicationFactorChange(request.allowReplicationFactorChange())

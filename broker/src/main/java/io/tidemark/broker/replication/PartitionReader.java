@@ -86,6 +86,11 @@ public final class PartitionReader {
         return item.fetchOffset() < partition.log().localStartOffset() && isPrefix(item);
     }
 
+    /** Starts to load the remote records that a fetch needs, and returns whether they are still missing. */
+    public boolean awaitsRemote(Reader reader, FetchItem item) {
+        return isRemote(item) && item.fetchOffset() < endOffset(reader) && !hasUpdateWithoutRecords(reader, item);
+    }
+
     private PartitionRead readRemote(Reader reader, FetchItem item, int maxBytes, boolean minOneBatch) {
         if (!(reader instanceof Reader.Consumer consumer)) {
             return PartitionRead.failed(ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE);

@@ -51,6 +51,11 @@ public final class RawClient implements AutoCloseable {
         return ResponseFrames.readBody(reader, apiKey, (short) version);
     }
 
+    /** Returns the next response with its header, without decoding it. */
+    public byte[] readFrame() throws IOException {
+        return in.readNBytes(in.readInt());
+    }
+
     boolean isAtEnd() throws IOException {
         return in.read() < 0;
     }

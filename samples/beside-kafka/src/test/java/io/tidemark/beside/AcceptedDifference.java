@@ -20,10 +20,7 @@ record AcceptedDifference(Pattern request, String reason) {
             of("DescribeTopicPartitions .*name: ''.*", FAILS),
             of("ListOffsets .*isolationLevel: 9.*", "Kafka fails, and Tidemark reads uncommitted records"),
             of("ListOffsets .*timestamp: -3.*", "Kafka may return the offset of a deleted record"),
-            of(
-                    "ApiVersions .*",
-                    "Tidemark takes telemetry without a plugin, and its controllers have no SASL on a listener without a"
-                            + " login and only those versions of Fetch that controllers use"),
+            of("ApiVersions .*", "Tidemark takes telemetry without a plugin"),
             of("IncrementalAlterConfigs .*value: 'NaN'.*", "Kafka accepts a ratio that is no number"),
             of(
                     "(Incremental)?AlterConfigs .*resourceType: 4, resourceName: '(2|-1)'.*",

@@ -10,6 +10,7 @@ import io.tidemark.broker.config.InvalidConfigException;
 import io.tidemark.broker.journal.NodeLog;
 import io.tidemark.broker.metadata.MetadataImage;
 import io.tidemark.broker.metadata.RetainedRecords;
+import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.types.KafkaPrincipal;
 import java.util.LinkedHashSet;
@@ -97,9 +98,13 @@ public final class AccessControl {
         return new GuardedHandler<>(this, handler, rules.of(handler.apiKey()));
     }
 
-    /** Returns a handler for requests that this broker forwards to the controller, which checks them. */
+    /**
+     * Returns a handler for requests that this broker forwards to the controller, which checks them. The parts on which
+     * the broker acts before that are checked here.
+     */
     public <Q extends ApiMessage> ApiHandler<Q> trust(ApiHandler<Q> handler) {
-        return new TrustedHandler<>(handler, nodesListener, node);
+        ApiHandler<Q> trusted = new TrustedHandler<>(handler, nodesListener, node);
+        return handler.apiKey() == ApiKey.INCREMENTAL_ALTER_CONFIGS ? guard(trusted) : trusted;
     }
 
     /** Returns true if the client may do everything, so that its request needs no check. */

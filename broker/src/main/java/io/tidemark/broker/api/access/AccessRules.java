@@ -40,6 +40,8 @@ final class AccessRules {
         rules.cluster(CLUSTER_ACTION, ApiKey.FETCH);
         rules.byApi.remove(ApiKey.DESCRIBE_CLUSTER);
         rules.cluster(ALTER, ApiKey.DESCRIBE_CLUSTER);
+        rules.byApi.remove(ApiKey.INCREMENTAL_ALTER_CONFIGS);
+        rules.add(ApiKey.INCREMENTAL_ALTER_CONFIGS, ConfigRules::alterOnController);
         return rules;
     }
 

@@ -23,6 +23,7 @@ final class Client {
     private final MetadataImage image;
     private final KafkaPrincipal principal;
     private final String host;
+    private final boolean hasOnlyTopicIds;
     private final Consumer<String> log;
 
     /** @param log receives a sentence for each operation that is refused */
@@ -37,6 +38,7 @@ final class Client {
         this.image = image;
         this.principal = context.principal();
         this.host = host(context.clientAddress());
+        this.hasOnlyTopicIds = hasOnlyTopicIds(context);
         this.log = log;
     }
 
@@ -102,13 +104,26 @@ final class Client {
         return allowed;
     }
 
-    /** Returns the topic's name if a request has only the id; null if there is no topic with this id. */
+    /**
+     * Returns the name of the topic that a request means; null if it has only an unknown id. If it has a name and an id,
+     * the id counts, as it does for the handlers.
+     */
     @Nullable
     String topicName(@Nullable String name, Uuid topicId) {
-        if (name != null && !name.isEmpty()) {
-            return name;
-        }
         TopicImage topic = image.topics().topic(topicId);
-        return topic == null ? null : topic.name();
+        if (topic != null) {
+            return topic.name();
+        }
+        return topicId.isZero() && !hasOnlyTopicIds ? name : null;
+    }
+
+    /** In these versions, an empty name is a missing field. In the others it is a name, which needs a right too. */
+    private static boolean hasOnlyTopicIds(RequestContext context) {
+        return switch (context.apiKey()) {
+            case PRODUCE, FETCH -> context.apiVersion() >= 13;
+            case OFFSET_COMMIT, OFFSET_FETCH -> context.apiVersion() >= 10;
+            case TXN_OFFSET_COMMIT -> context.apiVersion() >= 6;
+            default -> false;
+        };
     }
 }

@@ -43,16 +43,39 @@ final class ConfigRules {
                                 AlterConfigsResponse::setResponses),
                         resource -> refusal(
                                 check.client(), ALTER_CONFIGS, resource.resourceType(), resource.resourceName())));
-        rules.add(
-                ApiKey.INCREMENTAL_ALTER_CONFIGS,
-                (Check<IncrementalAlterConfigsRequest> check) -> check.keep(
-                        new Part<>(
-                                IncrementalAlterConfigsRequest::resources,
-                                IncrementalAlterConfigsRequest::setResources,
-                                IncrementalAlterConfigsResponse::responses,
-                                IncrementalAlterConfigsResponse::setResponses),
-                        resource -> refusal(
-                                check.client(), ALTER_CONFIGS, resource.resourceType(), resource.resourceName())));
+        rules.add(ApiKey.INCREMENTAL_ALTER_CONFIGS, ConfigRules::alterOnBroker);
+    }
+
+    /** A broker changes its loggers and loads new certificates itself. The controller checks all other resources. */
+    private static void alterOnBroker(Check<IncrementalAlterConfigsRequest> check) {
+        check.keep(alteredResources(), resource -> {
+            byte type = resource.resourceType();
+            return type == ConfigResource.BROKER_LOGGER || type == ConfigResource.BROKER
+                    ? refusal(check.client(), ALTER_CONFIGS, type, resource.resourceName())
+                    : ErrorCode.NONE;
+        });
+    }
+
+    /** As in Kafka, the loggers of a controller need the right of a node. */
+    static void alterOnController(Check<IncrementalAlterConfigsRequest> check) {
+        check.keep(alteredResources(), resource -> {
+            byte type = resource.resourceType();
+            AclOperation needed = type == ConfigResource.BROKER_LOGGER ? AclOperation.CLUSTER_ACTION : ALTER_CONFIGS;
+            return refusal(check.client(), needed, type, resource.resourceName());
+        });
+    }
+
+    private static Part<
+                    IncrementalAlterConfigsRequest,
+                    IncrementalAlterConfigsRequest.AlterConfigsResource,
+                    IncrementalAlterConfigsResponse,
+                    IncrementalAlterConfigsResponse.AlterConfigsResourceResponse>
+            alteredResources() {
+        return new Part<>(
+                IncrementalAlterConfigsRequest::resources,
+                IncrementalAlterConfigsRequest::setResources,
+                IncrementalAlterConfigsResponse::responses,
+                IncrementalAlterConfigsResponse::setResponses);
     }
 
     private static ErrorCode refusal(Client client, AclOperation operation, byte configType, String name) {

@@ -19,7 +19,7 @@ final class GuardedRequest extends WrappedRequest {
     @Override
     public boolean mayRead(Uuid topicId) {
         String name = check.client().topicName(null, topicId);
-        return name == null || check.client().mayQuietly(AclOperation.READ, ResourceType.TOPIC, name);
+        return name == null || check.client().may(AclOperation.READ, ResourceType.TOPIC, name);
     }
 
     @Override

@@ -13,15 +13,17 @@ import io.tidemark.broker.protocol.message.AlterShareGroupOffsetsResponse;
 import io.tidemark.broker.protocol.message.DeleteShareGroupOffsetsRequest;
 import io.tidemark.broker.protocol.message.DeleteShareGroupOffsetsResponse;
 import io.tidemark.broker.protocol.message.DescribeShareGroupOffsetsRequest;
+import io.tidemark.broker.protocol.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup;
 import io.tidemark.broker.protocol.message.DescribeShareGroupOffsetsResponse;
+import io.tidemark.broker.protocol.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponsePartition;
+import io.tidemark.broker.protocol.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponseTopic;
 import io.tidemark.broker.protocol.message.ShareAcknowledgeRequest;
-import io.tidemark.broker.protocol.message.ShareAcknowledgeResponse;
 import io.tidemark.broker.protocol.message.ShareFetchRequest;
-import io.tidemark.broker.protocol.message.ShareFetchResponse;
 import io.tidemark.broker.protocol.message.ShareGroupDescribeRequest;
 import io.tidemark.broker.protocol.message.ShareGroupDescribeResponse;
 import io.tidemark.broker.protocol.message.ShareGroupHeartbeatRequest;
 import java.util.ArrayList;
+import java.util.List;
 
 /** The rules of the APIs of share groups (KIP-932). */
 final class ShareGroupRules {
@@ -33,62 +35,16 @@ final class ShareGroupRules {
                 (Check<ShareGroupHeartbeatRequest> check) -> GroupRules.subscribe(
                         check, check.request().groupId(), check.request().subscribedTopicNames()));
         rules.add(ApiKey.SHARE_GROUP_DESCRIBE, ShareGroupRules::describe);
-        rules.add(ApiKey.SHARE_FETCH, ShareGroupRules::fetch);
-        rules.add(ApiKey.SHARE_ACKNOWLEDGE, ShareGroupRules::acknowledge);
+        // The handlers check the topics, because a session has some that its requests do not repeat.
+        rules.add(
+                ApiKey.SHARE_FETCH,
+                (Check<ShareFetchRequest> check) -> check.require(
+                        READ, GROUP, String.valueOf(check.request().groupId())));
+        rules.add(
+                ApiKey.SHARE_ACKNOWLEDGE,
+                (Check<ShareAcknowledgeRequest> check) -> check.require(
+                        READ, GROUP, String.valueOf(check.request().groupId())));
         addOffsets(rules);
-    }
-
-    /**
-     * Refuses topics. The rest of the request is not served then: the session, which begins again, would not contain the
-     * refused topics when the client may read them.
-     */
-    private static void fetch(Check<ShareFetchRequest> check) {
-        if (!check.require(READ, GROUP, String.valueOf(check.request().groupId()))) {
-            return;
-        }
-        check.keep(
-                new Part<>(
-                        ShareFetchRequest::topics,
-                        ShareFetchRequest::setTopics,
-                        ShareFetchResponse::responses,
-                        ShareFetchResponse::setResponses),
-                topic -> check.topicRefusal(READ, check.client().topicName(null, topic.topicId())),
-                (topics, error) -> topics.stream()
-                        .map(topic -> new ShareFetchResponse.ShareFetchableTopicResponse()
-                                .setTopicId(topic.topicId())
-                                .setPartitions(topic.partitions().stream()
-                                        .map(partition -> new ShareFetchResponse.PartitionData()
-                                                .setPartitionIndex(partition.partitionIndex())
-                                                .setErrorCode(error.code()))
-                                        .toList()))
-                        .toList());
-        if (check.hasRefusedParts()) {
-            check.answerEmpty();
-        }
-    }
-
-    private static void acknowledge(Check<ShareAcknowledgeRequest> check) {
-        if (!check.require(READ, GROUP, String.valueOf(check.request().groupId()))) {
-            return;
-        }
-        check.keep(
-                new Part<>(
-                        ShareAcknowledgeRequest::topics,
-                        ShareAcknowledgeRequest::setTopics,
-                        ShareAcknowledgeResponse::responses,
-                        ShareAcknowledgeResponse::setResponses),
-                topic -> check.topicRefusal(READ, check.client().topicName(null, topic.topicId())),
-                (topics, error) -> topics.stream()
-                        .map(topic -> new ShareAcknowledgeResponse.ShareAcknowledgeTopicResponse()
-                                .setTopicId(topic.topicId())
-                                .setPartitions(topic.partitions().stream()
-                                        .map(partition -> new ShareAcknowledgeResponse.PartitionData()
-                                                .setPartitionIndex(partition.partitionIndex())
-                                                .setErrorCode(error.code()))
-                                        .toList()))
-                        .toList());
-        // The request also continues a session.
-        check.serveIfEmptied();
     }
 
     private static void describe(Check<ShareGroupDescribeRequest> check) {
@@ -116,21 +72,57 @@ final class ShareGroupRules {
         });
     }
 
-    private static void addOffsets(AccessRules rules) {
-        rules.add(ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS, (Check<DescribeShareGroupOffsetsRequest> check) -> {
-            Client client = check.client();
-            check.keep(
-                    new Part<>(
-                            DescribeShareGroupOffsetsRequest::groups,
-                            DescribeShareGroupOffsetsRequest::setGroups,
-                            DescribeShareGroupOffsetsResponse::groups,
-                            DescribeShareGroupOffsetsResponse::setGroups),
-                    group -> client.refusal(DESCRIBE, GROUP, group.groupId()));
-            check.correct((DescribeShareGroupOffsetsResponse response) -> response.groups()
-                    .forEach(group -> group.setTopics(group.topics().stream()
-                            .filter(topic -> client.mayQuietly(DESCRIBE, TOPIC, topic.topicName()))
-                            .toList())));
+    /** Topics that the client may not describe are refused, or left out if the request is for all topics of a group. */
+    private static void describeOffsets(Check<DescribeShareGroupOffsetsRequest> check) {
+        Client client = check.client();
+        check.keep(
+                new Part<>(
+                        DescribeShareGroupOffsetsRequest::groups,
+                        DescribeShareGroupOffsetsRequest::setGroups,
+                        DescribeShareGroupOffsetsResponse::groups,
+                        DescribeShareGroupOffsetsResponse::setGroups),
+                group -> client.refusal(DESCRIBE, GROUP, group.groupId()));
+        List<List<DescribeShareGroupOffsetsResponseTopic>> refused = new ArrayList<>();
+        check.request().groups().forEach(group -> refused.add(refuseTopics(group, client)));
+        check.correct((DescribeShareGroupOffsetsResponse response) -> {
+            // The served groups come first, in the order of the request.
+            for (int i = 0; i < refused.size(); i++) {
+                var group = response.groups().get(i);
+                if (group.errorCode() == ErrorCode.NONE.code()) {
+                    List<DescribeShareGroupOffsetsResponseTopic> topics = new ArrayList<>(group.topics());
+                    topics.removeIf(topic -> !client.mayQuietly(DESCRIBE, TOPIC, topic.topicName()));
+                    topics.addAll(refused.get(i));
+                    group.setTopics(topics);
+                }
+            }
         });
+    }
+
+    /** Removes topics from the request of a group and returns their errors. */
+    private static List<DescribeShareGroupOffsetsResponseTopic> refuseTopics(
+            DescribeShareGroupOffsetsRequestGroup group, Client client) {
+        var asked = group.topics();
+        if (asked == null) {
+            return List.of();
+        }
+        group.setTopics(asked.stream()
+                .filter(topic -> client.may(DESCRIBE, TOPIC, topic.topicName()))
+                .toList());
+        return asked.stream()
+                .filter(topic -> !client.mayQuietly(DESCRIBE, TOPIC, topic.topicName()))
+                .map(topic -> new DescribeShareGroupOffsetsResponseTopic()
+                        .setTopicName(topic.topicName())
+                        .setPartitions(topic.partitions().stream()
+                                .map(partition -> new DescribeShareGroupOffsetsResponsePartition()
+                                        .setPartitionIndex(partition)
+                                        .setStartOffset(-1)
+                                        .setErrorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()))
+                                .toList()))
+                .toList();
+    }
+
+    private static void addOffsets(AccessRules rules) {
+        rules.add(ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS, ShareGroupRules::describeOffsets);
         rules.add(ApiKey.ALTER_SHARE_GROUP_OFFSETS, (Check<AlterShareGroupOffsetsRequest> check) -> {
             if (check.require(READ, GROUP, check.request().groupId())) {
                 check.keep(

@@ -12,8 +12,6 @@ import io.tidemark.broker.protocol.message.ConsumerGroupHeartbeatResponse;
 
 /** Handles ConsumerGroupHeartbeat requests: a member joins, stays in or leaves its group (KIP-848). */
 public final class ConsumerGroupHeartbeatHandler implements ApiHandler<ConsumerGroupHeartbeatRequest> {
-    private static final String GROUP_VERSION = "group.version";
-
     private final CoordinatorAccess<GroupCoordinator> groups;
 
     public ConsumerGroupHeartbeatHandler(CoordinatorAccess<GroupCoordinator> groups) {
@@ -28,10 +26,6 @@ public final class ConsumerGroupHeartbeatHandler implements ApiHandler<ConsumerG
     @Override
     public void handle(RequestContext context, ConsumerGroupHeartbeatRequest request) {
         short version = context.apiVersion();
-        if (groups.image().featureLevel(GROUP_VERSION) == 0) {
-            context.respond(errorResponse(request, version, ErrorCode.UNSUPPORTED_VERSION));
-            return;
-        }
         Caller caller = Callers.of(context);
         groups.writeWithAnswers(
                 request.groupId(),

@@ -24,6 +24,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +100,14 @@ final class DescribeShareGroupOffsetsHandler implements ApiHandler<DescribeShare
             done.accept(unknown(asked));
             return;
         }
-        states.read(groupId, topic.id(), asked.partitions, found -> {
+        // A call for a missing partition would be repeated for many seconds, in case the coordinator is behind.
+        List<Integer> existing = asked.partitions.stream()
+                .filter(partition -> topic.partition(partition) != null)
+                .toList();
+        states.read(groupId, topic.id(), existing, stored -> {
+            ShareStateAnswer missing = ShareStateAnswer.refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null);
+            Map<Integer, ShareStateAnswer> found = new TreeMap<>(stored);
+            asked.partitions.forEach(partition -> found.putIfAbsent(partition, missing));
             List<Integer> started = found.entrySet().stream()
                     .filter(entry -> isStarted(entry.getValue().state()))
                     .map(Map.Entry::getKey)

@@ -7,6 +7,8 @@ import java.util.List;
 
 /** Creates the handlers of the group APIs. */
 public final class GroupHandlers {
+    private static final String FEATURE = "group.version";
+
     private GroupHandlers() {}
 
     public static List<ApiHandler<?>> of(CoordinatorAccess<GroupCoordinator> groups) {
@@ -15,8 +17,8 @@ public final class GroupHandlers {
                 new SyncGroupHandler(groups),
                 new HeartbeatHandler(groups),
                 new LeaveGroupHandler(groups),
-                new ConsumerGroupHeartbeatHandler(groups),
-                new ConsumerGroupDescribeHandler(groups),
+                new FeatureGuard<>(FEATURE, groups::image, new ConsumerGroupHeartbeatHandler(groups)),
+                new FeatureGuard<>(FEATURE, groups::image, new ConsumerGroupDescribeHandler(groups)),
                 new OffsetCommitHandler(groups),
                 new OffsetFetchHandler(groups),
                 new DescribeGroupsHandler(groups),

@@ -125,14 +125,17 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest> 
         return found.setTopics(topics);
     }
 
+    /** Adds the unknown topics after the known ones. A group with an error has no topics. */
     private static OffsetFetchResponseGroup withUnknownIds(
             List<OffsetFetchRequestTopics> asked, OffsetFetchResponseGroup found) {
-        List<OffsetFetchResponseTopics> topics = new ArrayList<>();
+        if (found.errorCode() != ErrorCode.NONE.code()) {
+            return found;
+        }
+        List<OffsetFetchResponseTopics> topics = new ArrayList<>(found.topics());
         for (OffsetFetchRequestTopics topic : asked) {
-            topics.add(found.topics().stream()
-                    .filter(answer -> answer.topicId().equals(topic.topicId()))
-                    .findFirst()
-                    .orElseGet(() -> unknown(topic)));
+            if (found.topics().stream().noneMatch(answer -> answer.topicId().equals(topic.topicId()))) {
+                topics.add(unknown(topic));
+            }
         }
         return found.setTopics(topics);
     }

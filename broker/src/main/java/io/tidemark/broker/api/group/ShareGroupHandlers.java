@@ -9,6 +9,8 @@ import java.util.List;
 
 /** Creates the handlers of the group APIs that need the share coordinators too. */
 public final class ShareGroupHandlers {
+    private static final String FEATURE = "share.version";
+
     private ShareGroupHandlers() {}
 
     /**
@@ -20,11 +22,14 @@ public final class ShareGroupHandlers {
             CoordinatorAccess<GroupCoordinator> groups, SharePersister persister, Peers peers, String listener) {
         ShareStates states = new ShareStates(persister);
         return List.of(
-                new ShareGroupHeartbeatHandler(groups),
-                new ShareGroupDescribeHandler(groups),
-                new DescribeShareGroupOffsetsHandler(groups, states, new EndOffsets(peers, listener)),
-                new AlterShareGroupOffsetsHandler(groups, states),
-                new DeleteShareGroupOffsetsHandler(groups, states),
+                new FeatureGuard<>(FEATURE, groups::image, new ShareGroupHeartbeatHandler(groups)),
+                new FeatureGuard<>(FEATURE, groups::image, new ShareGroupDescribeHandler(groups)),
+                new FeatureGuard<>(
+                        FEATURE,
+                        groups::image,
+                        new DescribeShareGroupOffsetsHandler(groups, states, new EndOffsets(peers, listener))),
+                new FeatureGuard<>(FEATURE, groups::image, new AlterShareGroupOffsetsHandler(groups, states)),
+                new FeatureGuard<>(FEATURE, groups::image, new DeleteShareGroupOffsetsHandler(groups, states)),
                 new DeleteGroupsHandler(groups, states));
     }
 }

@@ -9,13 +9,18 @@ import java.util.List;
 
 /** Creates the handlers of the APIs of streams groups. */
 public final class StreamsGroupHandlers {
+    private static final String FEATURE = "streams.version";
+
     private StreamsGroupHandlers() {}
 
     public static List<ApiHandler<?>> of(
             CoordinatorAccess<GroupCoordinator> groups, TopicAutoCreation topics, Clock clock) {
         return List.of(
-                new StreamsGroupHeartbeatHandler(groups, new StreamsTopicCreation(topics, clock)),
-                new StreamsGroupDescribeHandler(groups),
+                new FeatureGuard<>(
+                        FEATURE,
+                        groups::image,
+                        new StreamsGroupHeartbeatHandler(groups, new StreamsTopicCreation(topics, clock))),
+                new FeatureGuard<>(FEATURE, groups::image, new StreamsGroupDescribeHandler(groups)),
                 new StreamsGroupTopologyDescriptionUpdateHandler());
     }
 }

@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles StreamsGroupHeartbeat requests (KIP-1071): a stream thread joins its group, stays in it or leaves it. */
 final class StreamsGroupHeartbeatHandler implements ApiHandler<StreamsGroupHeartbeatRequest> {
-    private static final String STREAMS_VERSION = "streams.version";
-
     private final CoordinatorAccess<GroupCoordinator> groups;
     private final StreamsTopicCreation topics;
 
@@ -37,10 +35,6 @@ final class StreamsGroupHeartbeatHandler implements ApiHandler<StreamsGroupHeart
     @Override
     public void handle(RequestContext context, StreamsGroupHeartbeatRequest request) {
         short version = context.apiVersion();
-        if (groups.image().featureLevel(STREAMS_VERSION) == 0) {
-            context.respond(errorResponse(request, version, ErrorCode.UNSUPPORTED_VERSION));
-            return;
-        }
         String problem = topicProblem(request.topology());
         if (problem != null) {
             context.respond(errorResponse(request, version, ErrorCode.STREAMS_INVALID_TOPOLOGY)

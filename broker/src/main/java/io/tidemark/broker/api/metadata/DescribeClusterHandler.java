@@ -4,6 +4,8 @@ import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.AuthorizedOperations;
 import io.tidemark.broker.api.ClusterView;
 import io.tidemark.broker.api.RequestContext;
+import io.tidemark.broker.controller.ControllerFeatures;
+import io.tidemark.broker.controller.MetadataVersions;
 import io.tidemark.broker.metadata.BrokerRegistration;
 import io.tidemark.broker.metadata.ControllerRegistration;
 import io.tidemark.broker.metadata.MetadataImage;
@@ -71,6 +73,11 @@ public final class DescribeClusterHandler implements ApiHandler<DescribeClusterR
 
     @Override
     public void handle(RequestContext context, DescribeClusterRequest request) {
+        if (listenerType == ListenerType.CONTROLLER && lacksControllerRegistrations()) {
+            context.respond(errorResponse(request, context.apiVersion(), ErrorCode.UNSUPPORTED_VERSION)
+                    .setErrorMessage("Clients can use controllers from metadata.version 3.7-IV0 on; ask a broker"));
+            return;
+        }
         byte expected = listenerType == ListenerType.BROKER ? BROKERS : CONTROLLERS;
         if (context.apiVersion() < FIRST_VERSION_WITH_ENDPOINT_TYPE && expected != BROKERS) {
             // These clients ask for brokers, and do not know the error for a wrong listener.
@@ -103,6 +110,12 @@ public final class DescribeClusterHandler implements ApiHandler<DescribeClusterR
             addControllers(view, response);
         }
         context.respond(response);
+    }
+
+    /** The level is 0 while a controller that starts has no metadata yet. Clients then ask again. */
+    private boolean lacksControllerRegistrations() {
+        short level = metadata.get().featureLevel(ControllerFeatures.METADATA_VERSION);
+        return level > 0 && level < MetadataVersions.WITH_CONTROLLER_REGISTRATIONS;
     }
 
     private static void addBrokers(ClusterView view, boolean includeFenced, DescribeClusterResponse response) {

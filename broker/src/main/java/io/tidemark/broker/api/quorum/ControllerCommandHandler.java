@@ -1,6 +1,7 @@
 package io.tidemark.broker.api.quorum;
 
 import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.api.ErrorResponses;
 import io.tidemark.broker.api.RequestContext;
 import io.tidemark.broker.controller.Controller;
 import io.tidemark.broker.coordinator.CommandResult;
@@ -77,14 +78,21 @@ final class ControllerCommandHandler<Q extends ApiMessage, R extends ApiMessage>
         boolean taken = node.submit(
                 (controller, nowMs) -> decision.decide(controller, request, new Call(context, nowMs)),
                 response -> context.respond(forVersion.apply(response, context.apiVersion())),
-                () -> context.respond(errorAnswer.apply(request, ErrorCode.NOT_CONTROLLER)));
+                () -> context.respond(notController(context, request)));
         if (!taken) {
-            context.respond(errorAnswer.apply(request, ErrorCode.NOT_CONTROLLER));
+            context.respond(notController(context, request));
         }
+    }
+
+    /** The envelope of a forwarded request carries this error, whatever the version inside it. */
+    private ApiMessage notController(RequestContext context, Q request) {
+        return context.isForwarded()
+                ? errorAnswer.apply(request, ErrorCode.NOT_CONTROLLER)
+                : errorResponse(request, context.apiVersion(), ErrorCode.NOT_CONTROLLER);
     }
 
     @Override
     public ApiMessage errorResponse(Q request, short version, ErrorCode error) {
-        return errorAnswer.apply(request, error);
+        return ErrorResponses.inVersion(errorAnswer.apply(request, error), version);
     }
 }

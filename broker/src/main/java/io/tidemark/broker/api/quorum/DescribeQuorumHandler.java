@@ -8,6 +8,7 @@ import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.DescribeQuorumRequest;
 import io.tidemark.broker.protocol.message.DescribeQuorumResponse;
 import io.tidemark.broker.quorum.QuorumController;
+import io.tidemark.broker.types.Uuid;
 
 /** Handles DescribeQuorum requests on a controller's listener. */
 final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumRequest> {
@@ -29,8 +30,14 @@ final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumRequest> {
         DescribeQuorumResponse response = node.describeQuorum(request);
         if (context.apiVersion() < FIRST_VERSION_WITH_NODES) {
             response.nodes().clear();
+            response.topics().forEach(topic -> topic.partitions().forEach(DescribeQuorumHandler::removeDirectoryIds));
         }
         context.respond(response);
+    }
+
+    private static void removeDirectoryIds(DescribeQuorumResponse.PartitionData partition) {
+        partition.currentVoters().forEach(replica -> replica.setReplicaDirectoryId(Uuid.ZERO));
+        partition.observers().forEach(replica -> replica.setReplicaDirectoryId(Uuid.ZERO));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.tidemark.broker.api.quorum;
 
 import io.netty.buffer.Unpooled;
 import io.tidemark.broker.api.ApiHandler;
+import io.tidemark.broker.api.ErrorResponses;
 import io.tidemark.broker.api.RequestContext;
 import io.tidemark.broker.journal.NodeLog;
 import io.tidemark.broker.protocol.ApiKey;
@@ -60,7 +61,7 @@ final class ForwardingHandler<Q extends ApiMessage> implements ApiHandler<Q> {
             @Override
             public void onFailure(IOException cause) {
                 LOG.debug("No response from the controller to {}: {}", apiKey, cause.getMessage());
-                context.respond(errorAnswer.apply(request, ErrorCode.REQUEST_TIMED_OUT));
+                context.respond(errorResponse(request, context.apiVersion(), ErrorCode.REQUEST_TIMED_OUT));
             }
         });
     }
@@ -70,7 +71,7 @@ final class ForwardingHandler<Q extends ApiMessage> implements ApiHandler<Q> {
         byte[] response = envelope.responseData();
         if (response == null) {
             LOG.warn("The controller has refused a forwarded request of {}: {}", apiKey, envelope.errorCode());
-            return errorAnswer.apply(request, ErrorCode.UNKNOWN_SERVER_ERROR);
+            return errorResponse(request, context.apiVersion(), ErrorCode.UNKNOWN_SERVER_ERROR);
         }
         try {
             MessageReader in = new MessageReader(Unpooled.wrappedBuffer(response));
@@ -80,7 +81,7 @@ final class ForwardingHandler<Q extends ApiMessage> implements ApiHandler<Q> {
             return answer;
         } catch (InvalidMessageException e) {
             LOG.warn("The controller has sent a malformed response to {}: {}", apiKey, e.getMessage());
-            return errorAnswer.apply(request, ErrorCode.UNKNOWN_SERVER_ERROR);
+            return errorResponse(request, context.apiVersion(), ErrorCode.UNKNOWN_SERVER_ERROR);
         }
     }
 
@@ -97,6 +98,6 @@ final class ForwardingHandler<Q extends ApiMessage> implements ApiHandler<Q> {
 
     @Override
     public ApiMessage errorResponse(Q request, short version, ErrorCode error) {
-        return errorAnswer.apply(request, error);
+        return ErrorResponses.inVersion(errorAnswer.apply(request, error), version);
     }
 }

@@ -26,13 +26,13 @@ final class MetadataFetchHandler implements ApiHandler<FetchRequest> {
     }
 
     @Override
-    public short minVersion() {
-        return LEAST_VERSION;
-    }
-
-    @Override
     public void handle(RequestContext context, FetchRequest request) {
-        node.fetch(request, context.apiVersion(), context::respond);
+        if (context.apiVersion() < LEAST_VERSION) {
+            // Kafka's controllers advertise these versions too, although no replica can use them.
+            context.respond(errorResponse(request, context.apiVersion(), ErrorCode.INVALID_REQUEST));
+        } else {
+            node.fetch(request, context.apiVersion(), context::respond);
+        }
     }
 
     @Override

@@ -49,6 +49,7 @@ final class FetchOperation implements DelayedOperation {
     private final Reader reader;
     private final ReadReplicas readReplicas;
     private final LeaderThrottle throttle;
+    private final List<FetchItem> remoteItems = new ArrayList<>();
     private final Map<FetchItem, ErrorCode> refused = new HashMap<>();
     private boolean isDone;
     /** True if the client has sent another request, which is served after the response to this fetch. */
@@ -77,6 +78,9 @@ final class FetchOperation implements DelayedOperation {
             Found found = find(item);
             if (found.partition() != null) {
                 keys.add(found.partition().topicPartition());
+                if (found.partition().reader().isRemote(item)) {
+                    remoteItems.add(item);
+                }
                 if (reader instanceof Reader.Follower follower) {
                     ErrorCode error = found.partition().leaderLog().onFollowerFetch(follower, item);
                     if (error != ErrorCode.NONE) {
@@ -125,6 +129,9 @@ final class FetchOperation implements DelayedOperation {
         if (params.minBytes() <= 0 || isOvertaken) {
             return true;
         }
+        if (awaitsRemote()) {
+            return false;
+        }
         boolean hasRecords = false;
         for (FetchItem item : fetch.items()) {
             Found found = find(item);
@@ -141,6 +148,18 @@ final class FetchOperation implements DelayedOperation {
                             && partition.reader().hasRecordsFor(reader, item));
         }
         return hasRecords && (params.minBytes() == 1 || hasEnough());
+    }
+
+    /** Loads the remote records of all partitions at the same time, and returns whether some are still missing. */
+    private boolean awaitsRemote() {
+        boolean awaits = false;
+        for (FetchItem item : remoteItems) {
+            HostedPartition partition = find(item).partition();
+            if (partition != null && preferredReplica(partition, item) == ReadReplicas.HERE) {
+                awaits |= partition.reader().awaitsRemote(reader, item);
+            }
+        }
+        return awaits;
     }
 
     private boolean hasEnough() {

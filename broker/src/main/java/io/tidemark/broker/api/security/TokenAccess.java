@@ -46,8 +46,10 @@ public final class TokenAccess {
                 && !context.may(AclOperation.CREATE_TOKENS, ResourceType.USER, owner.toString())) {
             return ErrorCode.DELEGATION_TOKEN_AUTHORIZATION_FAILED;
         }
-        return creation.renewers().stream()
-                        .allMatch(renewer -> renewer.principalType().equals(KafkaPrincipal.USER))
+        return !owner.type().isEmpty()
+                        && !owner.type().startsWith(":")
+                        && creation.renewers().stream()
+                                .allMatch(renewer -> renewer.principalType().equals(KafkaPrincipal.USER))
                 ? ErrorCode.NONE
                 : ErrorCode.INVALID_PRINCIPAL_TYPE;
     }

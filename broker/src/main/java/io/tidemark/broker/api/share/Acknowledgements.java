@@ -1,5 +1,6 @@
 package io.tidemark.broker.api.share;
 
+import io.tidemark.broker.api.RequestContext;
 import io.tidemark.broker.api.ResponseAggregator;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.share.partition.Acknowledgement;
@@ -13,9 +14,11 @@ import java.util.function.Consumer;
 /** Passes a member's acknowledgements to the share partitions and collects the outcomes. */
 final class Acknowledgements {
     private final SharePartitions partitions;
+    private final RequestContext context;
 
-    Acknowledgements(SharePartitions partitions) {
+    Acknowledgements(SharePartitions partitions, RequestContext context) {
         this.partitions = partitions;
+        this.context = context;
     }
 
     /**
@@ -56,6 +59,10 @@ final class Acknowledgements {
         ErrorCode invalid = Acknowledgement.check(acknowledgements, renewal);
         if (invalid != ErrorCode.NONE) {
             done.accept(invalid);
+            return;
+        }
+        if (!context.mayRead(item.topicId())) {
+            done.accept(ErrorCode.TOPIC_AUTHORIZATION_FAILED);
             return;
         }
         SharePartitions.Found found = partitions.find(member.groupId(), item);

@@ -141,15 +141,14 @@ final class LedSharePartition {
         }
     }
 
+    /**
+     * As in Kafka, a new start offset is stored with the first change of a record. If the leader or the last session is
+     * lost before that, it is determined again.
+     */
     private void begin(ShareState state, long startOffset) {
         stateEpoch = state.stateEpoch();
         SharePartition loaded = new SharePartition(startOffset, state.batches());
         deliveries = loaded;
-        if (state.startOffset() == ShareState.NO_START_OFFSET) {
-            // Apache Kafka stores it with the first acknowledgement only. If the leader or the last session is lost
-            // before that, a group that starts at the latest offset misses records there.
-            store(loaded, loaded.startChange(), error -> {});
-        }
         loaded.unfinishedDeadLetters(settings().deliveries()).forEach(letters -> bury(loaded, letters));
     }
 

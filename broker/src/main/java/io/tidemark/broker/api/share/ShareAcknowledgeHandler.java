@@ -11,6 +11,8 @@ import io.tidemark.broker.protocol.message.ShareAcknowledgeResponse.ShareAcknowl
 import io.tidemark.broker.share.partition.Acknowledgement;
 import io.tidemark.broker.share.session.ShareSession;
 import io.tidemark.broker.share.session.ShareSessions;
+import io.tidemark.broker.types.Uuid;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Handles ShareAcknowledge requests (KIP-932): members accept, release, reject or keep the records they have read. */
@@ -47,7 +49,7 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
             return;
         }
         ShareGroupSettings settings = with.configs().of(groupId);
-        new Acknowledgements(partitions)
+        new Acknowledgements(partitions, context)
                 .process(
                         member,
                         ShareRequests.acknowledgements(request),
@@ -67,6 +69,7 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
     private ShareAcknowledgeResponse response(Map<ShareSession.Item, ErrorCode> outcomes, RequestContext context) {
         ShareAcknowledgeResponse response = new ShareAcknowledgeResponse();
         LeaderHints hints = new LeaderHints(with.partitions()::image, context.listenerName());
+        Map<Uuid, ShareAcknowledgeTopicResponse> topics = new LinkedHashMap<>();
         outcomes.forEach((item, error) -> {
             ShareAcknowledgeResponse.PartitionData data = new ShareAcknowledgeResponse.PartitionData()
                     .setPartitionIndex(item.partition())
@@ -77,10 +80,11 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
                         .setLeaderId(leader.leaderId())
                         .setLeaderEpoch(leader.leaderEpoch()));
             }
-            ShareAcknowledgeTopicResponse topic = new ShareAcknowledgeTopicResponse().setTopicId(item.topicId());
-            topic.partitions().add(data);
-            response.responses().add(topic);
+            topics.computeIfAbsent(item.topicId(), id -> new ShareAcknowledgeTopicResponse().setTopicId(id))
+                    .partitions()
+                    .add(data);
         });
+        response.responses().addAll(topics.values());
         for (LeaderHints.Node node : hints.nodes()) {
             response.nodeEndpoints()
                     .add(new ShareAcknowledgeResponse.NodeEndpoint()

@@ -69,7 +69,7 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequest> {
         update(session, request);
         Acknowledgement.Renewal renewal = Acknowledgement.Renewal.of(
                 request.isRenewAck(), with.configs().of(groupId).allowsRenewal());
-        new Acknowledgements(partitions).process(member, acknowledgements, renewal, outcomes -> {
+        new Acknowledgements(partitions, context).process(member, acknowledgements, renewal, outcomes -> {
             ShareFetchOperation fetch = new ShareFetchOperation(
                     partitions, with, context, session, outcomes, ShareFetchParams.of(request, version, maxBytes));
             if (opened.isLast()) {

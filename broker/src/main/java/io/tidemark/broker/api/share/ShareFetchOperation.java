@@ -12,7 +12,9 @@ import io.tidemark.broker.share.partition.AcquireLimit;
 import io.tidemark.broker.share.partition.SharePartition;
 import io.tidemark.broker.share.session.ShareSession;
 import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.broker.types.Uuid;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -139,6 +141,7 @@ final class ShareFetchOperation implements DelayedOperation {
         private final ShareFetchResponse message = new ShareFetchResponse();
         private final LeaderHints hints = new LeaderHints(with.partitions()::image, context.listenerName());
         private final Set<ShareSession.Item> answered = new LinkedHashSet<>();
+        private final Map<Uuid, ShareFetchableTopicResponse> topics = new LinkedHashMap<>();
         private int bytesLeft = params.maxBytes();
         private int recordsLeft = params.maxRecords();
 
@@ -156,7 +159,9 @@ final class ShareFetchOperation implements DelayedOperation {
         }
 
         void add(ShareSession.Item item, ShareRead read) {
-            boolean isNews = read.error() != ErrorCode.NONE || read.records() != null || acknowledged.containsKey(item);
+            boolean isNews = session.report(item, read.error() != ErrorCode.NONE)
+                    || read.records() != null
+                    || acknowledged.containsKey(item);
             if (!isNews || !answered.add(item)) {
                 return;
             }
@@ -181,14 +186,15 @@ final class ShareFetchOperation implements DelayedOperation {
                         .setLeaderId(leader.leaderId())
                         .setLeaderEpoch(leader.leaderEpoch()));
             }
-            ShareFetchableTopicResponse topic = new ShareFetchableTopicResponse().setTopicId(item.topicId());
-            topic.partitions().add(data);
-            message.responses().add(topic);
+            topics.computeIfAbsent(item.topicId(), id -> new ShareFetchableTopicResponse().setTopicId(id))
+                    .partitions()
+                    .add(data);
         }
 
         void send() {
             // Partitions that the session no longer contains can still have acknowledgements.
             acknowledged.keySet().forEach(item -> add(item, ShareRead.failed(ErrorCode.NONE)));
+            message.responses().addAll(topics.values());
             for (LeaderHints.Node node : hints.nodes()) {
                 message.nodeEndpoints()
                         .add(new ShareFetchResponse.NodeEndpoint()

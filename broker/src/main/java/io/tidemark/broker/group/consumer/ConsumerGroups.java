@@ -90,7 +90,7 @@ public final class ConsumerGroups {
         Downgrades downgrades = new Downgrades(settings, topics, timeouts, classicGroups::adopt);
         this.departures = new Departures(topics, timeouts, downgrades);
         GroupUpdates updates = new GroupUpdates(settings, topics, timeouts);
-        this.heartbeatRules = new HeartbeatRules(settings, updates, patterns, timeouts);
+        this.heartbeatRules = new HeartbeatRules(settings, updates, patterns, timeouts, random);
         this.joinRules = new ClassicJoinRules(settings, topics, updates, patterns, timeouts, downgrades, random);
         this.classicRules = new ClassicMemberRules(topics, timeouts, departures);
         this.replay = new ConsumerReplay();

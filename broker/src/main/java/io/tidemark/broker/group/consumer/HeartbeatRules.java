@@ -7,8 +7,10 @@ import io.tidemark.broker.group.shared.ResultBuilder;
 import io.tidemark.broker.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.tidemark.broker.protocol.message.ConsumerGroupHeartbeatRequest.TopicPartitions;
 import io.tidemark.broker.protocol.message.ConsumerGroupHeartbeatResponse;
+import io.tidemark.broker.types.Uuid;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** Handles the heartbeats of members that join a group or are in it. */
@@ -17,12 +19,19 @@ final class HeartbeatRules {
     private final GroupUpdates updates;
     private final PatternRules patterns;
     private final MemberTimeouts timeouts;
+    private final RandomGenerator random;
 
-    HeartbeatRules(ConsumerSettings settings, GroupUpdates updates, PatternRules patterns, MemberTimeouts timeouts) {
+    HeartbeatRules(
+            ConsumerSettings settings,
+            GroupUpdates updates,
+            PatternRules patterns,
+            MemberTimeouts timeouts,
+            RandomGenerator random) {
         this.settings = settings;
         this.updates = updates;
         this.patterns = patterns;
         this.timeouts = timeouts;
+        this.random = random;
     }
 
     /** @param group the group, which is not logged yet if the first member joins it */
@@ -66,9 +75,11 @@ final class HeartbeatRules {
                     owned != null && member.progress().assigned().containsAll(owned));
             return member;
         }
+        // Only version 0 may leave the id to the coordinator (KIP-1082).
+        String memberId = request.memberId().isEmpty() ? Uuid.random(random).toString() : request.memberId();
         return instanceId == null
-                ? JoiningMembers.dynamic(group, request.memberId())
-                : JoiningMembers.withInstanceId(group, request.memberId(), instanceId, false, builder);
+                ? JoiningMembers.dynamic(group, memberId)
+                : JoiningMembers.withInstanceId(group, memberId, instanceId, false, builder);
     }
 
     private boolean prefersOtherAssignor(ConsumerGroup group, ConsumerMember changed) {

@@ -81,7 +81,8 @@ final class HeartbeatResponses {
 
     private static void add(List<Status> statuses, @Nullable Status status) {
         if (status != null) {
-            statuses.add(status);
+            // A copy, because the plan outlasts this response, whose detail may be extended.
+            statuses.add(new Status().setStatusCode(status.statusCode()).setStatusDetail(status.statusDetail()));
         }
     }
 }

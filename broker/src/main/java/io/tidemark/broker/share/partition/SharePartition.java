@@ -87,11 +87,6 @@ public final class SharePartition {
         }
     }
 
-    /** Returns the change that stores only the start offset. */
-    public DeliveryChange startChange() {
-        return new DeliveryChange(0, startOffset, deliveryCompleteCount(), List.of(), List.of());
-    }
-
     // ---- acquisition
 
     /**

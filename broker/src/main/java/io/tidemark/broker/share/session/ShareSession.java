@@ -13,6 +13,10 @@ public final class ShareSession {
 
     private final Key key;
     private final Set<Item> items = new LinkedHashSet<>();
+
+    /** The partitions that the member has last seen without an error. */
+    private final Set<Item> reported = new LinkedHashSet<>();
+
     private int epoch = 1;
 
     /** Identifies a session. */
@@ -46,6 +50,19 @@ public final class ShareSession {
     /** Removes a partition that the member no longer reads. */
     public void forget(Item item) {
         items.remove(item);
+        reported.remove(item);
+    }
+
+    /**
+     * Notes the outcome of a read, and returns whether the response lists the partition even without records: because it
+     * is new in the session, has an error, or had one in the last response.
+     */
+    public boolean report(Item item, boolean hasError) {
+        if (hasError) {
+            reported.remove(item);
+            return true;
+        }
+        return items.contains(item) && reported.add(item);
     }
 
     /** Returns the partitions in the order in which they are read next. */

@@ -119,6 +119,9 @@ public final class ShareCoordinator implements CoordinatorShard {
         if (!exists(key)) {
             return refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null);
         }
+        if (write.batches().stream().anyMatch(batch -> batch.lastOffset() < batch.firstOffset())) {
+            return refused(ErrorCode.INVALID_REQUEST, "A batch ends before its first offset: " + write.batches());
+        }
         CoordinatorRecord record = record(key, stored, state.leaderEpoch(), write, nowMs);
         return new CommandResult<>(List.of(record), ShareStateAnswer.DONE);
     }

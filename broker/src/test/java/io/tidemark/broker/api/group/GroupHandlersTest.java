@@ -518,21 +518,27 @@ class GroupHandlersTest {
     }
 
     @Test
-    void fetchOfAnUnknownTopicIdSaysSo() {
+    void fetchListsAnUnknownTopicIdLast() {
         OffsetFetchRequest request = new OffsetFetchRequest();
         request.groups()
                 .add(new OffsetFetchRequestGroup()
                         .setGroupId("readers")
-                        .setTopics(List.of(new OffsetFetchRequestTopics()
-                                .setTopicId(new Uuid(4, 4))
-                                .setPartitionIndexes(List.of(0)))));
+                        .setTopics(List.of(
+                                new OffsetFetchRequestTopics()
+                                        .setTopicId(new Uuid(4, 4))
+                                        .setPartitionIndexes(List.of(0)),
+                                new OffsetFetchRequestTopics()
+                                        .setTopicId(ORDERS_ID)
+                                        .setPartitionIndexes(List.of(0)))));
 
         OffsetFetchResponseGroup group = RecordedRequest.serve(new OffsetFetchHandler(groups), 10, request)
                 .response(OffsetFetchResponse.class)
                 .groups()
                 .get(0);
 
-        assertThat(group.topics().get(0).partitions().get(0).errorCode()).isEqualTo(ErrorCode.UNKNOWN_TOPIC_ID.code());
+        assertThat(group.topics())
+                .extracting(topic -> ErrorCode.forCode(topic.partitions().get(0).errorCode()))
+                .containsExactly(ErrorCode.NONE, ErrorCode.UNKNOWN_TOPIC_ID);
     }
 
     @Test
