@@ -108,6 +108,8 @@ public final class GroupOptions {
             properties.put(type + "heartbeat.interval.ms", "250");
             properties.put(type + "assignment.interval.ms", Integer.toString(assignmentIntervalMs));
         }
+        // A fault may lose the config of a group, and the oracle expects it to finish every record.
+        properties.put("tidemark.share.auto.offset.reset", "earliest");
         properties.put("group.share.min.record.lock.duration.ms", "1000");
         properties.put("group.share.record.lock.duration.ms", Integer.toString(lockMs));
         properties.put("group.share.delivery.count.limit", Integer.toString(deliveryLimit));
