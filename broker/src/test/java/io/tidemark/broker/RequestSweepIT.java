@@ -6,6 +6,7 @@ import io.tidemark.broker.acl.AclOperation;
 import io.tidemark.broker.acl.ResourceType;
 import io.tidemark.broker.overload.RawClient;
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.broker.protocol.message.DeleteTopicsRequest;
 import io.tidemark.broker.protocol.message.DescribeGroupsRequest;
 import io.tidemark.broker.protocol.message.DescribeTransactionsRequest;
 import io.tidemark.broker.protocol.message.InitProducerIdRequest;
@@ -115,6 +116,18 @@ class RequestSweepIT extends GuardedNodeFixture {
 
         assertThat(errors(response)).containsExactly(ErrorCode.TOPIC_AUTHORIZATION_FAILED);
         assertThat(response.toString()).doesNotContain(HIDDEN);
+    }
+
+    @Test
+    void idOfAnAllowedTopicDoesNotCoverTheNameOfAnother() throws Exception {
+        start("");
+        allow(AclOperation.DELETE, ResourceType.TOPIC, ORDERS);
+        var topic = new DeleteTopicsRequest.DeleteTopicState().setName(HIDDEN).setTopicId(ordersId);
+        var request = new DeleteTopicsRequest().setTimeoutMs(30_000).setTopics(List.of(topic));
+
+        var response = call(connect(BROKER, CLIENT), 6, request);
+
+        assertThat(errors(response)).containsExactly(ErrorCode.TOPIC_AUTHORIZATION_FAILED);
     }
 
     private static boolean isOpen(Exchange exchange) {

@@ -106,7 +106,7 @@ final class Client {
 
     /**
      * Returns the name of the topic that a request means; null if it has only an unknown id. If it has a name and an id,
-     * the id counts, as it does for the handlers.
+     * the id counts, as it does for the handler of Metadata.
      */
     @Nullable
     String topicName(@Nullable String name, Uuid topicId) {

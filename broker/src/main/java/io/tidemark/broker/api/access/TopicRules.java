@@ -90,7 +90,8 @@ final class TopicRules {
     }
 
     private static ErrorCode refusal(Client client, DeleteTopicState topic) {
-        String name = client.topicName(topic.name(), topic.topicId());
+        // The controller looks a topic up by its name if the request has both.
+        String name = topic.name() == null ? client.topicName(null, topic.topicId()) : topic.name();
         ErrorCode error = name == null ? ErrorCode.NONE : refusal(client, name);
         if (error != ErrorCode.NONE && client.mayQuietly(DESCRIBE, TOPIC, String.valueOf(name))) {
             // The client may know the name of a topic that it gave by id.
