@@ -1,6 +1,5 @@
 package io.tidemark.broker.transport;
 
-import java.util.function.Predicate;
 import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.protocol.OutboundFrame;
 import io.tidemark.broker.types.Endpoint;
@@ -8,6 +7,7 @@ import io.tidemark.broker.types.KafkaPrincipal;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The network door of one node. All calls are made on the node's loop, and all callbacks run there. */

@@ -1,6 +1,5 @@
 package io.tidemark.broker.faults.control;
 
-import java.util.function.BooleanSupplier;
 import io.tidemark.broker.disk.RemoteAccess;
 import io.tidemark.broker.faults.disk.DiskFaults;
 import io.tidemark.broker.faults.disk.RemoteFault;
@@ -28,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
