@@ -1,8 +1,5 @@
 package io.tidemark.containers;
 
-import java.io.UncheckedIOException;
-import java.io.StringWriter;
-import java.util.Properties;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.model.ExposedPort;
@@ -14,14 +11,16 @@ import io.tidemark.broker.types.Uuid;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.settings.FixtureDefaults;
 import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
-import java.util.stream.Collectors;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.Wait;
 import org.testcontainers.images.builder.Transferable;
