@@ -166,7 +166,8 @@ class ControllerFailoverIT {
             cluster.controller().kill();
 
             assertThatExceptionOfType(ClusterException.class)
-                    .isThrownBy(() -> Readiness.awaitController(cluster::view, List.of(1001, 1002, 1003), 2_000))
+                    .isThrownBy(() ->
+                            Readiness.awaitController(cluster.running().nodes(), List.of(1001, 1002, 1003), 2_000))
                     .withMessageContaining("a majority of them has to run");
         }
     }
