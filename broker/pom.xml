@@ -29,10 +29,6 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-transport</artifactId>
     </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-codec</artifactId>
-    </dependency>
     <!-- The syntax of the regular expressions with which consumers subscribe to topics. -->
     <dependency>
       <groupId>com.google.re2j</groupId>
@@ -45,6 +41,7 @@
       <artifactId>hash4j</artifactId>
       <version>${hash4j.version}</version>
     </dependency>
+    <!-- Also brings the base classes of codecs, whose artifact differs between Netty 4.1 and 4.2. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
