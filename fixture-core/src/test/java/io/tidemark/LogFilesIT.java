@@ -20,6 +20,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Checks the files that records of an unmodified producer create in the folder of a partition. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -61,6 +63,7 @@ class LogFilesIT {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "counts blocks with GNU stat")
     void anActiveSegmentsIndexesHaveTheirFullSizeAndTakeNoBlocks() throws Exception {
         cluster.createTopic("fresh", topic -> topic.partitions(1));
 

@@ -19,6 +19,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -42,6 +44,7 @@ class MainIT {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
     void servesANodeInAFolderThatItFormatsAndStopsInGoodOrderOnSigterm() throws Exception {
         Path properties = nodeProperties("");
 
@@ -70,6 +73,7 @@ class MainIT {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
     void servesAWholeClusterAndLeavesNoFolderBehind() throws Exception {
         Path temporary = Files.createDirectory(folder.resolve("tmp"));
 
@@ -133,7 +137,7 @@ class MainIT {
                         // A killed node can register again only after its session has expired.
                         "broker.heartbeat.interval.ms=200",
                         "broker.session.timeout.ms=1000",
-                        "log.dirs=" + folder.resolve("data"),
+                        "log.dirs=" + folder.resolve("data").toString().replace('\\', '/'),
                         more));
     }
 

@@ -30,7 +30,7 @@ class BackendChoiceIT {
                 .until(() -> ProcessHandle.current()
                                 .children()
                                 .filter(child ->
-                                        child.info().command().orElse("").endsWith("java"))
+                                        child.info().command().orElse("").matches(".*java(\\.exe)?"))
                                 .count()
                         == count);
     }

@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the effects of topic configs on the log's files and on what is durable. */
@@ -25,6 +27,7 @@ class LogSettingsTest {
     Path folder;
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "counts blocks with GNU stat")
     void indexesHaveTheirFullSizeWhileTheirSegmentIsWrittenToAndTakeNoBlocks() throws Exception {
         try (LogBench bench = LogBench.in(folder, "file.delete.delay.ms", "0")) {
             bench.append("a");

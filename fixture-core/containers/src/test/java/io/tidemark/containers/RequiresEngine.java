@@ -19,9 +19,13 @@ public @interface RequiresEngine {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
             return DockerClientFactory.instance().isDockerAvailable()
+                            && "linux"
+                                    .equals(DockerClientFactory.instance()
+                                            .getInfo()
+                                            .getOsType())
                     ? ConditionEvaluationResult.enabled("There is a container engine")
                     : ConditionEvaluationResult.disabled(
-                            "Testcontainers finds no container engine: start Docker, or set DOCKER_HOST");
+                            "Testcontainers finds no engine for Linux containers: start Docker, or set DOCKER_HOST");
         }
     }
 }

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How the program ends. */
@@ -17,6 +19,7 @@ class StandaloneStopIT {
     Path folder;
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
     void leavesNothingAfterSigterm() throws Exception {
         try (StandaloneProcess program = StandaloneProcess.start(folder, "--brokers", "2")) {
             program.awaitBootstrapServers();

@@ -71,6 +71,9 @@ class FailedReadBesideKafkaTest {
             assertThat(failures.hasOfflineLogDir(folder.toString())).isFalse();
             assertThatThrownBy(() -> log.flush(true)).isInstanceOf(KafkaStorageException.class);
             assertThat(failures.hasOfflineLogDir(folder.toString())).isTrue();
+
+            // Windows deletes no index that is still mapped.
+            log.closeQuietly();
         } finally {
             scheduler.shutdown();
         }
