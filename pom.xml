@@ -353,6 +353,7 @@
                 <include>src/main/java/**/*.java</include>
                 <include>src/test/java/**/*.java</include>
                 <include>src/bench*/java/**/*.java</include>
+                <include>.ci/*.java</include>
               </includes>
               <palantirJavaFormat>
                 <version>${palantir.format.version}</version>

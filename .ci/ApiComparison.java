@@ -52,16 +52,17 @@ final class ApiComparison {
         Map<String, String> api = reached(oldClasses, all(LISTED, Files.readString(Path.of(arguments[0]))));
         Path list = Path.of(arguments[2]);
         Files.createDirectories(list.getParent());
-        Files.write(list, api.keySet().stream().map(type -> type + ": " + api.get(type)).toList());
+        Files.write(
+                list,
+                api.keySet().stream().map(type -> type + ": " + api.get(type)).toList());
 
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.setAccessModifier(AccessModifier.PROTECTED);
         options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
         List<JApiClass> compared = new JarArchiveComparator(options)
-                .compare(archives(oldJars), archives(newJars))
-                .stream()
-                .filter(type -> api.containsKey(type.getFullyQualifiedName()))
-                .toList();
+                .compare(archives(oldJars), archives(newJars)).stream()
+                        .filter(type -> api.containsKey(type.getFullyQualifiedName()))
+                        .toList();
         int broken = 0;
         for (JApiClass type : compared) {
             String name = type.getFullyQualifiedName();
@@ -83,8 +84,8 @@ final class ApiComparison {
     private static Map<String, String> reached(Map<String, ClassFile> classes, List<String> listed) {
         Map<String, String> reached = new TreeMap<>();
         for (String name : classes.keySet()) {
-            boolean isListed = listed.contains(name.split("\\$")[0])
-                    || listed.contains(name.substring(0, name.lastIndexOf('.')));
+            boolean isListed =
+                    listed.contains(name.split("\\$")[0]) || listed.contains(name.substring(0, name.lastIndexOf('.')));
             if (isListed && canBeNamed(name, classes)) {
                 reached.put(name, "listed as API");
             }
@@ -165,8 +166,11 @@ final class ApiComparison {
         type.getConstructors().forEach(each -> addWithParameters(breaks, each));
         for (JApiMethod method : type.getMethods()) {
             // japicmp takes the elements of an annotation for abstract methods, whether or not they have a default.
-            boolean hasDefault = method.getNewMethod().isPresent() && hasDefault(method.getNewMethod().get());
-            if (method.getOldMethod().isPresent() && hasDefault(method.getOldMethod().get()) && !hasDefault) {
+            boolean hasDefault = method.getNewMethod().isPresent()
+                    && hasDefault(method.getNewMethod().get());
+            if (method.getOldMethod().isPresent()
+                    && hasDefault(method.getOldMethod().get())
+                    && !hasDefault) {
                 breaks.add(method.getName() + "(): DEFAULT_VALUE_REMOVED");
             }
             if (method.getOldMethod().isPresent() || !hasDefault) {
@@ -212,7 +216,9 @@ final class ApiComparison {
     }
 
     private static List<JApiCmpArchive> archives(List<String> files) {
-        return files.stream().map(file -> new JApiCmpArchive(new File(file), "n.a.")).toList();
+        return files.stream()
+                .map(file -> new JApiCmpArchive(new File(file), "n.a."))
+                .toList();
     }
 
     private static List<String> all(Pattern pattern, String text) {
