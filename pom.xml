@@ -408,7 +408,7 @@
         <activeByDefault>true</activeByDefault>
       </activation>
       <modules>
-        <module>samples/beside-kafka</module>
+        <module>broker/comparisons</module>
       </modules>
       <build>
         <pluginManagement>
@@ -483,7 +483,7 @@
       <!-- mvn -q -Pbench: measures ours beside Apache Kafka's own test kit. Tests are neither built nor run. -->
       <id>bench</id>
       <modules>
-        <module>samples/beside-kafka</module>
+        <module>broker/comparisons</module>
       </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>
@@ -506,7 +506,7 @@
       <!-- mvn -q -Pexactly-once: many records through transactions while brokers and applications die, and no other test. -->
       <id>exactly-once</id>
       <modules>
-        <module>samples/beside-kafka</module>
+        <module>broker/comparisons</module>
       </modules>
       <properties>
         <excludedGroups />
@@ -550,7 +550,7 @@
       <!-- mvn -q -Pverdict: the judge of pipelines, on wrong ones and right ones, with many seeds, and no other test. -->
       <id>verdict</id>
       <modules>
-        <module>samples/beside-kafka</module>
+        <module>broker/comparisons</module>
       </modules>
       <properties>
         <excludedGroups />
@@ -598,7 +598,7 @@
            judge pipelines. -->
       <id>slow</id>
       <modules>
-        <module>samples/beside-kafka</module>
+        <module>broker/comparisons</module>
       </modules>
       <properties>
         <groups>slow</groups>
@@ -688,7 +688,7 @@
            under random schedules, and no other test. -->
       <id>group-storm</id>
       <modules>
-        <module>samples/beside-kafka</module>
+        <module>broker/comparisons</module>
       </modules>
       <properties>
         <excludedGroups />
@@ -783,7 +783,7 @@
       <!-- mvn -q -Pbench-log: measures our log beside Apache Kafka's. Tests are neither built nor run. -->
       <id>bench-log</id>
       <modules>
-        <module>samples/beside-kafka</module>
+        <module>broker/comparisons</module>
       </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>
@@ -796,7 +796,7 @@
       <!-- mvn -q -Pbench-failover: from a leader's death to the next acknowledged write, beside Apache Kafka. -->
       <id>bench-failover</id>
       <modules>
-        <module>samples/beside-kafka</module>
+        <module>broker/comparisons</module>
       </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>
@@ -1126,7 +1126,7 @@
       <!-- For the inner loop: no format check, no Error Prone. Never for CI. -->
       <id>quick</id>
       <modules>
-        <module>samples/beside-kafka</module>
+        <module>broker/comparisons</module>
       </modules>
     </profile>
   </profiles>

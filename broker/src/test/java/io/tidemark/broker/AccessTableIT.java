@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Sends a request of each API without and with the right that it needs, and compares the errors with the recorded ones of
- * Apache Kafka. {@code AccessBesideKafkaIT} in {@code samples/beside-kafka} records them.
+ * Apache Kafka. {@code AccessBesideKafkaIT} in {@code broker/comparisons} records them.
  */
 @Timeout(120)
 @Execution(ExecutionMode.SAME_THREAD) // the tests share the ACLs of one node

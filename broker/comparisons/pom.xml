@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>tidemark-beside-kafka</artifactId>
+  <artifactId>tidemark-comparisons</artifactId>
   <name>Tidemark beside Apache Kafka</name>
   <description>What needs Apache Kafka's own server jars, kept away from every other class path: its broker and tools on our files, ours on its, and the benchmark.</description>
 
@@ -135,7 +135,7 @@
             </goals>
             <configuration>
               <sources>
-                <source>../../broker/src/test/java</source>
+                <source>../src/test/java</source>
               </sources>
             </configuration>
           </execution>
