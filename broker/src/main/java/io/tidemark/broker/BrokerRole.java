@@ -1,51 +1,18 @@
 package io.tidemark.broker;
 
 import io.netty.buffer.ByteBuf;
+import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.RequestRouter;
-import io.tidemark.broker.api.access.AccessControl;
 import io.tidemark.broker.api.coordinator.CoordinatorAccess;
-import io.tidemark.broker.api.coordinator.CoordinatorKind;
-import io.tidemark.broker.api.coordinator.FindCoordinatorHandler;
-import io.tidemark.broker.api.group.RebalanceProtocols;
-import io.tidemark.broker.api.group.ShareGroupHandlers;
 import io.tidemark.broker.api.group.ShareStateRequests;
-import io.tidemark.broker.api.group.StreamsGroupHandlers;
-import io.tidemark.broker.api.metadata.AlterReplicaLogDirsHandler;
-import io.tidemark.broker.api.metadata.ApiVersionsHandler;
-import io.tidemark.broker.api.metadata.DescribeAclsHandler;
-import io.tidemark.broker.api.metadata.DescribeClusterHandler;
-import io.tidemark.broker.api.metadata.DescribeConfigsHandler;
-import io.tidemark.broker.api.metadata.DescribeLogDirsHandler;
-import io.tidemark.broker.api.metadata.DescribeTopicPartitionsHandler;
-import io.tidemark.broker.api.metadata.ListConfigResourcesHandler;
-import io.tidemark.broker.api.metadata.LoggerConfigsHandler;
-import io.tidemark.broker.api.metadata.MetadataHandler;
-import io.tidemark.broker.api.metadata.NodeLoggers;
 import io.tidemark.broker.api.metadata.TopicAutoCreation;
-import io.tidemark.broker.api.quorum.ForwardedApis;
-import io.tidemark.broker.api.quota.DescribeClientQuotasHandler;
-import io.tidemark.broker.api.records.DeleteRecordsHandler;
-import io.tidemark.broker.api.records.DescribeProducersHandler;
-import io.tidemark.broker.api.records.FetchHandler;
-import io.tidemark.broker.api.records.ListOffsetsHandler;
-import io.tidemark.broker.api.records.OffsetForLeaderEpochHandler;
 import io.tidemark.broker.api.records.ProduceHandler;
 import io.tidemark.broker.api.security.CertificateCheck;
-import io.tidemark.broker.api.security.CertificateGuard;
-import io.tidemark.broker.api.security.DescribeDelegationTokenHandler;
-import io.tidemark.broker.api.security.DescribeUserScramCredentialsHandler;
-import io.tidemark.broker.api.security.LoginHandlers;
 import io.tidemark.broker.api.security.TokenAccess;
-import io.tidemark.broker.api.telemetry.GetTelemetrySubscriptionsHandler;
-import io.tidemark.broker.api.telemetry.PushTelemetryHandler;
-import io.tidemark.broker.api.transaction.GroupMarkers;
 import io.tidemark.broker.api.transaction.TransactionVerification;
-import io.tidemark.broker.api.transaction.TxnOffsetCommitHandler;
-import io.tidemark.broker.api.transaction.WriteTxnMarkersHandler;
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.TieringConfigs;
 import io.tidemark.broker.controller.ConfiguredValue;
-import io.tidemark.broker.controller.ControllerFeatures;
 import io.tidemark.broker.controller.EffectiveConfigs;
 import io.tidemark.broker.disk.PageCacheAction;
 import io.tidemark.broker.fetch.FetchSessions;
@@ -58,7 +25,7 @@ import io.tidemark.broker.log.cleaner.LogCleaner;
 import io.tidemark.broker.metadata.MetadataImage;
 import io.tidemark.broker.partition.EpochFence;
 import io.tidemark.broker.protocol.ErrorCode;
-import io.tidemark.broker.purgatory.Purgatory;
+import io.tidemark.broker.protocol.ListenerType;
 import io.tidemark.broker.quorum.BrokerIdentity;
 import io.tidemark.broker.quorum.BrokerLifecycle;
 import io.tidemark.broker.quorum.BrokerQuorum;
@@ -69,9 +36,6 @@ import io.tidemark.broker.record.AppendTerms;
 import io.tidemark.broker.replication.HostedPartition;
 import io.tidemark.broker.replication.HostedPartitions;
 import io.tidemark.broker.replication.LocalAppend;
-import io.tidemark.broker.replication.ReadReplicas;
-import io.tidemark.broker.share.state.ShareKey;
-import io.tidemark.broker.telemetry.ClientTelemetry;
 import io.tidemark.broker.tiering.Tiering;
 import io.tidemark.broker.time.Loop.Completion;
 import io.tidemark.broker.types.Endpoint;
@@ -85,6 +49,7 @@ import io.tidemark.broker.verification.VerificationSettings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -171,24 +136,15 @@ final class BrokerRole {
             quorum.metadata().addListener(certificates);
         }
         new DirectoryWatch(context, quorum.lifecycle()).start();
-        this.groups = GroupCoordinatorSetup.add(context, partitions, quorum, router);
-        this.transactions = TransactionCoordinatorSetup.add(context, partitions, quorum, router, groups);
+        this.groups = GroupCoordinatorSetup.add(context, partitions, quorum);
+        this.transactions = new TransactionCoordinatorSetup(context, partitions, quorum);
         this.topics = new TopicAutoCreation(
                 context.directories().metadataDirectory().folderNames(), context.values(), quorum.controllerChannel());
         this.tiering = context.values().booleanValue(TieringConfigs.ENABLE)
                 ? TieringSetup.add(context, partitions, quorum, topics)
                 : null;
-        this.shares = ShareGroupSetup.add(context, partitions, quorum, router, topics);
+        this.shares = new ShareGroupSetup(context, partitions, quorum, topics);
         groups.runtime().start(new ShareStateRequests(groups, shares.persister()));
-        ShareGroupHandlers.of(
-                        groups,
-                        shares.persister(),
-                        context.peers().brokers(),
-                        context.config().interBrokerListenerName())
-                .forEach(router::add);
-        RebalanceProtocols protocols = RebalanceProtocols.of(context.values());
-        StreamsGroupHandlers.of(groups, topics, context.clock())
-                .forEach(handler -> router.add(protocols.guard(handler)));
         this.sessions = new FetchSessions(
                 context.values().intValue(BrokerConfigs.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS), context.random());
         addHandlers(certificates);
@@ -224,80 +180,17 @@ final class BrokerRole {
                         VerificationSettings::of),
                 context.loop(),
                 context.clock());
-        router.add(new ProduceHandler(partitions, verification, context.loop()))
-                .add(new FetchHandler(
-                        partitions,
-                        sessions,
-                        ReadReplicas.of(context.values(), partitions::image, context.clock()),
-                        context.clock(),
-                        context.values().intValue(BrokerConfigs.FETCH_MAX_BYTES)))
-                .add(new ListOffsetsHandler(partitions))
-                .add(new OffsetForLeaderEpochHandler(partitions))
-                .add(new DeleteRecordsHandler(partitions))
-                .add(new DescribeProducersHandler(partitions))
-                .add(new TxnOffsetCommitHandler(groups, partitions, verification))
-                .add(new WriteTxnMarkersHandler(
-                        partitions,
-                        GroupMarkers.to(groups),
-                        context.clock(),
-                        context.values().intValue(BrokerConfigs.REQUEST_TIMEOUT_MS)))
-                .add(new AlterReplicaLogDirsHandler(partitions))
-                .add(new DescribeLogDirsHandler(
-                        partitions, context.directories().logDirectories()));
-        addMetadataHandlers(certificates);
-    }
-
-    private void addMetadataHandlers(CertificateCheck certificates) {
-        int nodeId = context.config().nodeId();
-        String clusterId = context.quorum().clusterId();
-        MetadataSource metadata = quorum.metadata();
-        List<CoordinatorKind> coordinators = List.of(
-                CoordinatorKind.ofGroups(groups),
-                CoordinatorKind.ofTransactions(transactions.transactions()),
-                CoordinatorKind.ofShareGroups(shares.coordinators(), ShareKey::isCoordinatorKey));
-        Purgatory<String> newTopics = new Purgatory<>(context.loop());
-        metadata.addListener(
-                (delta, image) -> coordinators.forEach(coordinator -> newTopics.onEvent(coordinator.topic())));
-        TokenAccess tokens = new TokenAccess(context.config()::securityProtocol);
-        ForwardedApis.handlers(quorum.controllerChannel()).forEach(handler -> router.add(tokens.guard(handler)));
-        NodeLoggers loggers = new NodeLoggers(nodeId, context.host().logLevels());
-        router.add(new LoggerConfigsHandler(
-                loggers,
-                new CertificateGuard(
-                        nodeId,
-                        ForwardedApis.alterConfigs(quorum.controllerChannel()),
-                        certificates,
-                        metadata::image)));
-        router.add(new ApiVersionsHandler(
-                        nodeId,
-                        clusterId,
-                        router::handlers,
-                        metadata::image,
-                        ControllerFeatures.supported(context.values()),
-                        quorum::kraftVersion))
-                .add(new MetadataHandler(clusterId, metadata, topics, context.random()))
-                .add(new FindCoordinatorHandler(coordinators, metadata::image, topics, newTopics))
-                .add(DescribeClusterHandler.ofBrokers(clusterId, metadata::image, context.random()))
-                .add(new DescribeConfigsHandler(
-                        nodeId, new EffectiveConfigs(nodeId, context.values()), metadata::image, loggers))
-                .add(new ListConfigResourcesHandler(metadata::image))
-                .add(new DescribeTopicPartitionsHandler(metadata, context.values()))
-                .add(new DescribeClientQuotasHandler(metadata::image))
-                .add(new DescribeAclsHandler(metadata::image, AccessControl.isEnabled(context.values())))
-                .add(new DescribeUserScramCredentialsHandler(metadata::image))
-                .add(tokens.guard(new DescribeDelegationTokenHandler(metadata::image, context.values())));
-        LoginHandlers.all().forEach(router::add);
-        addTelemetryHandlers();
-    }
-
-    private void addTelemetryHandlers() {
-        ClientTelemetry telemetry = new ClientTelemetry(context.values().intValue(BrokerConfigs.TELEMETRY_MAX_BYTES));
-        router.add(new GetTelemetrySubscriptionsHandler(telemetry, this::image, context.clock(), context.random()))
-                .add(new PushTelemetryHandler(
-                        telemetry,
-                        this::image,
-                        context.clock(),
-                        context.environment().telemetryReceiver(context.config().nodeId())));
+        // Only this handler serves other versions than those of the specs.
+        router.add(new ProduceHandler(partitions, verification, context.loop()));
+        RecordHandlers ofRecords = new RecordHandlers(context, partitions, sessions, verification, groups);
+        MetadataHandlers ofMetadata = new MetadataHandlers(context, quorum, router, topics, certificates);
+        CoordinatorHandlers ofCoordinators =
+                new CoordinatorHandlers(context, metadata(), topics, groups, transactions, shares);
+        router.addOthers(ListenerType.BROKER, api -> Optional.<ApiHandler<?>>ofNullable(ofRecords.of(api))
+                .or(() -> Optional.ofNullable(ofMetadata.of(api)))
+                .or(() -> Optional.ofNullable(ofCoordinators.of(api)))
+                .map(new TokenAccess(context.config()::securityProtocol)::guard)
+                .orElseThrow(() -> new IllegalStateException("No handler serves " + api)));
     }
 
     /**

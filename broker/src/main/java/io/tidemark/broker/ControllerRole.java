@@ -1,5 +1,6 @@
 package io.tidemark.broker;
 
+import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.RequestRouter;
 import io.tidemark.broker.api.access.AccessControl;
 import io.tidemark.broker.api.metadata.ApiVersionsHandler;
@@ -16,10 +17,14 @@ import io.tidemark.broker.api.security.LoginHandlers;
 import io.tidemark.broker.api.security.TokenAccess;
 import io.tidemark.broker.controller.ControllerFeatures;
 import io.tidemark.broker.controller.EffectiveConfigs;
+import io.tidemark.broker.protocol.ApiKey;
+import io.tidemark.broker.protocol.ListenerType;
 import io.tidemark.broker.quorum.QuorumController;
 import io.tidemark.broker.types.Endpoint;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The controller role of a node: its member of the metadata quorum and the request handlers of its listeners. */
 final class ControllerRole {
@@ -38,32 +43,40 @@ final class ControllerRole {
                 endpoints,
                 context.plugins().policies(),
                 context.random());
-        addHandlers(context);
-    }
-
-    private void addHandlers(NodeContext context) {
-        int nodeId = context.config().nodeId();
-        String clusterId = context.quorum().clusterId();
         TokenAccess tokens = new TokenAccess(context.config()::securityProtocol);
         MutationControl mutations = new MutationControl(context.values(), context.clock(), quorum::image);
+        router.addOthers(
+                ListenerType.CONTROLLER,
+                api -> tokens.guard(Objects.requireNonNull(handler(api, context, mutations), api.name())));
+    }
+
+    private @Nullable ApiHandler<?> handler(ApiKey api, NodeContext context, MutationControl mutations) {
+        int nodeId = context.config().nodeId();
+        String clusterId = context.quorum().clusterId();
         NodeLoggers loggers = new NodeLoggers(nodeId, context.host().logLevels());
-        ControllerApis.handlers(quorum, context.clock(), mutations, new HostNameLookup(context.loop()), loggers)
-                .forEach(handler -> router.add(tokens.guard(handler)));
-        router.add(new EnvelopeHandler(router))
-                .add(new ApiVersionsHandler(
+        return switch (api) {
+            case ENVELOPE -> new EnvelopeHandler(router);
+            case API_VERSIONS ->
+                new ApiVersionsHandler(
                         nodeId,
                         clusterId,
                         router::handlers,
                         quorum::image,
                         ControllerFeatures.supported(context.values()),
-                        quorum::kraftVersion))
-                .add(DescribeClusterHandler.ofControllers(clusterId, quorum::image, quorum::leaderId, context.random()))
-                .add(new DescribeConfigsHandler(
-                        nodeId, new EffectiveConfigs(nodeId, context.values()), quorum::image, loggers))
-                .add(new DescribeAclsHandler(quorum::image, AccessControl.isEnabled(context.values())))
-                .add(new DescribeUserScramCredentialsHandler(quorum::image))
-                .add(tokens.guard(new DescribeDelegationTokenHandler(quorum::image, context.values())));
-        LoginHandlers.all().forEach(router::add);
+                        quorum::kraftVersion);
+            case DESCRIBE_CLUSTER ->
+                DescribeClusterHandler.ofControllers(clusterId, quorum::image, quorum::leaderId, context.random());
+            case DESCRIBE_CONFIGS ->
+                new DescribeConfigsHandler(
+                        nodeId, new EffectiveConfigs(nodeId, context.values()), quorum::image, loggers);
+            case DESCRIBE_ACLS -> new DescribeAclsHandler(quorum::image, AccessControl.isEnabled(context.values()));
+            case DESCRIBE_USER_SCRAM_CREDENTIALS -> new DescribeUserScramCredentialsHandler(quorum::image);
+            case DESCRIBE_DELEGATION_TOKEN -> new DescribeDelegationTokenHandler(quorum::image, context.values());
+            case SASL_HANDSHAKE, SASL_AUTHENTICATE -> LoginHandlers.of(api);
+            default ->
+                ControllerApis.handler(
+                        api, quorum, context.clock(), mutations, new HostNameLookup(context.loop()), loggers);
+        };
     }
 
     void start() {

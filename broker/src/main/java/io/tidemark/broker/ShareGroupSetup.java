@@ -1,6 +1,5 @@
 package io.tidemark.broker;
 
-import io.tidemark.broker.api.RequestRouter;
 import io.tidemark.broker.api.coordinator.CoordinatorAccess;
 import io.tidemark.broker.api.metadata.TopicAutoCreation;
 import io.tidemark.broker.api.share.ShareHandlers;
@@ -17,31 +16,24 @@ import io.tidemark.broker.share.state.ShareCoordinatorSettings;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.broker.types.ShareDeliveries;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the parts of a broker that serve the members of share groups, and its share coordinator (KIP-932). */
 final class ShareGroupSetup {
     private final CoordinatorAccess<ShareCoordinator> coordinators;
     private final SharePersister persister;
-    private final DeadLetterQueues deadLetterQueues;
-    private final ShareHandlers members;
+    private final NodeContext context;
+    private final HostedPartitions partitions;
+    private final BrokerQuorum quorum;
+    private final TopicAutoCreation topics;
+    private @Nullable DeadLetterQueues deadLetterQueues;
+    private @Nullable ShareHandlers members;
 
-    private ShareGroupSetup(
-            CoordinatorAccess<ShareCoordinator> coordinators,
-            SharePersister persister,
-            DeadLetterQueues deadLetterQueues,
-            ShareHandlers members) {
-        this.coordinators = coordinators;
-        this.persister = persister;
-        this.deadLetterQueues = deadLetterQueues;
-        this.members = members;
-    }
-
-    static ShareGroupSetup add(
-            NodeContext context,
-            HostedPartitions partitions,
-            BrokerQuorum quorum,
-            RequestRouter router,
-            TopicAutoCreation topics) {
+    ShareGroupSetup(NodeContext context, HostedPartitions partitions, BrokerQuorum quorum, TopicAutoCreation topics) {
+        this.context = context;
+        this.partitions = partitions;
+        this.quorum = quorum;
+        this.topics = topics;
         ConfigValues values = context.values();
         CoordinatorSetup setup = new CoordinatorSetup(
                 InternalTopics.SHARE_GROUP_STATE,
@@ -50,7 +42,7 @@ final class ShareGroupSetup {
                 values.intValue("share.coordinator.write.timeout.ms"),
                 values.intValue("share.coordinator.load.buffer.size"));
         ShareCoordinatorSettings settings = ShareCoordinatorSettings.of(values);
-        CoordinatorAccess<ShareCoordinator> coordinators =
+        this.coordinators =
                 setup.create(context, partitions, quorum.metadata(), partition -> new ShareCoordinator(settings));
         coordinators.runtime().start();
         new ShareStatePruning(
@@ -59,14 +51,22 @@ final class ShareGroupSetup {
                         context.loop(),
                         values.intValue("share.coordinator.state.topic.prune.interval.ms"))
                 .start();
-        SharePersister persister = new SharePersister(
+        this.persister = new SharePersister(
                 quorum.metadata()::image,
                 context.peers().brokers(),
                 context.loop(),
                 context.config().interBrokerListenerName(),
                 values.intValue("share.coordinator.write.timeout.ms"),
                 () -> topics.create(List.of(InternalTopics.SHARE_GROUP_STATE)));
-        DeadLetterQueues deadLetterQueues = new DeadLetterQueues(
+    }
+
+    /** Returns what serves the members of share groups, which the first call creates. */
+    ShareHandlers members() {
+        if (members != null) {
+            return members;
+        }
+        ConfigValues values = context.values();
+        deadLetterQueues = new DeadLetterQueues(
                 quorum.metadata()::image,
                 new EffectiveConfigs(context.config().nodeId(), values),
                 topics::createDeadLetterQueue,
@@ -74,12 +74,9 @@ final class ShareGroupSetup {
                 context.config().interBrokerListenerName(),
                 context.loop(),
                 context.clock());
-        ShareHandlers members =
-                new ShareHandlers(partitions, persister, deadLetterQueues, values, context.loop(), context.clock());
+        members = new ShareHandlers(partitions, persister, deadLetterQueues, values, context.loop(), context.clock());
         quorum.metadata().addListener(members);
-        ShareHandlers.ofCoordinator(coordinators).forEach(router::add);
-        members.ofMembers().forEach(router::add);
-        return new ShareGroupSetup(coordinators, persister, deadLetterQueues, members);
+        return members;
     }
 
     CoordinatorAccess<ShareCoordinator> coordinators() {
@@ -91,12 +88,16 @@ final class ShareGroupSetup {
     }
 
     List<ShareDeliveries> deliveries(String groupId, boolean endLocks) {
-        return members.deliveries(groupId, endLocks);
+        return members == null ? List.of() : members.deliveries(groupId, endLocks);
     }
 
     void close() {
-        members.close();
+        if (members != null) {
+            members.close();
+        }
         persister.close();
-        deadLetterQueues.close();
+        if (deadLetterQueues != null) {
+            deadLetterQueues.close();
+        }
     }
 }

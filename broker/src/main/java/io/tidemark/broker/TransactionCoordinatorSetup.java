@@ -1,6 +1,6 @@
 package io.tidemark.broker;
 
-import io.tidemark.broker.api.RequestRouter;
+import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.coordinator.CoordinatorAccess;
 import io.tidemark.broker.api.transaction.ControllerProducerIds;
 import io.tidemark.broker.api.transaction.ProducerDecisions;
@@ -11,6 +11,7 @@ import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.ConfigValues;
 import io.tidemark.broker.coordinator.runtime.ProducerIds;
 import io.tidemark.broker.group.GroupCoordinator;
+import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.transaction.TransactionRecordTypes;
 import io.tidemark.broker.quorum.BrokerQuorum;
 import io.tidemark.broker.replication.HostedPartitions;
@@ -19,38 +20,31 @@ import io.tidemark.broker.transaction.TransactionSettings;
 import io.tidemark.broker.transaction.TransactionVersion;
 import io.tidemark.broker.transaction.markers.MarkerSender;
 import io.tidemark.broker.types.InternalTopics;
+import org.jspecify.annotations.Nullable;
 
 /** Creates a broker's transaction coordinator, with its marker sender and its source of producer ids. */
 final class TransactionCoordinatorSetup {
     private final CoordinatorAccess<TransactionCoordinator> transactions;
     private final MarkerSender markers;
+    private final TransactionSettings settings;
+    private final ProducerDecisions decisions;
 
-    private TransactionCoordinatorSetup(CoordinatorAccess<TransactionCoordinator> transactions, MarkerSender markers) {
-        this.transactions = transactions;
-        this.markers = markers;
-    }
-
-    static TransactionCoordinatorSetup add(
-            NodeContext context,
-            HostedPartitions partitions,
-            BrokerQuorum quorum,
-            RequestRouter router,
-            CoordinatorAccess<GroupCoordinator> groups) {
+    TransactionCoordinatorSetup(NodeContext context, HostedPartitions partitions, BrokerQuorum quorum) {
         ConfigValues values = context.values();
-        TransactionSettings settings = TransactionSettings.of(values);
+        this.settings = TransactionSettings.of(values);
         CoordinatorSetup setup = new CoordinatorSetup(
                 InternalTopics.TRANSACTION_STATE,
                 TransactionRecordTypes.INSTANCE,
                 values.intValue(BrokerConfigs.TRANSACTION_STATE_LOG_NUM_PARTITIONS),
                 values.longValue(BrokerConfigs.REQUEST_TIMEOUT_MS),
                 values.intValue(BrokerConfigs.TRANSACTION_STATE_LOG_LOAD_BUFFER_SIZE));
-        CoordinatorAccess<TransactionCoordinator> transactions = setup.create(
+        this.transactions = setup.create(
                 context,
                 partitions,
                 quorum.metadata(),
                 partition -> new TransactionCoordinator(settings, () -> finalizedVersion(quorum)));
-        ProducerDecisions decisions = new ProducerDecisions(transactions, producerIds(context, quorum));
-        MarkerSender markers = new MarkerSender(
+        this.decisions = new ProducerDecisions(transactions, producerIds(context, quorum));
+        this.markers = new MarkerSender(
                 context.peers().brokers(),
                 context.loop(),
                 context.config().interBrokerListenerName(),
@@ -58,9 +52,12 @@ final class TransactionCoordinatorSetup {
                 new TransactionCompletion(transactions));
         quorum.metadata().addListener(markers);
         transactions.runtime().start(new TransactionEffects(decisions, markers));
-        TransactionHandlers.of(transactions, decisions, settings, markers, groups)
-                .forEach(router::add);
-        return new TransactionCoordinatorSetup(transactions, markers);
+    }
+
+    /** Returns a new handler, or null for another API. */
+    @Nullable
+    ApiHandler<?> handler(ApiKey api, CoordinatorAccess<GroupCoordinator> groups) {
+        return TransactionHandlers.of(api, transactions, decisions, settings, markers, groups);
     }
 
     private static TransactionVersion finalizedVersion(BrokerQuorum quorum) {

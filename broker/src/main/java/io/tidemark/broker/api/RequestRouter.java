@@ -9,6 +9,7 @@ import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.InvalidMessageException;
+import io.tidemark.broker.protocol.ListenerType;
 import io.tidemark.broker.protocol.MessageReader;
 import io.tidemark.broker.protocol.RequestFrames;
 import io.tidemark.broker.protocol.message.FetchRequest;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +81,19 @@ public final class RequestRouter implements FrameHandler {
             throw new IllegalArgumentException("Two handlers serve " + handler.apiKey());
         }
         return this;
+    }
+
+    /**
+     * Serves each API that Kafka's specs give to this kind of listener and that has no handler yet, in its stable versions.
+     *
+     * @param factory creates a handler when its first request arrives
+     */
+    public void addOthers(ListenerType listener, Function<ApiKey, ApiHandler<?>> factory) {
+        for (ApiKey api : ApiKey.values()) {
+            if (api.isServedBy(listener) && api.minVersion() <= api.maxStableVersion() && !handlers.containsKey(api)) {
+                add(new LazyHandler<>(api, factory));
+            }
+        }
     }
 
     /** Returns a view of the handlers, in the order of their API keys. */

@@ -20,6 +20,7 @@ import io.tidemark.broker.log.LogFlushes;
 import io.tidemark.broker.log.directory.MetaProperties;
 import io.tidemark.broker.metrics.RequestMetrics;
 import io.tidemark.broker.protocol.ApiMessage;
+import io.tidemark.broker.protocol.ListenerType;
 import io.tidemark.broker.time.Loop;
 import io.tidemark.broker.time.Stalls;
 import io.tidemark.broker.time.SystemClock;
@@ -181,14 +182,17 @@ final class QuorumHarness implements AutoCloseable {
                 Policies.NONE,
                 new SplittableRandom(++lives * 7919L + id));
         RequestRouter router = new RequestRouter(RequestGate.OPEN, loop, time, new RequestMetrics());
-        ControllerApis.handlers(
+        MutationControl mutations = new MutationControl(settings(id).values(), time, node::image);
+        router.add(new EnvelopeHandler(router));
+        router.addOthers(
+                ListenerType.CONTROLLER,
+                api -> ControllerApis.handler(
+                        api,
                         node,
                         time,
-                        new MutationControl(settings(id).values(), time, node::image),
+                        mutations,
                         (names, onFound) -> onFound.accept(Map.of()),
-                        new NodeLoggers(id, new LogLevels()))
-                .forEach(router::add);
-        router.add(new EnvelopeHandler(router));
+                        new NodeLoggers(id, new LogLevels())));
         controlling.put(id, new Controlling(node, router, loop, directory));
         node.start();
         return node;

@@ -3,7 +3,8 @@ package io.tidemark.broker.api.group;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.coordinator.CoordinatorAccess;
 import io.tidemark.broker.group.GroupCoordinator;
-import java.util.List;
+import io.tidemark.broker.protocol.ApiKey;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the handlers of the group APIs. */
 public final class GroupHandlers {
@@ -11,18 +12,23 @@ public final class GroupHandlers {
 
     private GroupHandlers() {}
 
-    public static List<ApiHandler<?>> of(CoordinatorAccess<GroupCoordinator> groups) {
-        return List.of(
-                new JoinGroupHandler(groups),
-                new SyncGroupHandler(groups),
-                new HeartbeatHandler(groups),
-                new LeaveGroupHandler(groups),
-                new FeatureGuard<>(FEATURE, groups::image, new ConsumerGroupHeartbeatHandler(groups)),
-                new FeatureGuard<>(FEATURE, groups::image, new ConsumerGroupDescribeHandler(groups)),
-                new OffsetCommitHandler(groups),
-                new OffsetFetchHandler(groups),
-                new DescribeGroupsHandler(groups),
-                new ListGroupsHandler(groups),
-                new OffsetDeleteHandler(groups));
+    /** Returns a new handler, or null for another API. */
+    public static @Nullable ApiHandler<?> of(ApiKey api, CoordinatorAccess<GroupCoordinator> groups) {
+        return switch (api) {
+            case JOIN_GROUP -> new JoinGroupHandler(groups);
+            case SYNC_GROUP -> new SyncGroupHandler(groups);
+            case HEARTBEAT -> new HeartbeatHandler(groups);
+            case LEAVE_GROUP -> new LeaveGroupHandler(groups);
+            case CONSUMER_GROUP_HEARTBEAT ->
+                new FeatureGuard<>(FEATURE, groups::image, new ConsumerGroupHeartbeatHandler(groups));
+            case CONSUMER_GROUP_DESCRIBE ->
+                new FeatureGuard<>(FEATURE, groups::image, new ConsumerGroupDescribeHandler(groups));
+            case OFFSET_COMMIT -> new OffsetCommitHandler(groups);
+            case OFFSET_FETCH -> new OffsetFetchHandler(groups);
+            case DESCRIBE_GROUPS -> new DescribeGroupsHandler(groups);
+            case LIST_GROUPS -> new ListGroupsHandler(groups);
+            case OFFSET_DELETE -> new OffsetDeleteHandler(groups);
+            default -> null;
+        };
     }
 }

@@ -62,8 +62,8 @@ import io.tidemark.broker.quorum.QuorumController;
 import io.tidemark.broker.quota.MutationQuota;
 import io.tidemark.broker.quota.MutationUsage;
 import io.tidemark.broker.time.Clock;
-import java.util.List;
 import java.util.function.ObjIntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the handlers for requests on a controller's listener that change the metadata or belong to the Raft quorum.
@@ -117,71 +117,83 @@ public final class ControllerApis {
     }
 
     /**
-     * Returns one handler for each API. A controller also serves ApiVersions, DescribeCluster and DescribeConfigs,
-     * whose handlers are not in this list.
+     * Returns a new handler, or null for another API, such as those that only describe the cluster.
      *
      * @param clock the time by which delegation tokens expire
      * @param mutations the quotas for changes of topics
      * @param hosts finds the addresses of hosts that get a quota
      * @param loggers the loggers of this node
      */
-    public static List<ApiHandler<?>> handlers(
-            QuorumController node, Clock clock, MutationControl mutations, HostNames hosts, NodeLoggers loggers) {
-        return List.of(
-                new MetadataFetchHandler(node),
-                new FetchSnapshotHandler(node),
-                new DescribeQuorumHandler(node),
-                new VoteHandler(node),
-                new BeginQuorumEpochHandler(node),
-                new EndQuorumEpochHandler(node),
-                new AddRaftVoterHandler(node),
-                new RemoveRaftVoterHandler(node),
-                new UpdateRaftVoterHandler(node),
+    public static @Nullable ApiHandler<?> handler(
+            ApiKey api,
+            QuorumController node,
+            Clock clock,
+            MutationControl mutations,
+            HostNames hosts,
+            NodeLoggers loggers) {
+        return switch (api) {
+            case FETCH -> new MetadataFetchHandler(node);
+            case FETCH_SNAPSHOT -> new FetchSnapshotHandler(node);
+            case DESCRIBE_QUORUM -> new DescribeQuorumHandler(node);
+            case VOTE -> new VoteHandler(node);
+            case BEGIN_QUORUM_EPOCH -> new BeginQuorumEpochHandler(node);
+            case END_QUORUM_EPOCH -> new EndQuorumEpochHandler(node);
+            case ADD_RAFT_VOTER -> new AddRaftVoterHandler(node);
+            case REMOVE_RAFT_VOTER -> new RemoveRaftVoterHandler(node);
+            case UPDATE_RAFT_VOTER -> new UpdateRaftVoterHandler(node);
+            case CONTROLLER_REGISTRATION ->
                 new ControllerCommandHandler<ControllerRegistrationRequest, ControllerRegistrationResponse>(
-                        ApiKey.CONTROLLER_REGISTRATION,
+                        api,
                         node,
                         (controller, request, call) -> controller.registerController(request),
-                        (request, error) -> new ControllerRegistrationResponse().setErrorCode(error.code())),
+                        (request, error) -> new ControllerRegistrationResponse().setErrorCode(error.code()));
+            case BROKER_REGISTRATION ->
                 new ControllerCommandHandler<BrokerRegistrationRequest, BrokerRegistrationResponse>(
-                        ApiKey.BROKER_REGISTRATION,
+                        api,
                         node,
                         (controller, request, call) -> controller.registerBroker(request, call.nowMs()),
-                        (request, error) -> new BrokerRegistrationResponse().setErrorCode(error.code())),
+                        (request, error) -> new BrokerRegistrationResponse().setErrorCode(error.code()));
+            case BROKER_HEARTBEAT ->
                 new ControllerCommandHandler<BrokerHeartbeatRequest, BrokerHeartbeatResponse>(
-                        ApiKey.BROKER_HEARTBEAT,
+                        api,
                         node,
                         (controller, request, call) -> controller.heartbeat(request, call.nowMs()),
-                        (request, error) -> new BrokerHeartbeatResponse().setErrorCode(error.code())),
+                        (request, error) -> new BrokerHeartbeatResponse().setErrorCode(error.code()));
+            case ALTER_PARTITION ->
                 new ControllerCommandHandler<AlterPartitionRequest, AlterPartitionResponse>(
-                        ApiKey.ALTER_PARTITION,
+                        api,
                         node,
                         (controller, request, call) -> controller.alterPartition(request),
-                        (request, error) -> new AlterPartitionResponse().setErrorCode(error.code())),
+                        (request, error) -> new AlterPartitionResponse().setErrorCode(error.code()));
+            case ASSIGN_REPLICAS_TO_DIRS ->
                 new ControllerCommandHandler<AssignReplicasToDirsRequest, AssignReplicasToDirsResponse>(
-                        ApiKey.ASSIGN_REPLICAS_TO_DIRS,
+                        api,
                         node,
                         (controller, request, call) -> controller.assignReplicas(request),
-                        (request, error) -> new AssignReplicasToDirsResponse().setErrorCode(error.code())),
+                        (request, error) -> new AssignReplicasToDirsResponse().setErrorCode(error.code()));
+            case ALLOCATE_PRODUCER_IDS ->
                 new ControllerCommandHandler<AllocateProducerIdsRequest, AllocateProducerIdsResponse>(
-                        ApiKey.ALLOCATE_PRODUCER_IDS,
+                        api,
                         node,
                         (controller, request, call) -> controller.allocateProducerIds(request),
-                        (request, error) -> new AllocateProducerIdsResponse().setErrorCode(error.code())),
+                        (request, error) -> new AllocateProducerIdsResponse().setErrorCode(error.code()));
+            case CREATE_TOPICS ->
                 new TimeLimitHandler<>(
                         CreateTopicsRequest::timeoutMs,
                         new ControllerCommandHandler<CreateTopicsRequest, CreateTopicsResponse>(
-                                ApiKey.CREATE_TOPICS,
+                                api,
                                 node,
                                 limited(
                                         mutations,
                                         6,
                                         Controller::createTopics,
                                         CreateTopicsResponse::setThrottleTimeMs),
-                                ErrorResponses::createTopics)),
+                                ErrorResponses::createTopics));
+            case DELETE_TOPICS ->
                 new TimeLimitHandler<>(
                         DeleteTopicsRequest::timeoutMs,
                         new ControllerCommandHandler<DeleteTopicsRequest, DeleteTopicsResponse>(
-                                ApiKey.DELETE_TOPICS,
+                                api,
                                 node,
                                 limited(
                                         mutations,
@@ -189,101 +201,118 @@ public final class ControllerApis {
                                         Controller::deleteTopics,
                                         DeleteTopicsResponse::setThrottleTimeMs),
                                 ErrorResponses::deleteTopics,
-                                ControllerApis::withKnownErrors)),
+                                ControllerApis::withKnownErrors));
+            case CREATE_PARTITIONS ->
                 new TimeLimitHandler<>(
                         CreatePartitionsRequest::timeoutMs,
                         new ControllerCommandHandler<CreatePartitionsRequest, CreatePartitionsResponse>(
-                                ApiKey.CREATE_PARTITIONS,
+                                api,
                                 node,
                                 limited(
                                         mutations,
                                         3,
                                         Controller::createPartitions,
                                         CreatePartitionsResponse::setThrottleTimeMs),
-                                ErrorResponses::createPartitions)),
+                                ErrorResponses::createPartitions));
+            case ELECT_LEADERS ->
                 new TimeLimitHandler<>(
                         ElectLeadersRequest::timeoutMs,
                         new ControllerCommandHandler<ElectLeadersRequest, ElectLeadersResponse>(
-                                ApiKey.ELECT_LEADERS,
+                                api,
                                 node,
                                 (controller, request, call) -> controller.electLeaders(request),
-                                ErrorResponses::electLeaders)),
+                                ErrorResponses::electLeaders));
+            case ALTER_PARTITION_REASSIGNMENTS ->
                 new TimeLimitHandler<>(
                         AlterPartitionReassignmentsRequest::timeoutMs,
                         new ControllerCommandHandler<
                                 AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse>(
-                                ApiKey.ALTER_PARTITION_REASSIGNMENTS,
+                                api,
                                 node,
                                 (controller, request, call) -> controller.reassignPartitions(request),
-                                ErrorResponses::reassignPartitions)),
+                                ErrorResponses::reassignPartitions));
+            case LIST_PARTITION_REASSIGNMENTS ->
                 new ControllerCommandHandler<ListPartitionReassignmentsRequest, ListPartitionReassignmentsResponse>(
-                        ApiKey.LIST_PARTITION_REASSIGNMENTS,
+                        api,
                         node,
                         (controller, request, call) -> controller.listReassignments(request),
-                        ErrorResponses::listReassignments),
+                        ErrorResponses::listReassignments);
+            case UNREGISTER_BROKER ->
                 new ControllerCommandHandler<UnregisterBrokerRequest, UnregisterBrokerResponse>(
-                        ApiKey.UNREGISTER_BROKER,
+                        api,
                         node,
                         (controller, request, call) -> controller.unregisterBroker(request),
-                        ErrorResponses::unregisterBroker),
+                        ErrorResponses::unregisterBroker);
+            case UNREGISTER_CONTROLLER ->
                 new ControllerCommandHandler<UnregisterControllerRequest, UnregisterControllerResponse>(
-                        ApiKey.UNREGISTER_CONTROLLER,
+                        api,
                         node,
                         (controller, request, call) -> controller.unregisterController(request),
-                        ErrorResponses::unregisterController),
+                        ErrorResponses::unregisterController);
+            case INCREMENTAL_ALTER_CONFIGS ->
                 new LoggerConfigsHandler(
                         loggers,
                         new ControllerCommandHandler<IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse>(
-                                ApiKey.INCREMENTAL_ALTER_CONFIGS,
+                                api,
                                 node,
                                 (controller, request, call) -> controller.alterConfigs(request),
-                                ErrorResponses::alterConfigs)),
+                                ErrorResponses::alterConfigs));
+            case ALTER_CLIENT_QUOTAS ->
                 new HostNameGuard(
                         new ControllerCommandHandler<AlterClientQuotasRequest, AlterClientQuotasResponse>(
-                                ApiKey.ALTER_CLIENT_QUOTAS,
+                                api,
                                 node,
                                 (controller, request, call) -> controller.alterClientQuotas(request),
                                 ErrorResponses::alterClientQuotas),
-                        hosts),
+                        hosts);
+            case CREATE_ACLS ->
                 new ControllerCommandHandler<CreateAclsRequest, CreateAclsResponse>(
-                        ApiKey.CREATE_ACLS,
+                        api,
                         node,
                         (controller, request, call) -> controller.createAcls(request),
-                        ErrorResponses::createAcls),
+                        ErrorResponses::createAcls);
+            case DELETE_ACLS ->
                 new ControllerCommandHandler<DeleteAclsRequest, DeleteAclsResponse>(
-                        ApiKey.DELETE_ACLS,
+                        api,
                         node,
                         (controller, request, call) -> controller.deleteAcls(request),
-                        ErrorResponses::deleteAcls),
+                        ErrorResponses::deleteAcls);
+            case ALTER_USER_SCRAM_CREDENTIALS ->
                 new ControllerCommandHandler<AlterUserScramCredentialsRequest, AlterUserScramCredentialsResponse>(
-                        ApiKey.ALTER_USER_SCRAM_CREDENTIALS,
+                        api,
                         node,
                         (controller, request, call) -> controller.alterScramCredentials(request),
-                        ErrorResponses::alterScramCredentials),
+                        ErrorResponses::alterScramCredentials);
+            case CREATE_DELEGATION_TOKEN ->
                 new ControllerCommandHandler<CreateDelegationTokenRequest, CreateDelegationTokenResponse>(
-                        ApiKey.CREATE_DELEGATION_TOKEN,
+                        api,
                         node,
                         (controller, request, call) ->
                                 controller.createToken(request, call.context().principal(), clock.wallTimeMs()),
                         ErrorResponses::createToken,
-                        ControllerApis::withKnownFields),
+                        ControllerApis::withKnownFields);
+            case RENEW_DELEGATION_TOKEN ->
                 new ControllerCommandHandler<RenewDelegationTokenRequest, RenewDelegationTokenResponse>(
-                        ApiKey.RENEW_DELEGATION_TOKEN,
+                        api,
                         node,
                         (controller, request, call) ->
                                 controller.renewToken(request, call.context().principal(), clock.wallTimeMs()),
-                        ErrorResponses::renewToken),
+                        ErrorResponses::renewToken);
+            case EXPIRE_DELEGATION_TOKEN ->
                 new ControllerCommandHandler<ExpireDelegationTokenRequest, ExpireDelegationTokenResponse>(
-                        ApiKey.EXPIRE_DELEGATION_TOKEN,
+                        api,
                         node,
                         (controller, request, call) ->
                                 controller.expireToken(request, call.context().principal(), clock.wallTimeMs()),
-                        ErrorResponses::expireToken),
-                new UpdateFeaturesHandler(node),
+                        ErrorResponses::expireToken);
+            case UPDATE_FEATURES -> new UpdateFeaturesHandler(node);
+            case ALTER_CONFIGS ->
                 new ControllerCommandHandler<AlterConfigsRequest, AlterConfigsResponse>(
-                        ApiKey.ALTER_CONFIGS,
+                        api,
                         node,
                         (controller, request, call) -> controller.replaceConfigs(request),
-                        ErrorResponses::replaceConfigs));
+                        ErrorResponses::replaceConfigs);
+            default -> null;
+        };
     }
 }

@@ -28,7 +28,7 @@ import io.tidemark.broker.protocol.message.UnregisterBrokerRequest;
 import io.tidemark.broker.protocol.message.UnregisterControllerRequest;
 import io.tidemark.broker.protocol.message.UpdateFeaturesRequest;
 import io.tidemark.broker.quorum.ControllerChannel;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the handlers for requests on a broker's listener that are forwarded to the controller. */
 public final class ForwardedApis {
@@ -46,99 +46,96 @@ public final class ForwardedApis {
                 ApiKey.INCREMENTAL_ALTER_CONFIGS, channel, request -> DEFAULT_TIMEOUT_MS, ErrorResponses::alterConfigs);
     }
 
-    /** Returns one handler for each other API. */
-    public static List<ApiHandler<?>> handlers(ControllerChannel channel) {
-        return List.of(
+    /** Returns a new handler of any other forwarded API, else null. */
+    public static @Nullable ApiHandler<?> handler(ApiKey api, ControllerChannel channel) {
+        return switch (api) {
+            case CREATE_TOPICS ->
                 new ForwardingHandler<CreateTopicsRequest>(
-                        ApiKey.CREATE_TOPICS,
+                        api,
                         channel,
                         request -> Math.max(request.timeoutMs(), LEAST_TIMEOUT_MS),
-                        ErrorResponses::createTopics),
+                        ErrorResponses::createTopics);
+            case DELETE_TOPICS ->
                 new ForwardingHandler<DeleteTopicsRequest>(
-                        ApiKey.DELETE_TOPICS,
+                        api,
                         channel,
                         request -> Math.max(request.timeoutMs(), LEAST_TIMEOUT_MS),
-                        ErrorResponses::deleteTopics),
+                        ErrorResponses::deleteTopics);
+            case CREATE_PARTITIONS ->
                 new ForwardingHandler<CreatePartitionsRequest>(
-                        ApiKey.CREATE_PARTITIONS,
+                        api,
                         channel,
                         request -> Math.max(request.timeoutMs(), LEAST_TIMEOUT_MS),
-                        ErrorResponses::createPartitions),
+                        ErrorResponses::createPartitions);
+            case ELECT_LEADERS ->
                 new ForwardingHandler<ElectLeadersRequest>(
-                        ApiKey.ELECT_LEADERS,
+                        api,
                         channel,
                         request -> Math.max(request.timeoutMs(), LEAST_TIMEOUT_MS),
-                        ErrorResponses::electLeaders),
+                        ErrorResponses::electLeaders);
+            case ALTER_PARTITION_REASSIGNMENTS ->
                 new ForwardingHandler<AlterPartitionReassignmentsRequest>(
-                        ApiKey.ALTER_PARTITION_REASSIGNMENTS,
+                        api,
                         channel,
                         request -> Math.max(request.timeoutMs(), LEAST_TIMEOUT_MS),
-                        ErrorResponses::reassignPartitions),
+                        ErrorResponses::reassignPartitions);
+            case LIST_PARTITION_REASSIGNMENTS ->
                 new ForwardingHandler<ListPartitionReassignmentsRequest>(
-                        ApiKey.LIST_PARTITION_REASSIGNMENTS,
+                        api,
                         channel,
                         request -> Math.max(request.timeoutMs(), LEAST_TIMEOUT_MS),
-                        ErrorResponses::listReassignments),
+                        ErrorResponses::listReassignments);
+            case UNREGISTER_BROKER ->
                 new ForwardingHandler<UnregisterBrokerRequest>(
-                        ApiKey.UNREGISTER_BROKER,
-                        channel,
-                        request -> DEFAULT_TIMEOUT_MS,
-                        ErrorResponses::unregisterBroker),
+                        api, channel, request -> DEFAULT_TIMEOUT_MS, ErrorResponses::unregisterBroker);
+            case UNREGISTER_CONTROLLER ->
                 new ForwardingHandler<UnregisterControllerRequest>(
-                        ApiKey.UNREGISTER_CONTROLLER,
-                        channel,
-                        request -> DEFAULT_TIMEOUT_MS,
-                        ErrorResponses::unregisterController),
+                        api, channel, request -> DEFAULT_TIMEOUT_MS, ErrorResponses::unregisterController);
+            case ALTER_CONFIGS ->
                 new ForwardingHandler<AlterConfigsRequest>(
-                        ApiKey.ALTER_CONFIGS, channel, request -> DEFAULT_TIMEOUT_MS, ErrorResponses::replaceConfigs),
+                        api, channel, request -> DEFAULT_TIMEOUT_MS, ErrorResponses::replaceConfigs);
+            case ALTER_CLIENT_QUOTAS ->
                 new ForwardingHandler<AlterClientQuotasRequest>(
-                        ApiKey.ALTER_CLIENT_QUOTAS,
-                        channel,
-                        request -> DEFAULT_TIMEOUT_MS,
-                        ErrorResponses::alterClientQuotas),
+                        api, channel, request -> DEFAULT_TIMEOUT_MS, ErrorResponses::alterClientQuotas);
+            case CREATE_ACLS ->
                 new ForwardingHandler<CreateAclsRequest>(
-                        ApiKey.CREATE_ACLS, channel, request -> DEFAULT_TIMEOUT_MS, ErrorResponses::createAcls),
+                        api, channel, request -> DEFAULT_TIMEOUT_MS, ErrorResponses::createAcls);
+            case DELETE_ACLS ->
                 new ForwardingHandler<DeleteAclsRequest>(
-                        ApiKey.DELETE_ACLS, channel, request -> DEFAULT_TIMEOUT_MS, ErrorResponses::deleteAcls),
+                        api, channel, request -> DEFAULT_TIMEOUT_MS, ErrorResponses::deleteAcls);
+            case ALTER_USER_SCRAM_CREDENTIALS ->
                 new ForwardingHandler<AlterUserScramCredentialsRequest>(
-                        ApiKey.ALTER_USER_SCRAM_CREDENTIALS,
-                        channel,
-                        request -> DEFAULT_TIMEOUT_MS,
-                        ErrorResponses::alterScramCredentials),
+                        api, channel, request -> DEFAULT_TIMEOUT_MS, ErrorResponses::alterScramCredentials);
+            case CREATE_DELEGATION_TOKEN ->
                 new ForwardingHandler<CreateDelegationTokenRequest>(
-                        ApiKey.CREATE_DELEGATION_TOKEN,
-                        channel,
-                        request -> DEFAULT_TIMEOUT_MS,
-                        ErrorResponses::createToken),
+                        api, channel, request -> DEFAULT_TIMEOUT_MS, ErrorResponses::createToken);
+            case RENEW_DELEGATION_TOKEN ->
                 new ForwardingHandler<RenewDelegationTokenRequest>(
-                        ApiKey.RENEW_DELEGATION_TOKEN,
-                        channel,
-                        request -> DEFAULT_TIMEOUT_MS,
-                        ErrorResponses::renewToken),
+                        api, channel, request -> DEFAULT_TIMEOUT_MS, ErrorResponses::renewToken);
+            case EXPIRE_DELEGATION_TOKEN ->
                 new ForwardingHandler<ExpireDelegationTokenRequest>(
-                        ApiKey.EXPIRE_DELEGATION_TOKEN,
-                        channel,
-                        request -> DEFAULT_TIMEOUT_MS,
-                        ErrorResponses::expireToken),
+                        api, channel, request -> DEFAULT_TIMEOUT_MS, ErrorResponses::expireToken);
+            case UPDATE_FEATURES ->
                 new ForwardingHandler<UpdateFeaturesRequest>(
-                        ApiKey.UPDATE_FEATURES,
+                        api,
                         channel,
                         request -> Math.max(request.timeoutMs(), LEAST_TIMEOUT_MS),
-                        ErrorResponses::updateFeatures),
+                        ErrorResponses::updateFeatures);
+            case ADD_RAFT_VOTER ->
                 new ForwardingHandler<AddRaftVoterRequest>(
-                        ApiKey.ADD_RAFT_VOTER,
+                        api,
                         channel,
                         request -> Math.max(request.timeoutMs(), LEAST_TIMEOUT_MS),
-                        (request, error) -> new AddRaftVoterResponse().setErrorCode(error.code())),
+                        (request, error) -> new AddRaftVoterResponse().setErrorCode(error.code()));
+            case REMOVE_RAFT_VOTER ->
                 new ForwardingHandler<RemoveRaftVoterRequest>(
-                        ApiKey.REMOVE_RAFT_VOTER,
-                        channel,
-                        request -> DEFAULT_TIMEOUT_MS,
-                        (request, error) -> new RemoveRaftVoterResponse().setErrorCode(error.code())),
+                        api, channel, request -> DEFAULT_TIMEOUT_MS, (request, error) -> new RemoveRaftVoterResponse()
+                                .setErrorCode(error.code()));
+            case DESCRIBE_QUORUM ->
                 new ForwardingHandler<DescribeQuorumRequest>(
-                        ApiKey.DESCRIBE_QUORUM,
-                        channel,
-                        request -> DEFAULT_TIMEOUT_MS,
-                        (request, error) -> new DescribeQuorumResponse().setErrorCode(error.code())));
+                        api, channel, request -> DEFAULT_TIMEOUT_MS, (request, error) -> new DescribeQuorumResponse()
+                                .setErrorCode(error.code()));
+            default -> null;
+        };
     }
 }

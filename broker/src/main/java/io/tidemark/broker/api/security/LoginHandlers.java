@@ -9,8 +9,8 @@ import io.tidemark.broker.protocol.message.SaslAuthenticateRequest;
 import io.tidemark.broker.protocol.message.SaslAuthenticateResponse;
 import io.tidemark.broker.protocol.message.SaslHandshakeRequest;
 import io.tidemark.broker.protocol.message.SaslHandshakeResponse;
-import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the handlers of login requests that {@link LoginFilter} does not handle: on a listener without SASL, or from a
@@ -19,15 +19,18 @@ import java.util.function.Function;
 public final class LoginHandlers {
     private LoginHandlers() {}
 
-    /** Returns one handler for each API. */
-    public static List<ApiHandler<?>> all() {
-        return List.of(
+    /** Returns a new handler, or null for another API. */
+    public static @Nullable ApiHandler<?> of(ApiKey api) {
+        return switch (api) {
+            case SASL_HANDSHAKE ->
                 new Unexpected<SaslHandshakeRequest>(
-                        ApiKey.SASL_HANDSHAKE, error -> new SaslHandshakeResponse().setErrorCode(error.code())),
-                new Unexpected<SaslAuthenticateRequest>(
-                        ApiKey.SASL_AUTHENTICATE, error -> new SaslAuthenticateResponse()
-                                .setErrorCode(error.code())
-                                .setErrorMessage("This connection expects no login")));
+                        api, error -> new SaslHandshakeResponse().setErrorCode(error.code()));
+            case SASL_AUTHENTICATE ->
+                new Unexpected<SaslAuthenticateRequest>(api, error -> new SaslAuthenticateResponse()
+                        .setErrorCode(error.code())
+                        .setErrorMessage("This connection expects no login"));
+            default -> null;
+        };
     }
 
     private record Unexpected<Q extends ApiMessage>(ApiKey apiKey, Function<ErrorCode, ApiMessage> response)

@@ -20,10 +20,11 @@ final class ShareGroupConfigs implements MetadataListener {
 
     private final ConfigValues broker;
     private final Map<String, ShareGroupSettings> byGroup = new HashMap<>();
-    private MetadataImage image = MetadataImage.EMPTY;
+    private MetadataImage image;
 
-    ShareGroupConfigs(ConfigValues broker) {
+    ShareGroupConfigs(ConfigValues broker, MetadataImage image) {
         this.broker = broker;
+        this.image = image;
     }
 
     ShareGroupSettings of(String groupId) {

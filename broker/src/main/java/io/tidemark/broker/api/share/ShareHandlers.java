@@ -7,6 +7,7 @@ import io.tidemark.broker.config.ConfigValues;
 import io.tidemark.broker.metadata.MetadataDelta;
 import io.tidemark.broker.metadata.MetadataImage;
 import io.tidemark.broker.metadata.MetadataListener;
+import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.replication.HostedPartitions;
 import io.tidemark.broker.share.deadletter.DeadLetterQueues;
 import io.tidemark.broker.share.persister.DeleteApi;
@@ -21,6 +22,7 @@ import io.tidemark.broker.time.Clock;
 import io.tidemark.broker.time.Loop;
 import io.tidemark.broker.types.ShareDeliveries;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the handlers of the APIs for reading as a share group, and of the share coordinator. To be added to the
@@ -40,28 +42,32 @@ public final class ShareHandlers implements MetadataListener {
             ConfigValues broker,
             Loop loop,
             Clock clock) {
-        this.configs = new ShareGroupConfigs(broker);
+        this.configs = new ShareGroupConfigs(broker, partitions.image());
         this.with = new ShareContext(partitions, persister, deadLetterQueues, this.configs, loop, clock);
         this.sessions = new ShareSessions(broker.intValue("group.share.max.share.sessions"));
         this.partitions = new SharePartitions(with, sessions);
         this.maxBytes = broker.intValue(BrokerConfigs.FETCH_MAX_BYTES);
     }
 
-    /** Returns the handlers of ShareFetch and ShareAcknowledge. */
-    public List<ApiHandler<?>> ofMembers() {
-        return List.of(
-                new ShareFetchHandler(partitions, sessions, with, maxBytes),
-                new ShareAcknowledgeHandler(partitions, sessions, with));
+    /** Returns a new handler of ShareFetch or ShareAcknowledge, else null. */
+    public @Nullable ApiHandler<?> ofMembers(ApiKey api) {
+        return switch (api) {
+            case SHARE_FETCH -> new ShareFetchHandler(partitions, sessions, with, maxBytes);
+            case SHARE_ACKNOWLEDGE -> new ShareAcknowledgeHandler(partitions, sessions, with);
+            default -> null;
+        };
     }
 
-    /** Returns the handlers of the share coordinator. */
-    public static List<ApiHandler<?>> ofCoordinator(CoordinatorAccess<ShareCoordinator> coordinators) {
-        return List.of(
-                new ShareStateHandler<>(new InitializeApi(), coordinators),
-                new ShareStateHandler<>(new ReadApi(), coordinators),
-                new ShareStateHandler<>(new WriteApi(), coordinators),
-                new ShareStateHandler<>(new DeleteApi(), coordinators),
-                new ShareStateHandler<>(new SummarizeApi(), coordinators));
+    /** Returns a new handler of the share coordinator, or null for another API. */
+    public static @Nullable ApiHandler<?> ofCoordinator(ApiKey api, CoordinatorAccess<ShareCoordinator> coordinators) {
+        return switch (api) {
+            case INITIALIZE_SHARE_GROUP_STATE -> new ShareStateHandler<>(new InitializeApi(), coordinators);
+            case READ_SHARE_GROUP_STATE -> new ShareStateHandler<>(new ReadApi(), coordinators);
+            case WRITE_SHARE_GROUP_STATE -> new ShareStateHandler<>(new WriteApi(), coordinators);
+            case DELETE_SHARE_GROUP_STATE -> new ShareStateHandler<>(new DeleteApi(), coordinators);
+            case READ_SHARE_GROUP_STATE_SUMMARY -> new ShareStateHandler<>(new SummarizeApi(), coordinators);
+            default -> null;
+        };
     }
 
     /**
