@@ -483,7 +483,7 @@
       <!-- mvn -q -Pbench: measures ours beside Apache Kafka's own test kit. Tests are neither built nor run. -->
       <id>bench</id>
       <modules>
-        <module>broker/comparisons</module>
+        <module>broker/benchmarks</module>
       </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>
@@ -783,7 +783,7 @@
       <!-- mvn -q -Pbench-log: measures our log beside Apache Kafka's. Tests are neither built nor run. -->
       <id>bench-log</id>
       <modules>
-        <module>broker/comparisons</module>
+        <module>broker/benchmarks</module>
       </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>
@@ -796,7 +796,7 @@
       <!-- mvn -q -Pbench-failover: from a leader's death to the next acknowledged write, beside Apache Kafka. -->
       <id>bench-failover</id>
       <modules>
-        <module>broker/comparisons</module>
+        <module>broker/benchmarks</module>
       </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>
