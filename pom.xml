@@ -462,6 +462,10 @@
     <profile>
       <!-- mvn -Pchecked,lint test-compile: fails on each warning of Error Prone, in the tests too. CI does this once. -->
       <id>lint</id>
+      <modules>
+        <module>chaos/gallery</module>
+        <module>chaos/gallery/libraries</module>
+      </modules>
       <properties>
         <error.prone.warnings />
         <!-- Tests hand in nulls on purpose and have fields that the framework fills. -->
@@ -591,6 +595,24 @@
             </plugin>
           </plugins>
         </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!-- For .ci/verdicts: verdicts on real applications and released libraries, and no other test. -->
+      <id>gallery</id>
+      <modules>
+        <module>chaos/gallery</module>
+        <module>chaos/gallery/libraries</module>
+      </modules>
+      <properties>
+        <excludedGroups />
+        <it.test>io/tidemark/gallery/**/*IT</it.test>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+        <test>none</test>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+      </properties>
+      <build>
+        <defaultGoal>verify</defaultGoal>
       </build>
     </profile>
     <profile>
@@ -1127,6 +1149,8 @@
       <id>quick</id>
       <modules>
         <module>broker/comparisons</module>
+        <module>chaos/gallery</module>
+        <module>chaos/gallery/libraries</module>
       </modules>
     </profile>
   </profiles>

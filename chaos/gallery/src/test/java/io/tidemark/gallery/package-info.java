@@ -1,0 +1,2 @@
+/** Tests the verdicts of {@code ExactlyOnce} on pairs of a correct and a subtly wrong application. */
+package io.tidemark.gallery;
