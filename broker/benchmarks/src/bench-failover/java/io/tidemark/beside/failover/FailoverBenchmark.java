@@ -55,8 +55,8 @@ final class FailoverBenchmark {
             for (int round = 0; round <= kills; round++) {
                 int leader = awaitFullIsr(admin).leader().id();
                 send(producer);
-                cluster.kill(leader);
                 long killedNanos = System.nanoTime();
+                cluster.kill(leader);
                 send(producer);
                 long tookNanos = System.nanoTime() - killedNanos;
                 cluster.restart(leader);

@@ -28,8 +28,8 @@ final class FailoverMeasurement {
                     KafkaProducer<byte[], byte[]> producer = cluster.producer("all", 0)) {
                 cluster.createTopic(TOPIC, 1, 3);
                 producer.send(new ProducerRecord<>(TOPIC, new byte[1])).get();
-                cluster.kill(producer.partitionsFor(TOPIC).get(0).leader().id());
                 long start = System.nanoTime();
+                cluster.kill(producer.partitionsFor(TOPIC).get(0).leader().id());
                 producer.send(new ProducerRecord<>(TOPIC, new byte[1])).get();
                 if (round > 0) {
                     Figure.FAILOVER.reportMillisSince(start);
