@@ -17,14 +17,25 @@ record Life(int instance, Pipeline pipeline, Gateway gateway, Gateways gateways)
     /** Creates an instance, not started yet, with a new gateway. */
     static Life open(Cluster cluster, Gateways gateways, int instance, Work work, Pipeline.Factory factory) {
         Gateway gateway = gateways.open(instance);
-        Pipeline pipeline = factory.create(instance(cluster, gateway.bootstrapServers(), instance, work));
+        Pipeline pipeline = gateway.threads()
+                .call(() -> factory.create(
+                        instance(cluster, gateway.bootstrapServers(), instance, work, gateway::addressOf)));
         return new Life(instance, pipeline, gateway, gateways);
     }
 
-    static Pipeline.Instance instance(Cluster cluster, String bootstrapServers, int number, Work work) {
+    static Pipeline.Instance instance(
+            Cluster cluster, String bootstrapServers, int number, Work work, Pipeline.Routes routes) {
         Map<String, String> clientConfig = new TreeMap<>(cluster.clientConfig());
         clientConfig.put("bootstrap.servers", bootstrapServers);
-        return new Pipeline.Instance(number, bootstrapServers, work.input(), work.output(), work.group(), clientConfig);
+        return new Pipeline.Instance(
+                number, bootstrapServers, work.input(), work.output(), work.group(), clientConfig, routes);
+    }
+
+    void start() {
+        gateway.threads().call(() -> {
+            pipeline.start();
+            return "";
+        });
     }
 
     /** Cuts the connections of the instance, if this has not happened yet. */

@@ -1,5 +1,7 @@
 package io.tidemark.chaos.exactlyonce;
 
+import io.tidemark.chaos.gateway.sql.JdbcUrl;
+import java.net.InetSocketAddress;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -33,9 +35,17 @@ public interface Pipeline {
 
     /**
      * Returns true if the instance is a separate process and {@link #kill} kills it like {@code kill -9}. Applications
-     * that write to other systems than Kafka can be killed only this way.
+     * that write to files, or to a service without {@link Instance#addressOf}, can be killed only this way.
      */
     default boolean isProcess() {
+        return false;
+    }
+
+    /**
+     * Returns true if the instance has stopped its work for good, although it was neither stopped nor killed. It is then
+     * killed and started again, as after a failed health check. Called often, by any thread.
+     */
+    default boolean hasEnded() {
         return false;
     }
 
@@ -95,12 +105,13 @@ public interface Pipeline {
      *
      * @param number the number of the instance, from 0; it stays the same after a restart
      * @param bootstrapServers the address for all Kafka clients of the instance, different after each start. A kill
-     *     cuts only the connections to this address
+     *     cuts only the connections to this address, and to those from {@link #addressOf}
      * @param input the topic to read
      * @param output the topic to write; empty if the application writes to a sink
      * @param group the consumer group; empty if the test sets none
      * @param clientConfig the settings with which the clients of the instance connect: this address and, in a cluster
      *     with security, the login of its first user
+     * @param routes gives the addresses for {@link #addressOf}
      */
     record Instance(
             int number,
@@ -108,9 +119,49 @@ public interface Pipeline {
             String input,
             String output,
             String group,
-            Map<String, String> clientConfig) {
+            Map<String, String> clientConfig,
+            Routes routes) {
         public Instance {
             clientConfig = Collections.unmodifiableMap(new TreeMap<>(clientConfig));
+        }
+
+        /** Creates an instance that reaches other services directly. */
+        public Instance(
+                int number,
+                String bootstrapServers,
+                String input,
+                String output,
+                String group,
+                Map<String, String> clientConfig) {
+            this(number, bootstrapServers, input, output, group, clientConfig, Routes.DIRECT);
+        }
+
+        /**
+         * Returns the address that the instance must use in place of the real one of a TCP service. Each request to it is
+         * then a point at which the instance can be killed, and a kill cuts these connections too. Thread-safe.
+         *
+         * @param name the name of the service in findings, for example {@code ledger-db}
+         */
+        public InetSocketAddress addressOf(String name, String host, int port) {
+            if (name.isBlank() || host.isBlank() || port < 1 || port > 65_535) {
+                throw new IllegalArgumentException(
+                        "A service needs a name, a host and a port from 1 to 65535, but got [" + name + "] at [" + host
+                                + ":" + port + "]");
+            }
+            return routes.addressOf(name, host, port);
+        }
+
+        /**
+         * Returns a JDBC or R2DBC URL with the address from {@link #addressOf} in place of the real one.
+         *
+         * <pre>{@code
+         * new Ledger(instance.bootstrapServers(), instance.jdbcUrl("ledger-db", postgres.getJdbcUrl()));
+         * }</pre>
+         *
+         * @throws IllegalArgumentException if the URL has no host, like that of an embedded database
+         */
+        public String jdbcUrl(String name, String url) {
+            return JdbcUrl.rerouted(name, url, (host, port) -> addressOf(name, host, port));
         }
 
         /** Returns all but the login, which contains a password. */
@@ -118,6 +169,16 @@ public interface Pipeline {
         public String toString() {
             return "instance " + number + " of [" + group + "] at " + bootstrapServers;
         }
+    }
+
+    /** Decides at which address an instance reaches a service. */
+    @FunctionalInterface
+    interface Routes {
+        /** Returns the real addresses, for a test without kills. */
+        Routes DIRECT = (name, host, port) -> new InetSocketAddress(host, port);
+
+        /** Returns the address to use in place of the real one. */
+        InetSocketAddress addressOf(String name, String host, int port);
     }
 
     /** Creates the pipeline for each start of an instance. */

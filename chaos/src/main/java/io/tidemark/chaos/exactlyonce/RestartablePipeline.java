@@ -28,7 +28,7 @@ final class RestartablePipeline {
         Life next = Life.open(cluster, gateways, number, Life.Work.UNKNOWN, factory);
         life = next;
         try {
-            next.pipeline().start();
+            next.start();
         } catch (RuntimeException e) {
             // An application that was killed while it starts fails here. Its restart follows.
             if (!next.isCut()) {

@@ -105,8 +105,8 @@ public final class TestedApplication implements AutoCloseable {
     public synchronized TestedApplication startPipeline(Pipeline.Factory factory) {
         Gateways between = gateways;
         if (between == null) {
-            Pipeline pipeline =
-                    factory.create(Life.instance(cluster, cluster.bootstrapServers(), plain.size(), Life.Work.UNKNOWN));
+            Pipeline pipeline = factory.create(Life.instance(
+                    cluster, cluster.bootstrapServers(), plain.size(), Life.Work.UNKNOWN, Pipeline.Routes.DIRECT));
             plain.add(pipeline);
             pipeline.start();
         } else {

@@ -78,13 +78,20 @@ final class ErrorsAfterKill {
      */
     private static ErrorCode error(ApiKey apiKey) {
         return switch (apiKey) {
-            case PRODUCE, FETCH, LIST_OFFSETS, OFFSET_FOR_LEADER_EPOCH, ADD_PARTITIONS_TO_TXN ->
-                ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+            case PRODUCE,
+                    FETCH,
+                    SHARE_FETCH,
+                    SHARE_ACKNOWLEDGE,
+                    LIST_OFFSETS,
+                    OFFSET_FOR_LEADER_EPOCH,
+                    ADD_PARTITIONS_TO_TXN -> ErrorCode.TOPIC_AUTHORIZATION_FAILED;
             case JOIN_GROUP,
                     SYNC_GROUP,
                     HEARTBEAT,
                     LEAVE_GROUP,
                     CONSUMER_GROUP_HEARTBEAT,
+                    SHARE_GROUP_HEARTBEAT,
+                    STREAMS_GROUP_HEARTBEAT,
                     OFFSET_COMMIT,
                     OFFSET_FETCH,
                     TXN_OFFSET_COMMIT,

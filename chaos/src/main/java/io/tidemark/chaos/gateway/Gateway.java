@@ -15,23 +15,27 @@ import io.tidemark.broker.protocol.message.MetadataResponse;
 import io.tidemark.broker.protocol.message.MetadataResponse.MetadataResponseTopic;
 import io.tidemark.broker.protocol.message.ProduceRequest;
 import io.tidemark.broker.protocol.message.RequestHeader;
+import io.tidemark.broker.protocol.message.ShareGroupHeartbeatResponse;
+import io.tidemark.broker.protocol.message.StreamsGroupHeartbeatResponse;
 import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.transport.Network.FrameHandler;
 import io.tidemark.broker.transport.Network.Link;
 import io.tidemark.chaos.gateway.OwnRecords.Range;
+import io.tidemark.chaos.gateway.SessionCleanup.Member;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,13 +53,17 @@ import org.jspecify.annotations.Nullable;
 public final class Gateway {
     static final String HOST = "127.0.0.1";
 
+    final HeldTraffic held = new HeldTraffic();
+
     private final Gateways all;
     private final int instance;
     private final Map<String, Integer> ports = new TreeMap<>();
     private final Map<Link, GatewayLink> links = new LinkedHashMap<>();
     private final Map<String, Range> fetched = new TreeMap<>();
-    private final Map<String, Set<String>> members = new HashMap<>();
+    private final Set<Member> members = new LinkedHashSet<>();
     private final Map<String, ProducerIdentity> producers = new HashMap<>();
+    private final ServicePorts services = new ServicePorts(this);
+    private final InstanceThreads threads;
     private final String bootstrapServers;
     private @Nullable MetadataResponse lastMetadata;
     private @Nullable SessionCleanup endings;
@@ -68,6 +76,7 @@ public final class Gateway {
     Gateway(Gateways all, int instance, List<String> brokers) {
         this.all = all;
         this.instance = instance;
+        this.threads = new InstanceThreads(this, instance);
         StringJoiner addresses = new StringJoiner(",");
         for (String broker : brokers) {
             int colon = broker.lastIndexOf(':');
@@ -85,6 +94,25 @@ public final class Gateway {
     /** Returns the number of the instance. Thread-safe. */
     public int instance() {
         return instance;
+    }
+
+    /** Returns the address at which the instance reaches another service than Kafka. Thread-safe. */
+    public InetSocketAddress addressOf(String name, String host, int port) {
+        return services.addressOf(new ServicePorts.Service(name, host, port));
+    }
+
+    /** Returns true if the instance has asked for the address of a service. Thread-safe. */
+    public boolean usesServices() {
+        return !services.isEmpty();
+    }
+
+    /** Returns the threads of the instance. Thread-safe. */
+    public InstanceThreads threads() {
+        return threads;
+    }
+
+    void closeServices() {
+        services.close();
     }
 
     int portTo(String host, int port) {
@@ -122,10 +150,49 @@ public final class Gateway {
         }
         isCut = true;
         resetLinks();
+        services.cut();
+        held.release();
+        if (usesServices()) {
+            threads.releaseFromPools();
+        }
+    }
+
+    /** Holds all bytes in both directions, also those of new connections, as if the instance stood still. */
+    public void pause() {
+        if (!isCut) {
+            held.holdAll();
+        }
+    }
+
+    /** Delivers what {@link #pause} and {@link Exchange#hold} have held. */
+    public void resume() {
+        held.release();
+    }
+
+    /** Returns the number of open connections to brokers. */
+    public int kafkaConnections() {
+        return (int) links.keySet().stream().filter(Link::isOpen).count();
+    }
+
+    /** Returns the groups that the instance has joined so far. */
+    public Set<String> groups() {
+        return members.stream().map(Member::group).collect(Collectors.toSet());
+    }
+
+    /** Removes the instance's members from their groups, as a session timeout does. They may join again. */
+    public CompletableFuture<Void> expireMembers() {
+        return leaveGroups().answered();
+    }
+
+    private SessionCleanup leaveGroups() {
+        SessionCleanup ending =
+                new SessionCleanup(all.loop(), all.network(), all.adminAddresses(), all.transactionVersion());
+        members.forEach(ending::leave);
+        return ending;
     }
 
     private void resetLinks() {
-        new ArrayList<>(links.values()).forEach(GatewayLink::cut);
+        new ArrayList<>(links.values()).forEach(GatewayLink::reset);
         links.clear();
     }
 
@@ -139,10 +206,8 @@ public final class Gateway {
         if (endings != null) {
             return endings.answered();
         }
-        SessionCleanup ending =
-                new SessionCleanup(all.loop(), all.network(), all.adminAddresses(), all.transactionVersion());
+        SessionCleanup ending = leaveGroups();
         endings = ending;
-        members.forEach((group, ids) -> ids.forEach(id -> ending.leave(group, id)));
         producers.forEach(ending::abort);
         return ending.answered();
     }
@@ -185,9 +250,13 @@ public final class Gateway {
             all.apiVersions.put(version, versions);
         } else if (answer instanceof JoinGroupResponse joined
                 && !joined.memberId().isEmpty()) {
-            join(subject, joined.memberId());
+            join(subject, joined.memberId(), ApiKey.LEAVE_GROUP);
         } else if (answer instanceof ConsumerGroupHeartbeatResponse alive && alive.memberEpoch() > 0) {
-            join(subject, Objects.requireNonNull(alive.memberId()));
+            join(subject, alive.memberId(), ApiKey.LEAVE_GROUP);
+        } else if (answer instanceof ShareGroupHeartbeatResponse alive && alive.memberEpoch() > 0) {
+            join(subject, alive.memberId(), ApiKey.SHARE_GROUP_HEARTBEAT);
+        } else if (answer instanceof StreamsGroupHeartbeatResponse alive && alive.memberEpoch() > 0) {
+            join(subject, alive.memberId(), ApiKey.STREAMS_GROUP_HEARTBEAT);
         } else if (answer instanceof InitProducerIdResponse producer && producer.errorCode() == 0) {
             producers.put(subject, new ProducerIdentity(producer.producerId(), producer.producerEpoch()));
         } else if (answer instanceof EndTxnResponse ended && ended.errorCode() == 0 && ended.producerId() >= 0) {
@@ -195,11 +264,15 @@ public final class Gateway {
         }
     }
 
-    private void join(String group, String memberId) {
-        members.computeIfAbsent(group, none -> new LinkedHashSet<>()).add(memberId);
+    private void join(String group, @Nullable String memberId, ApiKey leavesBy) {
+        if (memberId == null) {
+            return;
+        }
+        Member member = new Member(group, memberId, leavesBy);
+        members.add(member);
         SessionCleanup ending = endings;
         if (ending != null) {
-            ending.leave(group, memberId);
+            ending.leave(member);
         }
     }
 
@@ -300,9 +373,10 @@ public final class Gateway {
 
         @Override
         public void onClosed(Link client, @Nullable Throwable cause) {
-            GatewayLink link = links.remove(client);
+            GatewayLink link = links.get(client);
             if (link != null) {
                 link.onClientClosed();
+                held.pass(link, () -> links.remove(client));
             }
         }
     }

@@ -1,33 +1,25 @@
 package io.tidemark.chaos.gateway;
 
-import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.message.DescribeClusterResponse;
 import io.tidemark.broker.protocol.message.FetchResponse;
 import io.tidemark.broker.protocol.message.FindCoordinatorResponse;
 import io.tidemark.broker.protocol.message.MetadataResponse;
 import io.tidemark.broker.protocol.message.ProduceResponse;
-import java.util.Set;
+import io.tidemark.broker.protocol.message.ShareAcknowledgeResponse;
+import io.tidemark.broker.protocol.message.ShareFetchResponse;
 
 /**
  * Replaces the brokers' addresses in answers with those of the gateway, so that clients never connect to a broker
  * directly.
  */
 final class GatewayAddresses {
-    private static final Set<ApiKey> WITH_ADDRESSES =
-            Set.of(ApiKey.METADATA, ApiKey.FIND_COORDINATOR, ApiKey.DESCRIBE_CLUSTER, ApiKey.PRODUCE, ApiKey.FETCH);
-
     private GatewayAddresses() {}
 
     /** Returns the gateway's port for a broker's address. */
     @FunctionalInterface
     interface Ports {
         int portTo(String host, int port);
-    }
-
-    /** Returns true if the answers of an API may contain addresses. */
-    static boolean areIn(ApiKey apiKey) {
-        return WITH_ADDRESSES.contains(apiKey);
     }
 
     /** Replaces all addresses in an answer. Returns true if there was one. */
@@ -51,6 +43,16 @@ final class GatewayAddresses {
             fetched.nodeEndpoints().forEach(node -> node.setPort(ports.portTo(node.host(), node.port()))
                     .setHost(Gateway.HOST));
             return !fetched.nodeEndpoints().isEmpty();
+        }
+        if (answer instanceof ShareFetchResponse shared) {
+            shared.nodeEndpoints().forEach(node -> node.setPort(ports.portTo(node.host(), node.port()))
+                    .setHost(Gateway.HOST));
+            return !shared.nodeEndpoints().isEmpty();
+        }
+        if (answer instanceof ShareAcknowledgeResponse shared) {
+            shared.nodeEndpoints().forEach(node -> node.setPort(ports.portTo(node.host(), node.port()))
+                    .setHost(Gateway.HOST));
+            return !shared.nodeEndpoints().isEmpty();
         }
         return answer instanceof FindCoordinatorResponse found && replace(found, ports);
     }

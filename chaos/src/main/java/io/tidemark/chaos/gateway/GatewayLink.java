@@ -1,43 +1,33 @@
 package io.tidemark.chaos.gateway;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.InvalidMessageException;
 import io.tidemark.broker.protocol.MessageReader;
 import io.tidemark.broker.protocol.OutboundFrame;
 import io.tidemark.broker.protocol.ResponseFrames;
+import io.tidemark.broker.protocol.message.ProduceRequest;
 import io.tidemark.broker.protocol.message.RequestHeader;
 import io.tidemark.broker.transport.Network.FrameHandler;
 import io.tidemark.broker.transport.Network.Link;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A client's connection to the gateway, together with the gateway's connection to the broker. Frames are forwarded
  * unchanged, except for answers that contain addresses. Used on the loop of {@link Gateways}.
  */
-final class GatewayLink {
-    /** The APIs whose answers are parsed to learn about the client. Answers with addresses are parsed too. */
-    private static final Set<ApiKey> READ = EnumSet.of(
-            ApiKey.API_VERSIONS,
-            ApiKey.JOIN_GROUP,
-            ApiKey.CONSUMER_GROUP_HEARTBEAT,
-            ApiKey.INIT_PRODUCER_ID,
-            ApiKey.END_TXN,
-            ApiKey.FETCH);
-
-    /** The APIs with which a consumer joins its group, by the classic or the consumer protocol. */
-    private static final Set<ApiKey> JOINS = EnumSet.of(ApiKey.JOIN_GROUP, ApiKey.CONSUMER_GROUP_HEARTBEAT);
-
+final class GatewayLink implements Exchange.Connection {
     private final Gateway gateway;
     private final Link client;
     private final Link broker;
     private final Deque<Sent> unanswered = new ArrayDeque<>();
+    private boolean isReset;
 
     /**
      * A request that was forwarded to the broker.
@@ -50,6 +40,7 @@ final class GatewayLink {
             short version,
             int correlationId,
             String subject,
+            Exchange exchange,
             @Nullable KillMoment last) {}
 
     GatewayLink(Gateway gateway, Link client, String host, int port) {
@@ -61,6 +52,25 @@ final class GatewayLink {
     }
 
     void onRequest(ByteBuf frame) {
+        ByteBuf kept = copyOf(frame);
+        pass(() -> handleRequest(kept));
+    }
+
+    /** Returns a copy that can be held or dropped without being released. */
+    private static ByteBuf copyOf(ByteBuf frame) {
+        return Unpooled.wrappedBuffer(ByteBufUtil.getBytes(frame));
+    }
+
+    /** Runs a step as soon as the link is not held, unless it was reset. */
+    private void pass(Runnable step) {
+        gateway.held.pass(this, () -> {
+            if (!isReset) {
+                step.run();
+            }
+        });
+    }
+
+    private void handleRequest(ByteBuf frame) {
         RequestHeader header = RequestParser.header(frame);
         ApiKey apiKey = header == null ? null : ApiKey.forId(header.requestApiKey());
         if (header == null || apiKey == null) {
@@ -82,13 +92,43 @@ final class GatewayLink {
             }
             last = moment;
         }
-        unanswered.add(new Sent(
+        Exchange exchange = new Exchange(gateway, this, apiKey, header, frame);
+        boolean hasAnswer = !(exchange.request() instanceof ProduceRequest produce && produce.acks() == 0);
+        Sent sent = new Sent(
                 apiKey,
                 header.requestApiVersion(),
                 header.correlationId(),
-                RequestParser.subject(apiKey, header, frame),
-                last));
-        forward(broker, frame);
+                RequestParser.subject(exchange.request()),
+                exchange,
+                last);
+        if (!gateway.isCut()) {
+            exchange.interceptRequest();
+        }
+        pass(() -> {
+            if (hasAnswer) {
+                unanswered.add(sent);
+            }
+            if (exchange.refusal() == null) {
+                forward(broker, frame);
+            }
+            answerRefused();
+        });
+    }
+
+    /** Answers the refused requests whose turn has come: clients expect answers in the order of their requests. */
+    private void answerRefused() {
+        while (!unanswered.isEmpty()) {
+            ApiMessage refusal = unanswered.element().exchange().refusal();
+            if (refusal == null) {
+                return;
+            }
+            Sent sent = unanswered.remove();
+            pass(() -> answer(sent, refusal));
+        }
+    }
+
+    private void answer(Sent sent, ApiMessage answer) {
+        client.send(ResponseFrames.encode(sent.apiKey(), sent.version(), sent.correlationId(), answer));
     }
 
     private static void forward(Link to, ByteBuf frame) {
@@ -99,31 +139,38 @@ final class GatewayLink {
         // A login with tokens that have no request around them can have an empty answer.
         Sent sent = frame.readableBytes() < Integer.BYTES ? null : requestOf(frame.getInt(frame.readerIndex()));
         if (sent == null) {
-            forward(client, frame);
+            pass(() -> forward(client, frame));
             return;
         }
-        ApiMessage answer = isRead(sent) ? read(sent, frame) : null;
+        ApiMessage answer = read(sent, frame);
         if (answer != null) {
             gateway.learn(sent.subject(), sent.version(), answer);
         }
         KillMoment last = sent.last();
-        if (gateway.isCut() && !RequestParser.isLogin(sent.apiKey())) {
+        if (isReset) {
             endIfDone();
         } else if (last != null && !last.isWithdrawn()) {
             gateway.cut();
             last.complete(gateway, sent.apiKey());
-        } else if (answer != null && GatewayAddresses.replace(answer, gateway::portTo)) {
-            client.send(ResponseFrames.encode(sent.apiKey(), sent.version(), sent.correlationId(), answer));
+        } else {
+            pass(() -> {
+                if (!gateway.isCut()) {
+                    sent.exchange().interceptAnswer(answer);
+                }
+                pass(() -> deliver(sent, answer, frame));
+            });
+            answerRefused();
+        }
+    }
+
+    private void deliver(Sent sent, @Nullable ApiMessage answer, ByteBuf frame) {
+        if (answer != null && GatewayAddresses.replace(answer, gateway::portTo)) {
+            answer(sent, answer);
         } else {
             forward(client, frame);
         }
     }
 
-    private static boolean isRead(Sent sent) {
-        return READ.contains(sent.apiKey()) || GatewayAddresses.areIn(sent.apiKey());
-    }
-
-    /** Returns the request of an answer. Requests before it without an answer are produce requests with acks=0. */
     private @Nullable Sent requestOf(int correlationId) {
         Sent sent = unanswered.poll();
         while (sent != null && sent.correlationId() != correlationId) {
@@ -143,7 +190,9 @@ final class GatewayLink {
     }
 
     /** Cuts the client off from the cluster. */
-    void cut() {
+    @Override
+    public void reset() {
+        isReset = true;
         client.reset();
         endIfDone();
     }
@@ -153,29 +202,25 @@ final class GatewayLink {
      * member id, which is needed to remove the member from its group.
      */
     private void endIfDone() {
-        if (unanswered.stream().noneMatch(sent -> JOINS.contains(sent.apiKey()))) {
+        if (unanswered.stream().noneMatch(sent -> RequestParser.JOINS.contains(sent.apiKey()))) {
             broker.reset();
         }
     }
 
     void onClientClosed() {
-        broker.close();
+        pass(broker::close);
     }
 
     /** Handles frames from the broker. */
     private final class FromBroker implements FrameHandler {
         @Override
         public void onFrame(Link link, ByteBuf frame) {
-            onAnswer(frame);
+            onAnswer(copyOf(frame));
         }
 
         @Override
         public void onClosed(Link link, @Nullable Throwable cause) {
-            if (cause == null) {
-                client.close();
-            } else {
-                client.reset();
-            }
+            pass(cause == null ? client::close : client::reset);
         }
     }
 }

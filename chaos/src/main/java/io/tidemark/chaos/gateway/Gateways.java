@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -33,9 +34,11 @@ import org.slf4j.LoggerFactory;
  * the test's thread; non-final fields are used only on the loop.
  */
 public final class Gateways implements AutoCloseable {
+    static final String THREAD_NAME = "exactly-once-gateway";
+    static final int CONNECT_TIMEOUT_MS = 10_000;
+
     private static final Logger LOG = LoggerFactory.getLogger(Gateways.class);
     private static final int MAX_FRAME_BYTES = 1 << 30;
-    private static final int CONNECT_TIMEOUT_MS = 10_000;
     private static final long ANSWER_SECONDS = 10;
 
     /** The wait for coordinators at the end. One that a test has taken down for good does not answer. */
@@ -54,10 +57,12 @@ public final class Gateways implements AutoCloseable {
     /** Is called with each request of the application. */
     Consumer<SentRequest> onRequest = request -> {};
 
+    Interceptor interceptor = exchange -> {};
+
     private final Cluster cluster;
     private final GatewaySecurity security;
     private final NodeHost host;
-    private final List<Gateway> opened = new ArrayList<>();
+    private final List<Gateway> opened = new CopyOnWriteArrayList<>();
     private volatile @Nullable Throwable failure;
     private volatile boolean isUsed;
 
@@ -67,7 +72,7 @@ public final class Gateways implements AutoCloseable {
         this.security = GatewaySecurity.of(cluster);
         this.host = new SystemEnvironment(new SystemClock(), 0)
                 .newHost(
-                        "exactly-once-gateway",
+                        THREAD_NAME,
                         new HostLimits(
                                 CONNECT_TIMEOUT_MS,
                                 SocketSettings.ofFrames(MAX_FRAME_BYTES).withTls(security.contexts())),
@@ -118,6 +123,11 @@ public final class Gateways implements AutoCloseable {
         call(() -> onRequest = listener);
     }
 
+    /** Sets the one interceptor of all gateways. */
+    public void intercept(Interceptor next) {
+        call(() -> interceptor = next);
+    }
+
     /** Arms a kill: the gateways cut an instance off when its moment has come. Does not wait for it. */
     public void arm(KillMoment next) {
         call(() -> {
@@ -154,7 +164,7 @@ public final class Gateways implements AutoCloseable {
     }
 
     /** Returns the name of a topic; empty if no metadata answer has contained it yet. */
-    String topicName(Uuid topicId) {
+    public String topicName(Uuid topicId) {
         return topics.entrySet().stream()
                 .filter(topic -> topic.getValue().topicId().equals(topicId))
                 .map(Map.Entry::getKey)
@@ -216,6 +226,16 @@ public final class Gateways implements AutoCloseable {
      */
     public void requireAlive() {
         call(() -> "");
+        if (failure != null) {
+            throw new IllegalStateException("The gateways between application and services failed", failure);
+        }
+    }
+
+    /** Records a failure outside the loop. Thread-safe. */
+    void fail(Throwable cause) {
+        if (failure == null) {
+            failure = cause;
+        }
     }
 
     /**
@@ -235,6 +255,7 @@ public final class Gateways implements AutoCloseable {
                     "Group members or transactions of a killed application may stay until they time out: {}",
                     e.toString());
         } finally {
+            opened.forEach(Gateway::closeServices);
             host.halt();
         }
     }

@@ -11,14 +11,19 @@ import io.tidemark.broker.protocol.message.EndTxnRequest;
 import io.tidemark.broker.protocol.message.InitProducerIdRequest;
 import io.tidemark.broker.protocol.message.JoinGroupRequest;
 import io.tidemark.broker.protocol.message.RequestHeader;
-import java.util.EnumSet;
+import io.tidemark.broker.protocol.message.ShareGroupHeartbeatRequest;
+import io.tidemark.broker.protocol.message.StreamsGroupHeartbeatRequest;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Parses a client's requests on their way to a broker, without changing the frames. */
 final class RequestParser {
-    private static final Set<ApiKey> WITH_SUBJECT =
-            EnumSet.of(ApiKey.JOIN_GROUP, ApiKey.CONSUMER_GROUP_HEARTBEAT, ApiKey.INIT_PRODUCER_ID, ApiKey.END_TXN);
+    /** The APIs with which a client joins its group, one for each protocol. */
+    static final Set<ApiKey> JOINS = Set.of(
+            ApiKey.JOIN_GROUP,
+            ApiKey.CONSUMER_GROUP_HEARTBEAT,
+            ApiKey.SHARE_GROUP_HEARTBEAT,
+            ApiKey.STREAMS_GROUP_HEARTBEAT);
 
     private RequestParser() {}
 
@@ -53,18 +58,20 @@ final class RequestParser {
     }
 
     /**
-     * Returns the group of a JoinGroup or ConsumerGroupHeartbeat, or the transactional id of an InitProducerId or
+     * Returns the group of one of the {@link #JOINS}, or the transactional id of an InitProducerId or
      * EndTxn; empty for other requests.
      */
-    static String subject(ApiKey apiKey, RequestHeader header, ByteBuf frame) {
-        if (!WITH_SUBJECT.contains(apiKey)) {
-            return "";
-        }
-        ApiMessage request = body(apiKey, header, frame);
+    static String subject(@Nullable ApiMessage request) {
         if (request instanceof JoinGroupRequest join) {
             return join.groupId();
         }
         if (request instanceof ConsumerGroupHeartbeatRequest heartbeat) {
+            return heartbeat.groupId();
+        }
+        if (request instanceof ShareGroupHeartbeatRequest heartbeat) {
+            return heartbeat.groupId();
+        }
+        if (request instanceof StreamsGroupHeartbeatRequest heartbeat) {
             return heartbeat.groupId();
         }
         if (request instanceof InitProducerIdRequest producer) {

@@ -12,6 +12,10 @@ import io.tidemark.broker.protocol.message.EndTxnResponse;
 import io.tidemark.broker.protocol.message.LeaveGroupRequest;
 import io.tidemark.broker.protocol.message.LeaveGroupRequest.MemberIdentity;
 import io.tidemark.broker.protocol.message.LeaveGroupResponse;
+import io.tidemark.broker.protocol.message.ShareGroupHeartbeatRequest;
+import io.tidemark.broker.protocol.message.ShareGroupHeartbeatResponse;
+import io.tidemark.broker.protocol.message.StreamsGroupHeartbeatRequest;
+import io.tidemark.broker.protocol.message.StreamsGroupHeartbeatResponse;
 import io.tidemark.broker.time.Loop;
 import io.tidemark.broker.transaction.TransactionVersion;
 import io.tidemark.broker.transport.Network;
@@ -35,6 +39,9 @@ final class SessionCleanup {
     private static final short LEAVE_GROUP_VERSION = 4;
     private static final short END_TXN_KEEPING_EPOCH = 4;
     private static final short END_TXN_RAISING_EPOCH = 5;
+    private static final short SHARE_HEARTBEAT_VERSION = 1;
+    private static final short STREAMS_HEARTBEAT_VERSION = 0;
+    private static final int LEAVING_EPOCH = -1;
     private static final long RETRY_MS = 100;
 
     private static final Set<ErrorCode> NOT_DONE = Set.of(
@@ -56,15 +63,39 @@ final class SessionCleanup {
         this.endTxnVersion = transactionVersion.bumpsEpochAtEnd() ? END_TXN_RAISING_EPOCH : END_TXN_KEEPING_EPOCH;
     }
 
+    /** @param leavesBy the API with which a member of its protocol is removed */
+    record Member(String group, String id, ApiKey leavesBy) {}
+
     /** Removes a member from its group. */
-    void leave(String group, String memberId) {
-        new Ending(
-                        ApiKey.LEAVE_GROUP,
-                        LEAVE_GROUP_VERSION,
-                        new LeaveGroupRequest()
-                                .setGroupId(group)
-                                .setMembers(List.of(new MemberIdentity().setMemberId(memberId))))
-                .ask();
+    void leave(Member member) {
+        ApiKey api = member.leavesBy();
+        Ending ending =
+                switch (api) {
+                    case SHARE_GROUP_HEARTBEAT ->
+                        new Ending(
+                                api,
+                                SHARE_HEARTBEAT_VERSION,
+                                new ShareGroupHeartbeatRequest()
+                                        .setGroupId(member.group())
+                                        .setMemberId(member.id())
+                                        .setMemberEpoch(LEAVING_EPOCH));
+                    case STREAMS_GROUP_HEARTBEAT ->
+                        new Ending(
+                                api,
+                                STREAMS_HEARTBEAT_VERSION,
+                                new StreamsGroupHeartbeatRequest()
+                                        .setGroupId(member.group())
+                                        .setMemberId(member.id())
+                                        .setMemberEpoch(LEAVING_EPOCH));
+                    default ->
+                        new Ending(
+                                api,
+                                LEAVE_GROUP_VERSION,
+                                new LeaveGroupRequest()
+                                        .setGroupId(member.group())
+                                        .setMembers(List.of(new MemberIdentity().setMemberId(member.id()))));
+                };
+        ending.ask();
     }
 
     /**
@@ -135,6 +166,12 @@ final class SessionCleanup {
         }
 
         private static @Nullable ErrorCode errorOf(ApiMessage response) {
+            if (response instanceof ShareGroupHeartbeatResponse left) {
+                return ErrorCode.forCode(left.errorCode());
+            }
+            if (response instanceof StreamsGroupHeartbeatResponse left) {
+                return ErrorCode.forCode(left.errorCode());
+            }
             return ErrorCode.forCode(
                     response instanceof LeaveGroupResponse left
                             ? left.errorCode()

@@ -7,6 +7,9 @@
  * the clients of the instance get errors that they do not retry, so that nothing which the instance does while it closes
  * reaches a broker.
  *
+ * <p>A gateway also has a port for each other service that the instance asks for, such as its database. A cut resets these
+ * connections.
+ *
  * <p>The gateways of one run have their own event loop. {@link io.tidemark.chaos.gateway.Gateways} is called by the
  * test's thread.
  */

@@ -1,0 +1,174 @@
+package io.tidemark.chaos.gateway;
+
+import io.netty.buffer.ByteBuf;
+import io.tidemark.broker.faults.request.ErrorAnswer;
+import io.tidemark.broker.protocol.ApiKey;
+import io.tidemark.broker.protocol.ApiMessage;
+import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.broker.protocol.message.RequestHeader;
+import io.tidemark.broker.protocol.message.ShareFetchRequest;
+import io.tidemark.chaos.gateway.sql.Statements;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A request of an instance to a broker or another service, and its answer. Used on the loop of {@link Gateways}. */
+public final class Exchange {
+    private final Gateway gateway;
+    private final Connection connection;
+    private final RequestHeader header;
+    private final String service;
+    private final String statement;
+    private final @Nullable ApiKey apiKey;
+    private final boolean isChange;
+    private @Nullable ByteBuf frame;
+    private @Nullable ApiMessage request;
+    private @Nullable ApiMessage answer;
+    private @Nullable ApiMessage refusal;
+    private boolean isAnswered;
+
+    /** A connection of an instance through its gateway. */
+    interface Connection {
+        /** Ends it at once. Nothing more is delivered. */
+        void reset();
+    }
+
+    Exchange(Gateway gateway, Connection connection, ApiKey apiKey, RequestHeader header, ByteBuf frame) {
+        this.gateway = gateway;
+        this.connection = connection;
+        this.apiKey = apiKey;
+        this.header = header;
+        this.frame = frame;
+        this.service = "";
+        this.statement = "";
+        this.isChange = apiKey == ApiKey.SHARE_FETCH ? acknowledges() : new SentRequest(apiKey, "").isChange();
+    }
+
+    Exchange(Gateway gateway, Connection connection, String service, String statement) {
+        this.gateway = gateway;
+        this.connection = connection;
+        this.apiKey = null;
+        this.header = new RequestHeader();
+        this.service = service;
+        this.statement = statement;
+        this.isChange = !Statements.onlyRead(statement);
+    }
+
+    private boolean acknowledges() {
+        return request() instanceof ShareFetchRequest fetch
+                && fetch.topics().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .anyMatch(
+                                partition -> !partition.acknowledgementBatches().isEmpty());
+    }
+
+    public Gateway gateway() {
+        return gateway;
+    }
+
+    /** Returns the same object for all exchanges on one connection. */
+    public Object connection() {
+        return connection;
+    }
+
+    public boolean isAnswered() {
+        return isAnswered;
+    }
+
+    /** Returns null for another service than Kafka. */
+    public @Nullable ApiKey apiKey() {
+        return apiKey;
+    }
+
+    public short version() {
+        return header.requestApiVersion();
+    }
+
+    /** Returns the {@code client.id}; empty if there is none. */
+    public String clientId() {
+        return Objects.requireNonNullElse(header.clientId(), "");
+    }
+
+    /** Returns the request to a broker while it is intercepted; null if it is invalid. */
+    public @Nullable ApiMessage request() {
+        if (request == null && apiKey != null && frame != null) {
+            request = RequestParser.body(apiKey, header, frame);
+        }
+        return request;
+    }
+
+    /** Returns the answer of a broker while it is intercepted; null if it is invalid. */
+    public @Nullable ApiMessage answer() {
+        return answer;
+    }
+
+    /** Returns the name that the test has given to the service; empty for Kafka. */
+    public String service() {
+        return service;
+    }
+
+    /** Returns the SQL with {@code ?} for each value; empty if the bytes do not show it. */
+    public String statement() {
+        return statement;
+    }
+
+    /** Returns false if a kill before the request is known to leave the same state as a kill after it. */
+    public boolean isChange() {
+        return isChange;
+    }
+
+    /**
+     * Describes a request to a service, for example as {@code the 2nd request to ledger-db (COMMIT)}.
+     *
+     * @param number counts the requests to the service, from 1
+     */
+    public String describe(int number) {
+        String suffix =
+                switch (number / 10 % 10 == 1 ? 0 : number % 10) {
+                    case 1 -> "st";
+                    case 2 -> "nd";
+                    case 3 -> "rd";
+                    default -> "th";
+                };
+        return "the " + number + suffix + " request to " + service
+                + (statement.isEmpty() ? "" : " (" + Statements.shortened(statement) + ")");
+    }
+
+    /** Holds these bytes and all later ones of the connection, in both directions, until {@link Gateway#resume}. */
+    public void hold() {
+        gateway.held.hold(connection);
+    }
+
+    /** Drops these bytes, and resets the connection. */
+    public void disconnect() {
+        connection.reset();
+    }
+
+    /** Answers a request to a broker with an error instead of forwarding it. Disconnects if no answer can carry one. */
+    public void refuse(ErrorCode error) {
+        ApiMessage refused = request();
+        refusal = apiKey == null || refused == null
+                ? null
+                : ErrorAnswer.to(apiKey, version(), refused, error).orElse(null);
+        if (refusal == null) {
+            disconnect();
+        }
+    }
+
+    @Nullable
+    ApiMessage refusal() {
+        return refusal;
+    }
+
+    void interceptRequest() {
+        gateway.all().interceptor.on(this);
+        frame = null;
+        request = null;
+    }
+
+    void interceptAnswer(@Nullable ApiMessage parsed) {
+        isAnswered = true;
+        answer = parsed;
+        gateway.all().interceptor.on(this);
+        answer = null;
+    }
+}
