@@ -81,7 +81,8 @@ final class RepositoryText {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
                 Path relative = root.relativize(file);
-                if (ban.files().test(relative)) {
+                // In a linked working tree, .git is a file with the path of the main one.
+                if (!relative.endsWith(".git") && ban.files().test(relative)) {
                     violations.addAll(violationsIn(file, relative, ban));
                 }
                 return FileVisitResult.CONTINUE;
