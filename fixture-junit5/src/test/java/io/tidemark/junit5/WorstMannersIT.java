@@ -3,6 +3,7 @@ package io.tidemark.junit5;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.settings.Habit;
+import java.util.concurrent.CountDownLatch;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.MethodOrderer;
@@ -10,7 +11,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.testkit.engine.EngineTestKit;
 
 @Tag("slow")
 @Timeout(300)
@@ -34,6 +39,48 @@ class WorstMannersIT {
     void noHabitIsBlamedForATestThatAlwaysFails() {
         InnerRun.with(Habit.PROPERTY, "worst", AlwaysFails.class)
                 .failedAt("fails", "also fails on a cluster without habits");
+    }
+
+    @Test
+    void searchEndsAlthoughARepetitionHangs() {
+        assertThat(failureWithSearchLimit("1"))
+                .hasMessageContainingAll("ran out of time at tidemark.manners=normal", "the first run");
+    }
+
+    @Test
+    void limitOfTheSearchMustBeANumber() {
+        assertThat(failureWithSearchLimit("1m")).hasMessageContainingAll("must be a number of seconds", "[1m]");
+    }
+
+    private static Throwable failureWithSearchLimit(String seconds) {
+        return EngineTestKit.engine("junit-jupiter")
+                .configurationParameter(Habit.PROPERTY, "worst")
+                .configurationParameter("tidemark.manners.search.seconds", seconds)
+                .configurationParameter("tidemark.evidence.directory", "off")
+                .selectors(DiscoverySelectors.selectClass(HangsWhenRepeated.class))
+                .execute()
+                .testEvents()
+                .failed()
+                .list()
+                .get(0)
+                .getRequiredPayload(TestExecutionResult.class)
+                .getThrowable()
+                .orElseThrow();
+    }
+
+    @KafkaCluster
+    static class HangsWhenRepeated {
+        private boolean isRepetition;
+
+        @RegisterExtension
+        final BeforeEachCallback look = test -> isRepetition =
+                test.getConfigurationParameter("tidemark.repetition").isPresent();
+
+        @Test
+        void fails() throws InterruptedException {
+            assertThat(isRepetition).as("the first run").isTrue();
+            new CountDownLatch(1).await();
+        }
     }
 
     @TestMethodOrder(MethodOrderer.MethodName.class)

@@ -3,25 +3,30 @@ package io.tidemark.junit5.repeat;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterHabits;
 import io.tidemark.errors.UnsupportedByBackendException;
+import io.tidemark.junit5.repeat.HabitSearch.Outcome;
 import io.tidemark.settings.Habit;
 import io.tidemark.spi.TestRun;
-import java.util.Collection;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.opentest4j.TestAbortedException;
 
 /** Gives the clusters of a test some habits while its method runs. If the test fails, it names the habits that matter. */
 public final class HabitCheck {
     private final Repetitions repetitions;
     private final Set<Habit> habits;
+    private final Duration limit;
+    private Duration spent = Duration.ZERO;
     private @Nullable FailureWithHabits failure;
 
     public HabitCheck(Repetitions repetitions, Set<Habit> habits) {
         this.repetitions = repetitions;
         this.habits = habits;
+        this.limit = parseLimit(
+                repetitions.test().getConfigurationParameter(HabitSearch.LIMIT).orElse("300"));
     }
 
     /** Runs the test method. */
@@ -38,7 +43,7 @@ public final class HabitCheck {
             } catch (TestAbortedException | UnsupportedByBackendException e) {
                 throw e;
             } catch (Exception | AssertionError e) {
-                failure = new FailureWithHabits("The test has failed with " + option(habits), e);
+                failure = new FailureWithHabits("The test has failed with " + HabitSearch.option(habits), e);
                 throw failure;
             }
         }
@@ -49,29 +54,35 @@ public final class HabitCheck {
         if (failure == null || repetitions.isRepetition()) {
             return;
         }
-        List<Habit> all = List.copyOf(habits);
-        if (failsWith(List.of())) {
-            failure.summary = "The test also fails on a cluster without habits";
-        } else if (failsWith(all)) {
-            failure.summary = "The test fails only with " + option(HabitSearch.narrow(all, this::failsWith))
-                    + ", which Kafka's contract allows";
-        } else {
-            failure.summary += ", and passed when it was repeated";
+        failure.summary = new HabitSearch(List.copyOf(habits), this::repeat).run();
+    }
+
+    /** Runs the test with some habits, within the time that is left. */
+    private Outcome repeat(List<Habit> some) {
+        Duration left = limit.minus(spent);
+        if (left.toMillis() <= 0) {
+            return Outcome.OUT_OF_TIME;
         }
+        // Not logged: a build without a logger would seem to hang.
+        System.err.println(
+                "Tidemark repeats the failed test " + repetitions.test().getDisplayName() + " with "
+                        + HabitSearch.option(some) + "; the search ends within " + left.toSeconds() + " s");
+        long startNanos = System.nanoTime();
+        boolean hasPassed =
+                repetitions.run(Habit.PROPERTY, HabitSearch.names(some), left).hasPassed();
+        spent = spent.plusNanos(System.nanoTime() - startNanos);
+        if (hasPassed) {
+            return Outcome.PASSED;
+        }
+        return spent.compareTo(limit) < 0 ? Outcome.FAILED : Outcome.OUT_OF_TIME;
     }
 
-    private boolean failsWith(List<Habit> some) {
-        return !repetitions
-                .run(Habit.PROPERTY, some.isEmpty() ? "normal" : names(some))
-                .hasPassed();
-    }
-
-    private static String option(Collection<Habit> some) {
-        return Habit.PROPERTY + "=" + names(some);
-    }
-
-    private static String names(Collection<Habit> some) {
-        return some.stream().map(Habit::toString).collect(Collectors.joining(","));
+    private static Duration parseLimit(String seconds) {
+        if (!seconds.strip().matches("\\d{1,9}")) {
+            throw new ExtensionConfigurationException(
+                    HabitSearch.LIMIT + " must be a number of seconds, or 0 for no search, but is [" + seconds + "]");
+        }
+        return Duration.ofSeconds(Long.parseLong(seconds.strip()));
     }
 
     /** The failure of the test. JUnit has it before the repetitions, and reports it after them. */

@@ -1,35 +1,88 @@
 package io.tidemark.junit5.repeat;
 
 import io.tidemark.settings.Habit;
-import java.util.LinkedHashSet;
+import java.util.Collection;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
-/** Finds the habits with which a test fails, by repeating it with fewer and fewer of them. */
+/**
+ * Finds the habits with which a test fails. A run that fails usually waits for a timeout, and one that passes does not.
+ * So the search tries one habit at a time, which needs fewer failing runs than bisection.
+ */
 final class HabitSearch {
-    private HabitSearch() {}
+    static final String LIMIT = "tidemark.manners.search.seconds";
 
-    /**
-     * Returns habits with which the test fails, and of which none can be left out.
-     *
-     * @param habits those with which it has failed
-     */
-    static List<Habit> narrow(List<Habit> habits, Predicate<List<Habit>> fails) {
-        int size = habits.size();
-        if (size == 1) {
-            return habits;
+    enum Outcome {
+        PASSED,
+        FAILED,
+        OUT_OF_TIME
+    }
+
+    private final List<Habit> habits;
+    private final Function<List<Habit>, Outcome> test;
+    private List<Habit> lastFailed;
+    private List<Habit> lastTried = List.of();
+    private boolean isOutOfTime;
+
+    /** @param habits those with which the test has failed */
+    HabitSearch(List<Habit> habits, Function<List<Habit>, Outcome> test) {
+        this.habits = habits;
+        this.test = test;
+        this.lastFailed = habits;
+    }
+
+    /** Returns the result as a sentence. */
+    String run() {
+        if (fails(List.of())) {
+            return "The test also fails on a cluster without habits";
         }
-        Set<List<Habit>> parts =
-                new LinkedHashSet<>(List.of(habits.subList(0, size / 2), habits.subList(size / 2, size)));
-        // If neither half is enough, the failure needs habits of both.
-        habits.forEach(
-                left -> parts.add(habits.stream().filter(habit -> habit != left).toList()));
-        for (List<Habit> part : parts) {
-            if (fails.test(part)) {
-                return narrow(part, fails);
+        boolean isRepeated = failsWithOneHabit() || failsWithSeveralHabits();
+        if (isOutOfTime) {
+            return "The test has failed with " + option(lastFailed) + ". The search for the cause ran out of time at "
+                    + option(lastTried) + "; " + LIMIT + " gives it more";
+        }
+        return isRepeated
+                ? "The test fails only with " + option(lastFailed) + ", which Kafka's contract allows"
+                : "The test has failed with " + option(habits) + ", and passed when it was repeated";
+    }
+
+    private boolean failsWithOneHabit() {
+        // Twice, so that one failure by chance blames no habit.
+        return habits.size() > 1
+                && habits.stream().map(List::of).filter(this::fails).anyMatch(this::fails);
+    }
+
+    private boolean failsWithSeveralHabits() {
+        if (!fails(habits)) {
+            return false;
+        }
+        for (Habit spared : habits) {
+            if (lastFailed.size() > 2) {
+                fails(lastFailed.stream().filter(habit -> habit != spared).toList());
             }
         }
-        return habits;
+        return true;
+    }
+
+    private boolean fails(List<Habit> some) {
+        if (isOutOfTime) {
+            return false;
+        }
+        lastTried = some;
+        Outcome outcome = test.apply(some);
+        isOutOfTime = outcome == Outcome.OUT_OF_TIME;
+        if (outcome == Outcome.FAILED) {
+            lastFailed = some;
+        }
+        return outcome == Outcome.FAILED;
+    }
+
+    static String option(Collection<Habit> some) {
+        return Habit.PROPERTY + "=" + names(some);
+    }
+
+    static String names(Collection<Habit> some) {
+        return some.isEmpty() ? "normal" : some.stream().map(Habit::toString).collect(Collectors.joining(","));
     }
 }

@@ -2,6 +2,7 @@ package io.tidemark.junit5.repeat;
 
 import io.tidemark.junit5.nested.NestedInvocation;
 import io.tidemark.junit5.nested.NestedTestRun;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 public record Repetitions(ExtensionContext test, Supplier<ClassLoader> classes) {
     private static final String IS_REPETITION = "tidemark.repetition";
+    private static final String TIMEOUT = "junit.jupiter.execution.timeout.default";
 
     /** @param entries what the test has published for its report */
     record Result(boolean hasPassed, Map<String, String> entries) {}
@@ -23,9 +25,19 @@ public record Repetitions(ExtensionContext test, Supplier<ClassLoader> classes) 
     }
 
     Result run(String parameter, String value) {
+        return run(Map.of(parameter, value));
+    }
+
+    /** Interrupts the test after the timeout, unless it has a timeout of its own. */
+    Result run(String parameter, String value, Duration timeout) {
+        String ownOrGiven = test.getConfigurationParameter(TIMEOUT).orElse(timeout.toNanos() + " ns");
+        return run(Map.of(parameter, value, TIMEOUT, ownOrGiven));
+    }
+
+    private Result run(Map<String, String> changed) {
         NestedInvocation.requireLauncher("Repeating a test");
-        Map<String, String> parameters =
-                Map.of(parameter, value, IS_REPETITION, "true", "tidemark.evidence.directory", "off");
+        Map<String, String> parameters = new HashMap<>(changed);
+        parameters.putAll(Map.of(IS_REPETITION, "true", "tidemark.evidence.directory", "off"));
         Map<String, String> entries = new HashMap<>();
         ClassLoader loader = classes.get();
         synchronized (loader) {

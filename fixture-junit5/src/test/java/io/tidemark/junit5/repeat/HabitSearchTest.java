@@ -2,9 +2,11 @@ package io.tidemark.junit5.repeat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.junit5.repeat.HabitSearch.Outcome;
 import io.tidemark.settings.Habit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -12,20 +14,37 @@ import org.junit.jupiter.params.provider.EnumSource;
 class HabitSearchTest {
     private static final List<Habit> ALL = List.of(Habit.values());
 
+    private final List<List<Habit>> runs = new ArrayList<>();
+
     @ParameterizedTest
     @EnumSource
-    void findsOneHabitInAtMostEightRuns(Habit cause) {
-        List<List<Habit>> runs = new ArrayList<>();
-
-        assertThat(HabitSearch.narrow(ALL, some -> runs.add(some) && some.contains(cause)))
-                .containsExactly(cause);
-        assertThat(runs).hasSizeLessThanOrEqualTo(8);
+    void findsOneHabitWithTwoFailingRuns(Habit cause) {
+        assertThat(search(some -> some.contains(cause))).contains("only with tidemark.manners=" + cause + ", which");
+        assertThat(runs).filteredOn(some -> some.contains(cause)).hasSize(2);
     }
 
     @Test
     void findsHabitsThatOnlyFailTogether() {
-        List<Habit> both = List.of(Habit.EMPTY_POLLS, Habit.MOVING_LEADERS);
+        assertThat(search(some -> some.containsAll(List.of(Habit.EMPTY_POLLS, Habit.MOVING_LEADERS))))
+                .contains("only with tidemark.manners=empty-polls,moving-leaders, which");
+    }
 
-        assertThat(HabitSearch.narrow(ALL, some -> some.containsAll(both))).isEqualTo(both);
+    @Test
+    void blamesNoHabitForOneFailureByChance() {
+        assertThat(search(some -> runs.size() == 3)).endsWith("passed when it was repeated");
+    }
+
+    @Test
+    void saysHowFarItCameWhenTheTimeIsOver() {
+        var outcomes =
+                List.of(Outcome.PASSED, Outcome.FAILED, Outcome.OUT_OF_TIME).iterator();
+
+        assertThat(new HabitSearch(ALL, some -> outcomes.next()).run())
+                .startsWith("The test has failed with tidemark.manners=" + ALL.get(0) + ". ")
+                .contains("ran out of time", HabitSearch.LIMIT);
+    }
+
+    private String search(Predicate<List<Habit>> fails) {
+        return new HabitSearch(ALL, some -> runs.add(some) && fails.test(some) ? Outcome.FAILED : Outcome.PASSED).run();
     }
 }
