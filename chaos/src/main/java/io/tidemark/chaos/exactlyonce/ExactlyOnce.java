@@ -1,15 +1,19 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.Cluster;
-import java.nio.charset.StandardCharsets;
+import io.tidemark.chaos.exactlyonce.Observation.Content;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.Deserializer;
@@ -17,9 +21,9 @@ import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tests whether an application processes each record exactly once. The test writes numbered records to the input topic,
- * some of them in aborted transactions. It runs the application's instances, kills them in the middle of their work,
- * waits until all records are processed, and checks the output.
+ * Tests whether an application processes each record exactly once, or keeps another promise. The test writes numbered
+ * records to the input, some of them in aborted transactions, and learns the steps in which the application processes
+ * them. It then kills and disturbs the application at each step, and checks the output.
  *
  * <pre>{@code
  * ExactlyOnce.on(cluster)
@@ -38,39 +42,39 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each input record has a number. By default the number, as text, is its value, and the value of an output record
  * begins with the number of its input record. {@link #inputRecord} and {@link #outputNumber} support other formats.
- * Records that other producers write to the two topics are ignored. Not thread-safe.
+ * Records that other producers write to the topics are ignored. Not thread-safe.
  */
 public final class ExactlyOnce {
     /** Longer than Kafka's clients wait for an answer or for their own end by default, which is 30 seconds. */
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    private static final int MOST_DIGITS = 18;
-
     final Cluster cluster;
-    String input = "";
-    String output = "";
+    final Promise promise = new Promise();
+    final OutputFormat format = new OutputFormat();
+    List<String> inputs = List.of();
+    List<String> outputs = List.of();
     String group = "";
     int records = 200;
     int keys = 7;
-    int kills = 4;
+    OptionalInt kills = OptionalInt.empty();
     long seed;
     boolean hasAbortedInput = true;
     boolean isTransactional = true;
-    int instances = 1;
+    boolean hasDisturbances = true;
     Duration patience = PATIENCE;
 
     @Nullable
     LongFunction<ProducerRecord<byte[], byte[]>> inputRecord;
 
     @Nullable
-    Supplier<List<Long>> sink;
+    Supplier<List<Content>> sink;
 
     @Nullable
     LongConsumer source;
 
-    Pipeline.@Nullable Factory factory;
-    private Function<String, Long> textNumber = ExactlyOnce::leadingNumber;
-    private ToLongFunction<ConsumerRecord<byte[], byte[]>> outputNumber = this::numberInText;
+    private int instances = 1;
+    private Pipeline.@Nullable Factory factory;
+    private final List<Instances.Stage> laterStages = new ArrayList<>();
     private Script script = run -> {};
 
     private ExactlyOnce(Cluster cluster) {
@@ -85,6 +89,14 @@ public final class ExactlyOnce {
         void play(ExactlyOnceRun run) throws Exception;
     }
 
+    /**
+     * A committed input record, from which {@link #finalValues} computes the expected values.
+     *
+     * @param topic its topic; empty with {@link #fromSource}
+     * @param key its key as text; empty if it has none
+     */
+    public record Input(long number, String topic, String key) {}
+
     /** Starts a test on a cluster, with the cluster's seed. */
     public static ExactlyOnce on(Cluster cluster) {
         return new ExactlyOnce(cluster);
@@ -92,14 +104,19 @@ public final class ExactlyOnce {
 
     /** Sets the topic that the application reads. It must exist. */
     public ExactlyOnce from(String topic) {
-        input = topic;
+        return from(topic, new String[0]);
+    }
+
+    /** Sets several input topics. They get the records in turn, unless {@link #inputRecord} chooses the topic. */
+    public ExactlyOnce from(String topic, String... more) {
+        inputs = topics(topic, more);
         return this;
     }
 
     /**
      * Sets the input of an application that does not read a topic but, for example, a table: a source connector of
-     * Kafka Connect (KIP-618). Instances are killed after a write to the output topic, and after its commit. The order
-     * of the output is not checked, and a missing record is {@link Finding.Kind#UNPROCESSED}.
+     * Kafka Connect (KIP-618). The order of the output is not checked, and a missing record is
+     * {@link Finding.Kind#UNPROCESSED}.
      *
      * <pre>{@code
      * .fromSource(number -> ordersTable.insert(number)).to("orders")
@@ -109,28 +126,32 @@ public final class ExactlyOnce {
      */
     public ExactlyOnce fromSource(LongConsumer source) {
         this.source = source;
-        isTransactional = false;
-        return this;
+        return inAnyOrder().withoutTransactions();
     }
 
     /** Sets the topic that the application writes. It must exist. */
     public ExactlyOnce to(String topic) {
-        output = topic;
+        return to(topic, new String[0]);
+    }
+
+    /** Sets several output topics. An output may be in any of them, unless {@link #outputs} names its topic. */
+    public ExactlyOnce to(String topic, String... more) {
+        outputs = topics(topic, more);
         return this;
     }
 
     /**
      * Sets the output of an application that does not write to a topic but, for example, to a database.
      *
-     * <p>Run such an application as a separate process: {@link Pipeline#process}. An instance inside this JVM can still
-     * write to its sink while it is closed, which a crashed process cannot. It is therefore never killed, and the
-     * verdict cannot hold.
+     * <p>Let the application reach its sink through {@link Pipeline.Instance#jdbcUrl} or
+     * {@link Pipeline.Instance#addressOf}, or run it with {@link Pipeline#process}. Otherwise it could still write to its
+     * sink while it is closed, which a crashed process cannot. It is then never killed, and the verdict cannot hold.
      *
      * @param contents returns the current contents of the sink, in the order in which they were written. Each is a text
      *     that begins with the number of its input record; {@link #numbered} supports other formats
      */
     public ExactlyOnce toSink(Supplier<? extends Collection<String>> contents) {
-        return toSink(contents, text -> textNumber.apply(text));
+        return toSink(contents, format::numberIn);
     }
 
     /**
@@ -144,36 +165,97 @@ public final class ExactlyOnce {
      * @param number returns the number of the input record of a row; negative for a row of other origin
      */
     public <T> ExactlyOnce toSink(Supplier<? extends Collection<T>> contents, ToLongFunction<? super T> number) {
-        sink = () -> contents.get().stream().map(row -> number.applyAsLong(row)).toList();
+        sink = () -> contents.get().stream()
+                .map(row -> new Content(number.applyAsLong(row), "", "", String.valueOf(row)))
+                .toList();
         isTransactional = false;
         return this;
     }
 
-    /** Sets the consumer group of all instances. Without a group, offset commits are not checked. */
+    /** Allows an output to be repeated. Only its first occurrence has to be in order. */
+    public ExactlyOnce atLeastOnce() {
+        promise.allowsRepeats = true;
+        return withoutTransactions();
+    }
+
+    /** Allows the outputs of a key to be in any order, as with retry topics or a share group. */
+    public ExactlyOnce inAnyOrder() {
+        promise.isOrdered = false;
+        return this;
+    }
+
+    /**
+     * Sets the expected outputs of an application that filters, or writes several outputs for one input record. Each
+     * output must contain the number of its input record.
+     *
+     * @param expected returns the values or rows for a number, as text; none if the record is filtered out
+     */
+    public ExactlyOnce outputs(LongFunction<? extends Collection<String>> expected) {
+        return outputs(Promise.ANY_TOPIC, expected);
+    }
+
+    /** Sets the expected outputs like {@link #outputs(LongFunction)}, for one of the output topics. */
+    public ExactlyOnce outputs(String topic, LongFunction<? extends Collection<String>> expected) {
+        promise.outputs.put(topic, expected);
+        return this;
+    }
+
+    /**
+     * Sets the expected result of an aggregation: the last value of each key in the output topic, compared as text.
+     *
+     * @param expected returns the values by key for the input so far, and is called repeatedly. Other keys are ignored
+     */
+    public ExactlyOnce finalValues(Function<List<Input>, Map<String, ?>> expected) {
+        promise.finalValues = expected;
+        return this;
+    }
+
+    /** Sets the expected result like {@link #finalValues(Function)}, for keys or values that are not text. */
+    public ExactlyOnce finalValues(
+            Function<List<Input>, Map<String, ?>> expected, Deserializer<?> keys, Deserializer<?> values) {
+        format.use(record -> -1, keys, values);
+        return finalValues(expected);
+    }
+
+    /** Sets the expected result like {@link #finalValues(Function)}, for a table, which is the application's sink. */
+    public ExactlyOnce finalValues(Function<List<Input>, Map<String, ?>> expected, Supplier<Map<String, ?>> table) {
+        sink = () -> table.get().entrySet().stream()
+                .map(row -> new Content(-1, "", row.getKey(), String.valueOf(row.getValue())))
+                .toList();
+        return finalValues(expected).withoutTransactions();
+    }
+
+    /** Sets the consumer group of the application. Findings show its offset commits. */
     public ExactlyOnce group(String groupId) {
         group = groupId;
         return this;
     }
 
-    /** Sets the number of input records, including the aborted ones; 200 by default. Kills may add a few. */
+    /** Sets the number of input records, including the aborted ones; 200 by default. Kills and disturbances may add more. */
     public ExactlyOnce records(int count) {
-        records = count;
+        records = atLeast(0, count, "records");
         return this;
     }
 
     /** Sets the number of different keys; 7 by default. Has no effect with {@link #inputRecord}. */
     public ExactlyOnce keys(int count) {
-        keys = count;
+        keys = atLeast(1, count, "keys");
         return this;
     }
 
     /**
-     * Sets how often instances are killed in the middle of their work, in addition to the kills in {@link #during}; 4
-     * by default. Each kill happens at a request with which an instance writes or commits. If no kill interrupts work
-     * in progress, the verdict is {@link io.tidemark.chaos.Conclusion#SHOWN_NOTHING}.
+     * Sets how often instances are killed in the middle of their work, in addition to the kills in {@link #during}.
+     * By default there is a kill at each step of the application. With 0 there are no disturbances either. If no kill
+     * interrupts work in progress, the verdict is {@link io.tidemark.chaos.Conclusion#SHOWN_NOTHING}.
      */
     public ExactlyOnce kills(int count) {
-        kills = count;
+        kills = OptionalInt.of(atLeast(0, count, "kills"));
+        return this;
+    }
+
+    /** Only kills: causes no refused commit, aborted transaction, lost answer, rebalance, zombie or leader change. */
+    public ExactlyOnce withoutDisturbances() {
+        hasDisturbances = false;
         return this;
     }
 
@@ -190,7 +272,8 @@ public final class ExactlyOnce {
     }
 
     /**
-     * Declares that the application does not write its output and offsets in one transaction, so this is not checked.
+     * Declares that the application does not write its output and offsets in one transaction, so that the report
+     * does not point this out. The conclusion is the same without it.
      */
     public ExactlyOnce withoutTransactions() {
         isTransactional = false;
@@ -209,16 +292,16 @@ public final class ExactlyOnce {
      * .outputNumber(bill -> bill.value().orderNumber(), new StringDeserializer(), new BillDeserializer())
      * }</pre>
      *
-     * @param record returns the record for a number, always the same one. Its topic must be that of {@link #from}; it
+     * @param record returns the record for a number, always the same one. Its topic must be one of {@link #from}; it
      *     may have headers
      */
     public <K, V> ExactlyOnce inputRecord(
             LongFunction<ProducerRecord<K, V>> record, Serializer<K> keySerializer, Serializer<V> valueSerializer) {
         inputRecord = number -> {
             ProducerRecord<K, V> made = record.apply(number);
-            if (!made.topic().equals(input)) {
+            if (!inputs.contains(made.topic())) {
                 throw new IllegalStateException("inputRecord() returned a record for topic [" + made.topic()
-                        + "], but the input topic is [" + input + "]. Use the same topic in from() and inputRecord()");
+                        + "], but the input topic is " + inputs + ". Use the same topic in from() and inputRecord()");
             }
             return new ProducerRecord<>(
                     made.topic(),
@@ -246,24 +329,13 @@ public final class ExactlyOnce {
             ToLongFunction<ConsumerRecord<K, V>> number,
             Deserializer<K> keyDeserializer,
             Deserializer<V> valueDeserializer) {
-        outputNumber = record -> {
-            K key = record.key() == null
-                    ? null
-                    : keyDeserializer.deserialize(record.topic(), record.headers(), record.key());
-            V value = record.value() == null
-                    ? null
-                    : valueDeserializer.deserialize(record.topic(), record.headers(), record.value());
-            ConsumerRecord<K, V> read =
-                    new ConsumerRecord<>(record.topic(), record.partition(), record.offset(), key, value);
-            record.headers().forEach(header -> read.headers().add(header));
-            return number.applyAsLong(read);
-        };
+        format.use(number, keyDeserializer, valueDeserializer);
         return this;
     }
 
     /** Sets how to find the number of the input record in the text of an output value or of a row in the sink. */
     public ExactlyOnce numbered(Function<String, Long> numberOfValue) {
-        textNumber = numberOfValue;
+        format.useForText(numberOfValue);
         return this;
     }
 
@@ -286,6 +358,16 @@ public final class ExactlyOnce {
     }
 
     /**
+     * Adds the next application of a chain. The last one writes the output. Instances are numbered through the chain.
+     *
+     * @param topic the topic that the previous application writes and this one reads
+     */
+    public ExactlyOnce then(String topic, String groupId, int instances, Pipeline.Factory factory) {
+        laterStages.add(new Instances.Stage(topic, groupId, atLeast(1, instances, "instances"), factory));
+        return this;
+    }
+
+    /**
      * Sets a script that is played while the application runs. After the script, the rest of the input is sent, and
      * instances that it stopped or killed are started again.
      */
@@ -304,48 +386,42 @@ public final class ExactlyOnce {
      */
     public ExactlyOnceVerdict verdict() throws Exception {
         Pipeline.Factory made = factory;
-        if (made == null || (input.isEmpty() && source == null) || (output.isEmpty() && sink == null)) {
+        if (made == null || (inputs.isEmpty() && source == null) || (outputs.isEmpty() && sink == null)) {
             throw new IllegalStateException(
                     "Missing setting: from(topic), to(topic) or toSink(contents), and pipeline(instances, factory) are"
-                            + " required; input ["
-                            + input + "], output [" + output + "], " + (made == null ? "no pipeline" : "a pipeline"));
+                            + " required; input " + inputs + ", output " + outputs + ", "
+                            + (made == null ? "no pipeline" : "a pipeline"));
         }
-        if (source != null && (!input.isEmpty() || !group.isEmpty() || inputRecord != null || sink != null)) {
+        if (source != null && (!inputs.isEmpty() || !group.isEmpty() || inputRecord != null || sink != null)) {
             throw new IllegalStateException(
                     "fromSource() cannot be combined with from(), group(), inputRecord() or toSink(), which are for applications that read a topic. Remove them");
         }
-        try (ExactlyOnceRun run = new ExactlyOnceRun(this, made)) {
+        promise.requireFits(outputs);
+        List<Instances.Stage> stages = new ArrayList<>(laterStages);
+        stages.add(0, new Instances.Stage(inputs.isEmpty() ? "" : inputs.get(0), group, instances, made));
+        try (ExactlyOnceRun run = new ExactlyOnceRun(this, stages)) {
             run.startAll();
             script.play(run);
-            return ExactlyOnceChecker.check(run.finish());
+            return ExactlyOnceChecker.check(promise, run.finish());
         }
     }
 
-    /** Returns the numbers in the sink, in the order in which they were written; empty if there is no sink. */
-    List<Long> sinkNumbers() {
-        Supplier<List<Long>> numbers = sink;
-        return numbers == null ? List.of() : numbers.get();
+    /** Returns false if only the script kills and disturbs the application. */
+    boolean hasStrikes() {
+        return kills.orElse(1) > 0;
     }
 
-    /** Returns the number of the input record of an output record; negative if none can be found. */
-    long numberOf(ConsumerRecord<byte[], byte[]> record) {
-        try {
-            return outputNumber.applyAsLong(record);
-        } catch (RuntimeException e) {
-            return -1;
+    private static List<String> topics(String first, String... more) {
+        return Stream.concat(Stream.of(first), Stream.of(more))
+                .filter(topic -> !topic.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    private static int atLeast(int least, int count, String name) {
+        if (count < least) {
+            throw new IllegalArgumentException("The number of " + name + " must be at least " + least + ": " + count);
         }
-    }
-
-    private long numberInText(ConsumerRecord<byte[], byte[]> record) {
-        return record.value() == null ? -1 : textNumber.apply(new String(record.value(), StandardCharsets.UTF_8));
-    }
-
-    /** Returns the number at the beginning of a text; -1 if there is none, or if it is too long to be one of a run. */
-    static Long leadingNumber(String value) {
-        int end = 0;
-        while (end < value.length() && value.charAt(end) >= '0' && value.charAt(end) <= '9') {
-            end++;
-        }
-        return end == 0 || end > MOST_DIGITS ? -1L : Long.parseLong(value.substring(0, end));
+        return count;
     }
 }

@@ -24,30 +24,43 @@ final class ExactlyOnceChecker {
     private static final int MOST_EVENTS = 6;
     private static final int MOST_PLACES = 6;
 
+    private final Promise promise;
     private final Observation observation;
     private final Map<Long, Input> inputs = new TreeMap<>();
-    private final Map<Long, List<Output>> visible = new HashMap<>();
+    private final Map<Long, List<Output>> visible;
     private final Map<String, List<OffsetCommit>> commits = new HashMap<>();
+    /** The offset of the last input record that has an output, by partition. */
+    private final Map<String, Long> reached = new HashMap<>();
+
+    private final Map<Long, List<Output>> inLogs;
     private final List<Finding> findings = new ArrayList<>();
     private final List<String> unknown = new ArrayList<>();
 
-    private ExactlyOnceChecker(Observation observation) {
+    private ExactlyOnceChecker(Promise promise, Observation observation) {
+        this.promise = promise;
         this.observation = observation;
         observation.inputs().forEach(input -> inputs.put(input.number(), input));
-        observation.visible().forEach(output -> visible.computeIfAbsent(output.number(), none -> new ArrayList<>())
-                .add(output));
+        visible = promise.isAggregation() ? Map.of() : Promise.byNumber(observation.visible());
         observation.commits().stream().filter(OffsetCommit::isEffective).forEach(commit -> commits.computeIfAbsent(
                         commit.partition(), none -> new ArrayList<>())
                 .add(commit));
+        inLogs = Promise.byNumber(observation.inLogs());
+        inputs.values().stream()
+                .filter(input -> visible.containsKey(input.number()))
+                .forEach(input -> reached.merge(String.valueOf(input.partition()), input.offset(), Math::max));
     }
 
-    static ExactlyOnceVerdict check(Observation observation) {
-        return new ExactlyOnceChecker(observation).verdict();
+    static ExactlyOnceVerdict check(Promise promise, Observation observation) {
+        return new ExactlyOnceChecker(promise, observation).verdict();
     }
 
     private ExactlyOnceVerdict verdict() {
         inputs.values().forEach(this::check);
-        checkOrder();
+        if (promise.isAggregation()) {
+            promise.wrongValues(observation.inputs(), observation.visible()).forEach(this::add);
+        } else if (promise.isOrdered) {
+            checkOrder();
+        }
         findings.sort(Comparator.comparing(Finding::kind).thenComparing(Finding::number));
         long there = inputs.values().stream()
                 .filter(input -> input.fate() == InputFate.THERE)
@@ -63,7 +76,8 @@ final class ExactlyOnceChecker {
                         + observation.events().size() + " faults and other events"
                         + (observation.inputsOfOthers() == 0
                                 ? ""
-                                : ", " + observation.inputsOfOthers() + " records of others in the input"),
+                                : ", " + observation.inputsOfOthers() + " records of others in the input")
+                        + observation.coverage(),
                 observation.kills().all(),
                 observation.kills().atWork(),
                 findings,
@@ -72,9 +86,16 @@ final class ExactlyOnceChecker {
 
     private void check(Input input) {
         List<Output> outputs = visible.getOrDefault(input.number(), List.of());
-        if (outputs.size() > 1) {
-            add(Kind.DUPLICATED, input, outputs, "came out " + outputs.size() + " times:");
-        }
+        Promise.Difference difference = promise.compare(input.number(), outputs);
+        difference.repeated().forEach(same -> add(Kind.DUPLICATED, input, same, "came out " + same.size() + " times:"));
+        difference
+                .unexpected()
+                .forEach(output -> add(
+                        Kind.UNEXPECTED,
+                        input,
+                        List.of(output),
+                        "has the output [" + output.content().value() + "], but expected are "
+                                + promise.expected(input.number()) + ":"));
         outputs.stream()
                 .filter(output -> output.fate() == TransactionOutcome.ABORTED)
                 .findFirst()
@@ -100,49 +121,37 @@ final class ExactlyOnceChecker {
                         + (outputs.isEmpty() ? "" : "; its output is at " + outputs.get(0)));
             case GONE ->
                 add(Kind.LOST, input, outputs, "was acknowledged by the cluster, but is not in the input topic");
-            case THERE -> checkPresent(input, outputs);
+            case THERE -> difference.missing().forEach(missing -> addMissing(input, missing));
         }
     }
 
-    private void checkPresent(Input input, List<Output> outputs) {
-        OffsetCommit passing = commitPassing(input);
-        if (outputs.isEmpty()) {
-            boolean isPassed = observation.committed().getOrDefault(input.partition(), 0L) > input.offset();
-            List<Output> elsewhere = observation.inLogs().stream()
-                    .filter(output -> output.number() == input.number())
-                    .toList();
-            add(
-                    isPassed ? Kind.LOST : Kind.UNPROCESSED,
-                    input,
-                    elsewhere,
-                    (isPassed
-                                    ? "has no output, but the group committed an offset past it; "
-                                    : "has no output in time; ")
-                            + (elsewhere.isEmpty() ? "no broker's log has one" : "it is only here:"));
-            return;
+    private void addMissing(Input input, Promise.Expected missing) {
+        String partition = String.valueOf(input.partition());
+        Kind kind = Kind.LOST;
+        String why;
+        if (observation.committed().getOrDefault(partition, 0L) > input.offset()) {
+            why = ", but the group committed an offset past it; ";
+        } else if (!partition.equals(Input.SOURCE) && reached.getOrDefault(partition, -1L) > input.offset()) {
+            why = ", but later records of its partition came out; ";
+        } else {
+            kind = Kind.UNPROCESSED;
+            why = " in time; ";
         }
-        if (!observation.isTransactional()) {
-            return;
-        }
-        Output output = outputs.get(0);
-        if (passing == null) {
-            if (observation.committed().getOrDefault(input.partition(), 0L) <= input.offset()) {
-                add(Kind.OFFSETS_APART, input, outputs, "came out, but the group never committed an offset past it:");
-            }
-        } else if (outputs.stream().noneMatch(any -> isTogether(any, passing))) {
-            add(
-                    Kind.OFFSETS_APART,
-                    input,
-                    List.of(output),
-                    "its output and its offset were not committed in the same transaction:");
-        }
+        List<Output> elsewhere = inLogs.getOrDefault(input.number(), List.of()).stream()
+                .filter(output -> promise.identity(output).equals(missing))
+                .toList();
+        add(
+                kind,
+                input,
+                elsewhere,
+                "has no " + missing + why + (elsewhere.isEmpty() ? "no broker's log has one" : "it is only here:"));
     }
 
-    private static boolean isTogether(Output output, OffsetCommit commit) {
-        return output.fate() == TransactionOutcome.COMMITTED
-                && commit.transactionOutcome() == TransactionOutcome.COMMITTED
-                && output.producerId() == commit.producerId()
-                && output.producerEpoch() == commit.producerEpoch();
+    private void add(Promise.WrongValue wrong) {
+        List<String> evidence = new ArrayList<>();
+        evidence.add("has the final value [" + wrong.actual() + "], but expected is [" + wrong.expected() + "]");
+        observation.coverage().causeOf(wrong.lastNumber()).ifPresent(evidence::add);
+        findings.add(new Finding(Kind.WRONG_VALUE, wrong.lastNumber(), wrong.key(), evidence));
     }
 
     /** Returns the first effective offset commit past an input record, or null. */
@@ -171,11 +180,11 @@ final class ExactlyOnceChecker {
     private void checkOrder() {
         record KeyOrder(String key, String from, String to) {}
         Map<KeyOrder, Output> highest = new HashMap<>();
-        Set<Long> seen = new HashSet<>();
+        Set<Promise.Expected> seen = new HashSet<>();
         for (Output output : observation.visible()) {
             Input input = inputs.get(output.number());
             // A second output is out of order only because it is a duplicate, which is reported already.
-            if (input == null || input.key().isEmpty() || !seen.add(output.number())) {
+            if (input == null || input.key().isEmpty() || !seen.add(promise.identity(output))) {
                 continue;
             }
             KeyOrder stream = new KeyOrder(input.key(), String.valueOf(input.partition()), output.partition());
@@ -196,6 +205,7 @@ final class ExactlyOnceChecker {
         List<String> evidence = new ArrayList<>();
         evidence.add(what);
         outputs.stream().limit(MOST_PLACES).forEach(output -> evidence.add("  " + output));
+        observation.coverage().causeOf(input.number()).ifPresent(evidence::add);
         evidence.add("input: " + input);
         OffsetCommit passing = commitPassing(input);
         if (passing != null) {

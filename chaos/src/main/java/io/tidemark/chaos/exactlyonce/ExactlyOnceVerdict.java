@@ -14,10 +14,10 @@ import java.util.stream.Collectors;
  * assertThat(verdict.kinds()).as(verdict.report()).isEmpty();
  * }</pre>
  *
- * @param summary the seed and the numbers of input and output records, as text
+ * @param summary the seed and the numbers of input and output records, then what was tried and what was not
  * @param kills how often an instance of the application was killed
- * @param killsAtWork how many of these kills interrupted work in progress: a record that the instance had fetched had
- *     an output but no committed offset, or an offset but no output. Only these kills test the application
+ * @param killsAtWork how many of these kills interrupted work in progress: the instance was at a step of
+ *     processing records. Only these kills test the application
  * @param findings all violations of exactly-once processing
  * @param unknown input records whose outcome is unknown, one line each
  */
@@ -64,7 +64,7 @@ public record ExactlyOnceVerdict(
      */
     public ExactlyOnceVerdict assertHolds() {
         if (conclusion() == Conclusion.BROKEN) {
-            throw new AssertionError("\nExpecting each record to be processed exactly once, but:\n\n" + report());
+            throw new AssertionError("\nExpecting each record to be processed as promised, but:\n\n" + report());
         }
         if (conclusion() == Conclusion.SHOWN_NOTHING) {
             throw new AssertionError("""
@@ -73,7 +73,8 @@ public record ExactlyOnceVerdict(
                     so this test does not show how it behaves after a crash.
                     - Leave kills(n) at its default, or set it above 0.
                     - Connect its clients to instance.bootstrapServers(): a kill cuts only these connections.
-                    - With toSink(...), run it as a process: Pipeline.process(Main.class, arguments). Inside this JVM \
+                    - With toSink(...), connect it to instance.jdbcUrl(...) or instance.addressOf(...), or run it as \
+                    a process: Pipeline.process(Main.class, arguments). Otherwise \
                     it could still write to its sink while it is closed, which a crashed process cannot.
 
                     %s""".formatted(kills, report()));
@@ -81,11 +82,11 @@ public record ExactlyOnceVerdict(
         return this;
     }
 
-    /** Returns the conclusion, then for each kind of finding the input numbers and the evidence for the first three. */
+    /** Returns the conclusion, the findings with the evidence for the first three of a kind, and what was tried. */
     public String report() {
         StringBuilder text = new StringBuilder(conclusion().toString())
                 .append(": ")
-                .append(summary)
+                .append(summary.lines().findFirst().orElse(""))
                 .append("\n  killed ")
                 .append(kills)
                 .append(" times, ")
@@ -98,6 +99,7 @@ public record ExactlyOnceVerdict(
                     .limit(MOST_NUMBERS)
                     .forEach(line -> text.append("    ").append(line).append('\n'));
         }
+        summary.lines().skip(1).forEach(line -> text.append(line).append('\n'));
         return text.toString();
     }
 

@@ -18,7 +18,7 @@ import java.util.List;
 public record Finding(Kind kind, long number, String key, List<String> evidence) {
     /** The kinds of violations. */
     public enum Kind {
-        /** The group committed an offset past the input record, but there is no output for it. */
+        /** The application has gone past the input record, but an output for it is missing. */
         LOST,
         /** There are several outputs for one input record. */
         DUPLICATED,
@@ -29,10 +29,22 @@ public record Finding(Kind kind, long number, String key, List<String> evidence)
          * consumers.
          */
         ABORTED_VISIBLE,
-        /** The output and the consumer offset were not committed in the same transaction. */
+        /**
+         * Is never reported: an offset outside the transaction of its output is no violation by itself.
+         *
+         * @deprecated the harm that it does is {@link #LOST} or {@link #DUPLICATED}
+         */
+        @Deprecated
         OFFSETS_APART,
-        /** There is no output in time, and the group has not committed an offset past the input record. */
-        UNPROCESSED
+        /** There is no output in time, and the application has not gone past the input record. */
+        UNPROCESSED,
+        /** There is an output that {@link ExactlyOnce#outputs} does not expect for the input record. */
+        UNEXPECTED,
+        /**
+         * The last value of a key is not that of {@link ExactlyOnce#finalValues}. The finding has this key, and the number
+         * of the last input record with it, or -1.
+         */
+        WRONG_VALUE
     }
 
     public Finding {

@@ -1,6 +1,8 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.Cluster;
+import io.tidemark.chaos.exactlyonce.Observation.Input;
+import io.tidemark.chaos.exactlyonce.Observation.InputFate;
 import io.tidemark.state.OffsetCommit;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +27,25 @@ final class GroupCommits {
 
     private List<OffsetCommit> all() {
         return groupId.isEmpty() ? List.of() : cluster.group(groupId).commits();
+    }
+
+    /** Returns the committed offsets by partition. */
+    Map<String, Long> committed() {
+        if (groupId.isEmpty()) {
+            return Map.of();
+        }
+        return cluster.group(groupId)
+                .snapshotIfPresent()
+                .map(group -> Map.<String, Long>copyOf(group.committed()))
+                .orElse(Map.of());
+    }
+
+    /** Returns true if the group has committed offsets past all of these records that it can read. */
+    boolean arePast(List<Input> inputs) {
+        Map<String, Long> committed = committed();
+        return inputs.stream()
+                .filter(input -> input.fate() == InputFate.THERE)
+                .allMatch(input -> committed.getOrDefault(String.valueOf(input.partition()), 0L) > input.offset());
     }
 
     /** Returns the commits since the start of the run, in log order. */

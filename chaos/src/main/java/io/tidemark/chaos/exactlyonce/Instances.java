@@ -1,57 +1,68 @@
 package io.tidemark.chaos.exactlyonce;
 
-import io.tidemark.chaos.gateway.Gateway;
 import io.tidemark.chaos.gateway.Gateways;
-import io.tidemark.chaos.gateway.KillMoment;
-import io.tidemark.chaos.gateway.OutputMoment;
-import io.tidemark.chaos.gateway.WriteMoment;
+import io.tidemark.chaos.strike.Fleet;
+import io.tidemark.chaos.strike.Traffic;
+import io.tidemark.chaos.strike.Trigger;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 
-/** Starts, stops and kills the instances of the application. Used by the test's thread. */
-final class Instances implements AutoCloseable {
+/** Starts, stops, kills and supervises the instances of the application. Used by the test's thread. */
+final class Instances implements Fleet, AutoCloseable {
     /** The time to wait for a write of the instance to kill; after that it is killed at any moment. */
-    private static final long AIM_MS = 200;
-    /** A kill happens at one of the first writes, this many. */
+    private static final Duration AIM = Duration.ofMillis(200);
+    /** A kill of the script happens at one of the first writes, this many. */
     private static final int MOST_WRITES_TO_PASS = 3;
+    /** An application that replaces its clients by itself has connected again after this time. */
+    private static final Duration DISCONNECTED = Duration.ofMillis(400);
+
+    private static final int MOST_ENDS_WITHOUT_CAUSE = 20;
+
+    /** One application of a chain, with the topic that it reads. */
+    record Stage(String input, String group, int instances, Pipeline.Factory factory) {}
 
     private final ExactlyOnce settings;
-    private final Pipeline.Factory factory;
+    private final List<Stage> stages;
+    /** The index of each instance's stage. */
+    private final List<Integer> stageOf = new ArrayList<>();
+
     private final Gateways gateways;
+    private final Traffic traffic;
     private final SplittableRandom random;
-    private final Predicate<Gateway> isAtWork;
     private final Consumer<String> note;
     private final Map<Integer, Life> running = new TreeMap<>();
-    private final WritePoints points = new WritePoints();
+    /** The instances that may have died of a disturbance since their start. */
+    private final Set<Integer> disturbed = new TreeSet<>();
+
     private int kills;
     private int killsAtWork;
-    private int moments;
+    private int restarts;
+    private int endsWithoutCause;
 
-    /**
-     * @param isAtWork returns whether a killed instance has left unfinished work
-     * @param note receives the starts and ends of instances as text
-     */
-    Instances(
-            ExactlyOnce settings,
-            Pipeline.Factory factory,
-            Gateways gateways,
-            Predicate<Gateway> isAtWork,
-            Consumer<String> note) {
+    /** @param note receives the starts and ends of instances as text */
+    Instances(ExactlyOnce settings, List<Stage> stages, Gateways gateways, Traffic traffic, Consumer<String> note) {
         this.settings = settings;
-        this.factory = factory;
+        this.stages = stages;
         this.gateways = gateways;
-        this.isAtWork = isAtWork;
+        this.traffic = traffic;
         this.note = note;
         this.random = new SplittableRandom(settings.seed);
-        gateways.listen(points::onRequest);
+        for (int stage = 0; stage < stages.size(); stage++) {
+            stageOf.addAll(Collections.nCopies(stages.get(stage).instances(), stage));
+        }
     }
 
-    /** Returns the number of kills. */
     int kills() {
         return kills;
     }
@@ -61,26 +72,71 @@ final class Instances implements AutoCloseable {
         return killsAtWork;
     }
 
-    /** Starts an instance unless it is running. */
-    void start(int instance) {
-        if (instance < 0 || instance >= settings.instances) {
-            throw new IllegalArgumentException("No instance " + instance + ": pipeline(" + settings.instances
-                    + ", ...) has the instances 0 to " + (settings.instances - 1));
+    /** Returns how often an instance was restarted because it had died. */
+    int restarts() {
+        return restarts;
+    }
+
+    @Override
+    public int stages() {
+        return stages.size();
+    }
+
+    @Override
+    public List<Integer> instancesOf(int stage) {
+        return IntStream.range(0, stageOf.size())
+                .filter(instance -> stageOf.get(instance) == stage)
+                .boxed()
+                .toList();
+    }
+
+    @Override
+    public boolean hasHiddenWrites(int stage) {
+        return settings.sink != null && stage == stages.size() - 1 && !traffic.usesServices(stage);
+    }
+
+    @Override
+    public boolean canKill(int stage) {
+        return !hasHiddenWrites(stage)
+                || running.values().stream()
+                        .anyMatch(life -> stageOf.get(life.instance()) == stage
+                                && life.pipeline().isProcess());
+    }
+
+    @Override
+    public void note(String text) {
+        note.accept(text);
+    }
+
+    @Override
+    public void start(int instance) {
+        if (instance < 0 || instance >= stageOf.size()) {
+            throw new IllegalArgumentException("No instance " + instance + ": pipeline(" + stageOf.size()
+                    + ", ...) has the instances 0 to " + (stageOf.size() - 1));
         }
         if (running.containsKey(instance)) {
             return;
         }
-        note.accept("instance " + instance + " starts");
-        Life.Work work = new Life.Work(settings.input, settings.output, settings.group);
-        Life life = Life.open(settings.cluster, gateways, instance, work, factory);
+        note("instance " + instance + " starts");
+        int index = stageOf.get(instance);
+        Stage stage = stages.get(index);
+        String output = index + 1 < stages.size()
+                ? stages.get(index + 1).input()
+                : settings.outputs.stream().findFirst().orElse("");
+        Life life = Life.open(
+                settings.cluster,
+                gateways,
+                instance,
+                new Life.Work(stage.input(), output, stage.group()),
+                stage.factory());
+        traffic.watch(life.gateway(), index);
         running.put(instance, life);
-        life.pipeline().start();
+        disturbed.remove(instance);
+        life.start();
     }
 
     void startAll() {
-        for (int instance = 0; instance < settings.instances; instance++) {
-            start(instance);
-        }
+        IntStream.range(0, stageOf.size()).forEach(this::start);
     }
 
     /** Shuts an instance down cleanly. If that takes too long, the instance is killed, as orchestrators do. */
@@ -89,111 +145,121 @@ final class Instances implements AutoCloseable {
         if (life == null) {
             return;
         }
-        note.accept("instance " + instance + " is stopped");
+        note("instance " + instance + " is stopped");
         Ending stop = new Ending("stop", instance, life.pipeline()::stop);
         if (stop.isOverWithin(settings.patience)) {
             return;
         }
-        if (settings.sink != null && !life.pipeline().isProcess()) {
+        if (hasHiddenWrites(stageOf.get(instance)) && !life.pipeline().isProcess()) {
             throw stop.timeout(settings.patience);
         }
-        note.accept("instance " + instance + " has not stopped within " + settings.patience.toMillis() + " ms");
+        note("instance " + instance + " has not stopped within " + settings.patience.toMillis() + " ms");
         // A second call could disturb the first, and with its connections cut the application can end.
-        finishKill(instance, life, "", life.pipeline().isProcess() ? life.pipeline()::kill : stop::await);
+        finishKill(life, "", () -> false, life.pipeline().isProcess() ? life.pipeline()::kill : stop::await);
     }
 
-    /** Kills an instance, at its next write if there is one soon. */
+    @Override
+    public void leave(int instance) {
+        Life life = running.get(instance);
+        stop(instance);
+        if (life != null) {
+            // Kafka Streams and static members do not leave their group, and SIGTERM may leave a transaction open.
+            life.finishKill(() -> {}, settings.patience, () -> {});
+        }
+    }
+
+    /** Kills an instance, at one of its next writes if there is one soon. */
     void kill(int instance) {
         Life life = running.get(instance);
-        if (life == null || isOnlyStopped(life, instance)) {
+        if (life == null) {
             return;
         }
-        KillMoment moment = settings.source == null
-                ? moment(life.gateway())
-                : new OutputMoment(life.gateway(), settings.output, false);
-        gateways.arm(moment);
-        moment.await(AIM_MS);
-        gateways.withdraw(moment);
-        finishKill(instance, moment.at());
-    }
-
-    /** Returns the moment of the next kill of any instance: the kind of write at which it was killed least often. */
-    WriteMoment nextMoment() {
-        return points.next(settings.sink != null).map(WriteMoment::new).orElseGet(() -> moment(null));
-    }
-
-    /** Returns a moment that the seed chooses. */
-    private WriteMoment moment(@Nullable Gateway only) {
-        moments++;
-        if (settings.sink != null) {
-            // With a sink, the only write to Kafka is the offset commit. Applications commit before or after their
-            // work.
-            return new WriteMoment(only, 0, moments % 2 == 0);
+        if (!canKill(stageOf.get(instance))) {
+            note("instance " + instance
+                    + " is stopped, not killed: it runs in this JVM and could write to its sink until it is closed");
+            stop(instance);
+            return;
         }
-        int writesToPass = random.nextInt(MOST_WRITES_TO_PASS);
-        // A kill before the first write would not interrupt anything, so let that one be handled.
-        return new WriteMoment(only, writesToPass, random.nextBoolean() || writesToPass == 0);
+        Trigger trigger =
+                Trigger.killAtWrite(instance, settings.source == null ? random.nextInt(MOST_WRITES_TO_PASS) : 0);
+        traffic.arm(trigger);
+        trigger.await(AIM);
+        traffic.disarm();
+        kill(
+                instance,
+                trigger.hit().map(Trigger.Hit::point).orElse(""),
+                () -> trigger.hit().isPresent() || traffic.hasUncommittedWork(instance));
     }
 
-    /**
-     * Checks that no process has ended without being stopped or killed.
-     *
-     * @throws IllegalStateException if one has ended repeatedly; the message contains its last output
-     */
-    void requireRunning() {
-        running.values().forEach(life -> {
-            if (life.pipeline() instanceof ProcessPipeline process) {
-                process.requireRunning();
-            }
-        });
-    }
-
-    /** Returns true if instances cannot be killed, because they run in this JVM and write to a sink. */
-    boolean areOnlyStopped() {
-        return settings.sink != null
-                && running.values().stream().noneMatch(life -> life.pipeline().isProcess());
-    }
-
-    private boolean isOnlyStopped(Life life, int instance) {
-        if (settings.sink == null || life.pipeline().isProcess()) {
-            return false;
-        }
-        note.accept("instance " + instance + " is stopped, not killed: it runs in this JVM and could write to its sink"
-                + " until it is closed");
-        stop(instance);
-        return true;
-    }
-
-    /**
-     * Cuts the connections of an instance, if this has not happened yet, and ends it.
-     *
-     * @param at the moment of the kill for the evidence, for example {@code after its PRODUCE}; may be empty
-     */
-    void finishKill(int instance, String at) {
+    @Override
+    public void kill(int instance, String point, BooleanSupplier wasAtWork) {
         Life life = running.remove(instance);
         if (life != null) {
-            finishKill(instance, life, at, life.pipeline()::kill);
+            finishKill(life, point, wasAtWork, life.pipeline()::kill);
         }
     }
 
-    private void finishKill(int instance, Life life, String at, Runnable kill) {
+    private void finishKill(Life life, String point, BooleanSupplier wasAtWork, Runnable kill) {
         life.finishKill(kill, settings.patience, () -> {
-            // The gateway does not see reads from a source, so only an interrupted write shows work in progress.
-            boolean hitWork = (settings.source == null || !at.isEmpty()) && isAtWork.test(life.gateway());
+            boolean hitWork = wasAtWork.getAsBoolean();
             kills++;
             killsAtWork += hitWork ? 1 : 0;
-            note.accept("instance " + instance + " is killed" + (at.isEmpty() ? "" : " " + at) + ", "
+            note("instance " + life.instance() + " is killed" + (point.isEmpty() ? "" : " " + point) + ", "
                     + (hitWork ? "in the middle of its work" : "at rest"));
         });
     }
 
-    void stopAll() {
-        new ArrayList<>(running.keySet()).forEach(this::stop);
+    /** Records that the running instances may die of what happens to them now. */
+    void markDisturbed() {
+        disturbed.addAll(running.keySet());
     }
 
-    /** Kills all running instances at once, at any moment of their work. */
-    void killAll() {
-        new ArrayList<>(running.keySet()).forEach(instance -> finishKill(instance, ""));
+    /**
+     * Restarts the instances that have died, as a supervisor does.
+     *
+     * @throws IllegalStateException if one ends again and again
+     */
+    void supervise() {
+        for (Life life : List.copyOf(running.values())) {
+            if (life.pipeline() instanceof ProcessPipeline process) {
+                process.requireRunning();
+            }
+            boolean isDisturbed = disturbed.contains(life.instance());
+            boolean hasEnded = life.pipeline().hasEnded()
+                    || (isDisturbed && traffic.isDisconnected(life.instance(), DISCONNECTED));
+            if (hasEnded && !life.isCut()) {
+                if (!isDisturbed && ++endsWithoutCause > MOST_ENDS_WITHOUT_CAUSE) {
+                    throw new IllegalStateException("The application has ended by itself " + endsWithoutCause
+                            + " times, last instance " + life.instance() + ". Its log should say why");
+                }
+                restart(life, "has ended");
+            }
+        }
+    }
+
+    /** Restarts the disturbed instances, as a liveness probe does when no output comes. Returns false if there is none. */
+    boolean restartDisturbed() {
+        List<Life> lives = running.values().stream()
+                .filter(life -> disturbed.contains(life.instance()) && canKill(stageOf.get(life.instance())))
+                .toList();
+        lives.forEach(life -> restart(life, "may have stopped working"));
+        return !lives.isEmpty();
+    }
+
+    private void restart(Life life, String why) {
+        note("instance " + life.instance() + " " + why + " and is restarted");
+        restarts++;
+        running.remove(life.instance());
+        life.finishKill(life.pipeline()::kill, settings.patience, () -> {});
+        start(life.instance());
+    }
+
+    void stopAll() {
+        // An instance that waits to join its group closes quickly only after the working ones have left.
+        running.keySet().stream()
+                .sorted(Comparator.comparing(traffic::isJoining))
+                .toList()
+                .forEach(this::stop);
     }
 
     /** Ends the instances that are still running after a failure of the test. */

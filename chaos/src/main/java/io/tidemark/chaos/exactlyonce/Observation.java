@@ -1,5 +1,6 @@
 package io.tidemark.chaos.exactlyonce;
 
+import io.tidemark.chaos.strike.Coverage;
 import io.tidemark.state.OffsetCommit;
 import io.tidemark.state.TransactionOutcome;
 import java.util.List;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param commits the offset commits of the group, in the order of the log
  * @param committed the group's committed offset in each partition of the input
  * @param events faults, starts and ends of instances and other events, in order
- * @param isTransactional true if output and offsets must be committed in one transaction
+ * @param coverage what the run has done to the application
  * @param kills how often instances were killed
  * @param inputsOfOthers the number of records in the input topic that this run did not write
  */
@@ -30,7 +31,7 @@ record Observation(
         List<OffsetCommit> commits,
         Map<String, Long> committed,
         List<Event> events,
-        boolean isTransactional,
+        Coverage coverage,
         Kills kills,
         int inputsOfOthers) {
 
@@ -66,6 +67,13 @@ record Observation(
             InputFate fate,
             @Nullable String partition,
             long offset) {
+        /** The partition of records that do not come from a topic. */
+        static final String SOURCE = "the source";
+
+        String topic() {
+            return partition == null ? "" : partition.substring(0, Math.max(0, partition.lastIndexOf('-')));
+        }
+
         @Override
         public String toString() {
             return partition == null ? "nowhere: " + fate : partition + " offset " + offset;
@@ -73,12 +81,20 @@ record Observation(
     }
 
     /**
+     * What an output record or a row of the sink says, as text.
+     *
+     * @param number the number of its input record; negative if it has none
+     * @param topic empty for a row
+     */
+    record Content(long number, String topic, String key, String value) {}
+
+    /**
      * An output record.
      *
      * @param broker the broker whose log contains it; 0 if it was read by a client or from the test's sink
      */
     record Output(
-            long number,
+            Content content,
             String partition,
             long offset,
             int broker,
@@ -86,6 +102,25 @@ record Observation(
             long producerId,
             short producerEpoch,
             TransactionOutcome fate) {
+        /** Creates an output whose producer is unknown. */
+        Output(Content content, String partition, long offset, long timestampMs) {
+            this(content, partition, offset, 0, timestampMs, -1, (short) -1, TransactionOutcome.PLAIN);
+        }
+
+        long number() {
+            return content.number();
+        }
+
+        String place() {
+            return partition + "@" + offset;
+        }
+
+        /** Returns this output with the producer and the transaction of its copy in a log. */
+        Output writtenAs(Output copy) {
+            return new Output(
+                    content, partition, offset, 0, timestampMs, copy.producerId, copy.producerEpoch, copy.fate);
+        }
+
         @Override
         public String toString() {
             return partition + " offset " + offset + (broker == 0 ? "" : " in the log of broker " + broker)

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.exactlyonce;
 
+import io.tidemark.chaos.exactlyonce.Observation.Content;
 import io.tidemark.chaos.exactlyonce.Observation.Input;
 import io.tidemark.chaos.exactlyonce.Observation.InputFate;
 import io.tidemark.chaos.exactlyonce.Observation.Output;
@@ -9,14 +10,18 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -47,6 +52,8 @@ final class SeededInput implements AutoCloseable {
         }
     }
 
+    private record Place(String partition, long offset) {}
+
     private final ExactlyOnce settings;
     private final OwnRecords own;
     private final SplittableRandom random;
@@ -56,6 +63,10 @@ final class SeededInput implements AutoCloseable {
     private final long first;
 
     private final List<String> strangers = new ArrayList<>();
+    /** Where the records are, by number, as the producer's thread has learned it or as they were read. */
+    private final Map<Long, Place> places = new ConcurrentHashMap<>();
+
+    private boolean hasUnknownOutcomes;
     private int ofOthers;
     private @Nullable Producer<byte[], byte[]> producer;
 
@@ -67,28 +78,25 @@ final class SeededInput implements AutoCloseable {
     }
 
     private long firstNumber() {
-        long next = next(settings.sinkNumbers());
-        for (String topic : List.of(settings.input, settings.output)) {
-            long there = settings.cluster.partitions().stream()
-                    .filter(partition -> partition.topic().equals(topic))
-                    .mapToLong(SeededInput::end)
-                    .sum();
-            if (there > 0) {
-                try (TopicReader reader =
-                        new TopicReader(settings.cluster, topic, "read_uncommitted", settings::numberOf)) {
-                    next = Math.max(
-                            next,
-                            next(reader.readToEnd(settings.patience).stream()
-                                    .map(Output::number)
-                                    .toList()));
-                }
-            }
+        Supplier<List<Content>> sink = settings.sink;
+        long next =
+                sink == null ? 0 : next(sink.get().stream().map(Content::number).toList());
+        List<String> used = settings.cluster.partitions().stream()
+                .filter(partition -> partition.highWatermark().orElse(0) > 0)
+                .map(PartitionState::topic)
+                .filter(topic -> settings.inputs.contains(topic) || settings.outputs.contains(topic))
+                .distinct()
+                .toList();
+        if (used.isEmpty()) {
+            return next;
         }
-        return next;
-    }
-
-    private static long end(PartitionState partition) {
-        return partition.highWatermark().orElse(0);
+        try (TopicReader reader = new TopicReader(settings.cluster, used, "read_uncommitted", settings.format::read)) {
+            return Math.max(
+                    next,
+                    next(reader.readToEnd(settings.patience).stream()
+                            .map(Output::number)
+                            .toList()));
+        }
     }
 
     private static long next(List<Long> numbers) {
@@ -103,11 +111,6 @@ final class SeededInput implements AutoCloseable {
     /** Returns how many records were sent so far. */
     int sent() {
         return sent.size();
-    }
-
-    /** Returns the number of the last record that was sent. */
-    long lastNumber() {
-        return first + sent.size() - 1;
     }
 
     /** Returns how many of the sent records are committed for certain. */
@@ -134,25 +137,71 @@ final class SeededInput implements AutoCloseable {
         }
     }
 
-    private void sendUpTo(int end) {
-        LongConsumer source = settings.source;
-        while (sent.size() < end) {
-            if (source == null) {
-                sendTransaction(Math.min(end - sent.size(), 1 + random.nextInt(MOST_IN_TRANSACTION)));
-            } else {
-                long number = lastNumber() + 1;
-                source.accept(number);
-                sent.add(new Sent(number, record(number, ""), SendOutcome.COMMITTED));
-            }
+    /** Returns keys for this many records: a few that the seed chooses, this many different ones at most, in turn. */
+    List<String> keys(int count, int different) {
+        int start = random.nextInt(settings.keys);
+        return IntStream.range(0, count)
+                .mapToObj(i -> key((start + i % different) % settings.keys))
+                .toList();
+    }
+
+    private static String key(int index) {
+        return "key-" + index;
+    }
+
+    /** Sends a record for each key in one transaction, so that the application gets them together. */
+    void sendTogether(List<String> keys) {
+        send(keys, false);
+    }
+
+    /** Sends records that follow the earlier ones with these keys, in each input topic. */
+    void sendBehind(List<String> keys) {
+        // With inputRecord(), the keys cannot be chosen: more records are more likely to have them.
+        int each = Math.max(settings.inputs.size(), settings.inputRecord == null ? 1 : 2);
+        sendTogether(keys.stream()
+                .distinct()
+                .flatMap(key -> Collections.nCopies(each, key).stream())
+                .toList());
+    }
+
+    /** Sends records in an aborted transaction, if the run has such input. The seed alone may choose none. */
+    void sendAborted(List<String> keys) {
+        if (settings.hasAbortedInput && settings.source == null) {
+            send(keys, true);
         }
     }
 
-    private void sendTransaction(int size) {
-        boolean isAborted = random.nextInt(ONE_IN_ABORTED) == 0 && settings.hasAbortedInput;
+    private void sendUpTo(int end) {
+        while (sent.size() < end) {
+            int size = Math.min(end - sent.size(), 1 + random.nextInt(MOST_IN_TRANSACTION));
+            boolean isAborted = random.nextInt(ONE_IN_ABORTED) == 0 && settings.hasAbortedInput;
+            send(
+                    IntStream.range(0, size)
+                            .mapToObj(i -> key(random.nextInt(settings.keys)))
+                            .toList(),
+                    isAborted);
+        }
+    }
+
+    private void send(List<String> keys, boolean isAborted) {
+        LongConsumer source = settings.source;
+        if (source == null) {
+            sendTransaction(keys, isAborted);
+            return;
+        }
+        for (int i = 0; i < keys.size(); i++) {
+            long number = first + sent.size();
+            source.accept(number);
+            places.put(number, new Place(Input.SOURCE, sent.size()));
+            sent.add(new Sent(number, new ProducerRecord<>("", new byte[0]), SendOutcome.COMMITTED));
+        }
+    }
+
+    private void sendTransaction(List<String> keys, boolean isAborted) {
         Map<Long, ProducerRecord<byte[], byte[]>> records = new TreeMap<>();
-        for (int i = 0; i < size; i++) {
-            long number = first + sent.size() + i;
-            records.put(number, record(number, "key-" + random.nextInt(settings.keys)));
+        for (String key : keys) {
+            long number = first + sent.size() + records.size();
+            records.put(number, record(number, key));
         }
         SendOutcome told = SendOutcome.NOTHING;
         try {
@@ -160,7 +209,7 @@ final class SeededInput implements AutoCloseable {
             sender.beginTransaction();
             records.forEach((number, record) -> sender.send(record, (at, failure) -> {
                 if (failure == null && !isAborted) {
-                    own.add(at.topic() + "-" + at.partition(), at.offset(), number);
+                    found(number, at.topic() + "-" + at.partition(), at.offset());
                 }
             }));
             if (isAborted) {
@@ -174,6 +223,7 @@ final class SeededInput implements AutoCloseable {
         } catch (KafkaException e) {
             // The outcome is unknown until the input topic is read. A new producer fences this one and ends its
             // transaction.
+            hasUnknownOutcomes = true;
             close();
         }
         for (Map.Entry<Long, ProducerRecord<byte[], byte[]>> next : records.entrySet()) {
@@ -181,11 +231,16 @@ final class SeededInput implements AutoCloseable {
         }
     }
 
+    private void found(long number, String partition, long offset) {
+        own.add(partition, offset, number);
+        places.put(number, new Place(partition, offset));
+    }
+
     private ProducerRecord<byte[], byte[]> record(long number, String key) {
         LongFunction<ProducerRecord<byte[], byte[]>> format = settings.inputRecord;
         return format == null
                 ? new ProducerRecord<>(
-                        settings.input,
+                        settings.inputs.get((int) (number % settings.inputs.size())),
                         key.getBytes(StandardCharsets.UTF_8),
                         Long.toString(number).getBytes(StandardCharsets.UTF_8))
                 : format.apply(number);
@@ -224,6 +279,16 @@ final class SeededInput implements AutoCloseable {
         return sender;
     }
 
+    /** Returns true if only {@link #judged} can tell which records are committed. */
+    boolean hasUnknownOutcomes() {
+        return hasUnknownOutcomes;
+    }
+
+    /** Returns all sent records with the state that the producer was told. */
+    List<Input> acknowledged() {
+        return inputs(places);
+    }
+
     /**
      * Returns all sent records with their state in the input topic.
      *
@@ -231,25 +296,34 @@ final class SeededInput implements AutoCloseable {
      */
     List<Input> judged() {
         if (settings.source != null) {
-            return sent.stream()
-                    .map(one -> new Input(one.number(), one.key(), InputFate.THERE, "the source", one.number() - first))
-                    .toList();
+            return acknowledged();
         }
-        Map<Long, Output> there = new HashMap<>();
-        try (TopicReader reader =
-                new TopicReader(settings.cluster, settings.input, "read_committed", this::numberInInput)) {
-            reader.readToEnd(settings.patience).forEach(output -> there.putIfAbsent(output.number(), output));
+        ofOthers = 0;
+        Map<Long, Place> there = new HashMap<>();
+        try (TopicReader reader = new TopicReader(
+                settings.cluster,
+                settings.inputs,
+                "read_committed",
+                record -> new Content(numberInInput(record), record.topic(), "", ""))) {
+            reader.readToEnd(settings.patience)
+                    .forEach(read -> there.putIfAbsent(read.number(), new Place(read.partition(), read.offset())));
         }
+        places.keySet().retainAll(there.keySet());
+        hasUnknownOutcomes = false;
         if (!strangers.isEmpty()) {
-            throw new IllegalStateException("Topic [" + settings.input + "] has records that this run did not write and"
+            throw new IllegalStateException("Topic " + settings.inputs + " has records that this run did not write and"
                     + " that carry its numbers, " + first + " to " + (first + sent.size() - 1) + ": " + strangers
                     + ". Their outputs cannot be distinguished from those of this run. Let other producers write to"
                     + " another topic during the test, or use a different format for this run's records with"
                     + " inputRecord() and outputNumber()");
         }
+        return inputs(there);
+    }
+
+    private List<Input> inputs(Map<Long, Place> there) {
         List<Input> inputs = new ArrayList<>();
         for (Sent next : sent) {
-            Output at = there.get(next.number());
+            Place at = there.get(next.number());
             InputFate fate = at != null && next.told() != SendOutcome.ABORTED
                     ? InputFate.THERE
                     : switch (next.told()) {
@@ -284,12 +358,12 @@ final class SeededInput implements AutoCloseable {
             if (next.told() == SendOutcome.NOTHING
                     && Arrays.equals(next.record().key(), record.key())
                     && Arrays.equals(next.record().value(), record.value())) {
-                own.add(partition, record.offset(), next.number());
+                found(next.number(), partition, record.offset());
                 return next.number();
             }
         }
         ofOthers++;
-        if (hasSent(settings.numberOf(record))) {
+        if (hasSent(settings.format.read(record).number())) {
             strangers.add(partition + " offset " + record.offset());
         }
         return -1;

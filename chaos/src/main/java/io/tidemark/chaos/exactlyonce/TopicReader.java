@@ -1,39 +1,45 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.Cluster;
+import io.tidemark.chaos.exactlyonce.Observation.Content;
 import io.tidemark.chaos.exactlyonce.Observation.Output;
-import io.tidemark.state.TransactionOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToLongFunction;
+import java.util.function.Function;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
-/** Reads a topic from its start with a Kafka consumer, at one isolation level. */
+/** Reads topics from their start with a Kafka consumer, at one isolation level. */
 final class TopicReader implements AutoCloseable {
-    private static final Duration POLL = Duration.ofMillis(20);
+    private static final Duration POLL = Duration.ofMillis(5);
 
     private final Consumer<byte[], byte[]> consumer;
     private final List<TopicPartition> partitions;
-    private final ToLongFunction<ConsumerRecord<byte[], byte[]>> number;
+    private final Function<ConsumerRecord<byte[], byte[]>, Content> content;
     private final List<Output> read = new ArrayList<>();
 
-    /** @param number returns the number of a record; records with a negative number are skipped */
     TopicReader(
-            Cluster cluster, String topic, String isolation, ToLongFunction<ConsumerRecord<byte[], byte[]>> number) {
-        this.number = number;
+            Cluster cluster,
+            List<String> topics,
+            String isolation,
+            Function<ConsumerRecord<byte[], byte[]>, Content> content) {
+        this.content = content;
         Map<String, Object> config = new HashMap<>(cluster.adminConfig());
         config.put("isolation.level", isolation);
         config.put("enable.auto.commit", "false");
+        // A pending fetch delays close() and the request for end offsets.
+        config.put("fetch.max.wait.ms", "100");
+        config.put("max.poll.records", "100000");
         // Without a group, close() does not have to leave one.
         config.put("group.id", null);
         this.consumer = cluster.clients().consumer(byte[].class, byte[].class, config);
-        this.partitions = consumer.partitionsFor(topic).stream()
-                .map(partition -> new TopicPartition(topic, partition.partition()))
+        this.partitions = topics.stream()
+                .flatMap(topic -> consumer.partitionsFor(topic).stream())
+                .map(partition -> new TopicPartition(partition.topic(), partition.partition()))
                 .toList();
         consumer.assign(partitions);
         consumer.seekToBeginning(partitions);
@@ -42,18 +48,11 @@ final class TopicReader implements AutoCloseable {
     /** Polls once and returns all records so far. */
     List<Output> poll() {
         for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
-            long found = number.applyAsLong(record);
-            if (found >= 0) {
-                read.add(new Output(
-                        found,
-                        record.topic() + "-" + record.partition(),
-                        record.offset(),
-                        0,
-                        record.timestamp(),
-                        -1,
-                        (short) -1,
-                        TransactionOutcome.PLAIN));
-            }
+            read.add(new Output(
+                    content.apply(record),
+                    record.topic() + "-" + record.partition(),
+                    record.offset(),
+                    record.timestamp()));
         }
         return read;
     }

@@ -69,7 +69,7 @@ class ChaosSeedsIT {
     void wrongPipelineIsConvictedAllTheSame() throws Exception {
         Outcome outcome = new ChaosSeed(1).run(WrongPipelines.commitsOffsetsOutsideOfTheTransaction());
 
-        assertThat(outcome.pipeline().kinds()).as(outcome.pipeline().report()).contains(Finding.Kind.OFFSETS_APART);
+        assertThat(outcome.pipeline().kinds()).as(outcome.pipeline().report()).contains(Finding.Kind.DUPLICATED);
         assertThat(outcome.history().conclusion()).isNotEqualTo(Conclusion.BROKEN);
     }
 

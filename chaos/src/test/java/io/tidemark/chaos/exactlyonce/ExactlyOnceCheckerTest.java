@@ -5,16 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.exactlyonce.Finding.Kind;
+import io.tidemark.chaos.exactlyonce.Observation.Content;
 import io.tidemark.chaos.exactlyonce.Observation.Event;
 import io.tidemark.chaos.exactlyonce.Observation.Input;
 import io.tidemark.chaos.exactlyonce.Observation.InputFate;
 import io.tidemark.chaos.exactlyonce.Observation.Kills;
 import io.tidemark.chaos.exactlyonce.Observation.Output;
+import io.tidemark.chaos.strike.Coverage;
 import io.tidemark.state.OffsetCommit;
 import io.tidemark.state.TransactionOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests each kind of finding with data that has it, and with similar data that does not. */
@@ -25,7 +28,7 @@ class ExactlyOnceCheckerTest {
     private final List<Output> visible = new ArrayList<>();
     private final List<Output> inLogs = new ArrayList<>();
     private final List<OffsetCommit> commits = new ArrayList<>();
-    private boolean isTransactional = true;
+    private final Promise promise = new Promise();
     private Kills kills = new Kills(3, 2);
     private long committed;
 
@@ -53,7 +56,8 @@ class ExactlyOnceCheckerTest {
     void inputThatIsOnlyInAnAbortedTransactionIsLostWithItsPlace() {
         input(0, InputFate.THERE);
         commit(1, 5, TransactionOutcome.COMMITTED);
-        inLogs.add(new Output(0, "out-0", 7, 2, NOW_MS, 5, (short) 1, TransactionOutcome.ABORTED));
+        inLogs.add(new Output(
+                new Content(0, "out", "", ""), "out-0", 7, 2, NOW_MS, 5, (short) 1, TransactionOutcome.ABORTED));
 
         assertKinds(Kind.LOST);
         assertThat(verdict().report())
@@ -135,31 +139,86 @@ class ExactlyOnceCheckerTest {
     }
 
     @Test
-    void offsetOfAnotherTransactionIsApart() {
-        input(0, InputFate.THERE);
-        out(0, 0, 5, TransactionOutcome.COMMITTED);
-        commit(1, 6, TransactionOutcome.COMMITTED);
-
-        assertKinds(Kind.OFFSETS_APART);
-    }
-
-    @Test
-    void offsetOutsideOfATransactionIsApart() {
+    void offsetOutsideOfTheTransactionIsNoFinding() {
         input(0, InputFate.THERE);
         out(0, 0, 5, TransactionOutcome.COMMITTED);
         commit(1, -1, TransactionOutcome.PLAIN);
 
-        assertKinds(Kind.OFFSETS_APART);
+        assertKinds();
     }
 
     @Test
-    void offsetsMayBeApartWhereNobodyClaimsTransactions() {
-        isTransactional = false;
-        input(0, InputFate.THERE);
-        out(0, 0, -1, TransactionOutcome.PLAIN);
+    void inputThatWasSkippedIsLostWithoutAnyCommit() {
+        inputs(3);
+        out(1, "out", "");
+
+        assertThat(verdict().findings(Kind.LOST)).extracting(Finding::number).containsExactly(0L);
+        assertThat(verdict().findings(Kind.UNPROCESSED))
+                .extracting(Finding::number)
+                .containsExactly(2L);
+    }
+
+    @Test
+    void repeatsAndOrderAreAllowedSeparately() {
+        inputs(3);
+        List.of(2, 1, 0, 1).forEach(number -> out(number, "out", ""));
+
+        assertKinds(Kind.DUPLICATED, Kind.REORDERED);
+        promise.allowsRepeats = true;
+        assertKinds(Kind.REORDERED);
+        promise.isOrdered = false;
+        assertKinds();
+    }
+
+    @Test
+    void repeatedOutputDoesNotReplaceAMissingOne() {
+        promise.outputs.put(Promise.ANY_TOPIC, number -> List.of("net", "tax"));
+        inputs(1);
+        out(0, "out", "net");
+        out(0, "out", "net");
         commit(1, -1, TransactionOutcome.PLAIN);
 
-        assertThat(verdict().findings()).isEmpty();
+        assertKinds(Kind.LOST, Kind.DUPLICATED);
+        assertThat(verdict().report()).contains("has no output [tax]");
+    }
+
+    @Test
+    void outputOfAFilteredRecordOrInAnotherTopicIsUnexpected() {
+        promise.outputs.put("out", number -> number == 0 ? List.of("bill") : List.of());
+        inputs(2);
+        out(0, "out", "bill");
+        assertKinds();
+
+        out(0, "other", "bill");
+        out(1, "out", "bill");
+        assertThat(verdict().findings(Kind.UNEXPECTED)).hasSize(2);
+    }
+
+    @Test
+    void aggregationIsJudgedByItsLastValueForTheCommittedInput() {
+        promise.finalValues = all -> Map.of("total", all.size());
+        inputs(2);
+        input(2, InputFate.ABORTED);
+        out(1, "out", "1");
+        out(2, "out", "2");
+        assertKinds();
+
+        out(3, "out", "3");
+        assertKinds(Kind.WRONG_VALUE);
+        assertThat(verdict().report()).contains("of key total", "final value [3], but expected is [2]");
+    }
+
+    @Test
+    void missingOutputIsAwaitedUntilItsKeyHasGoneOnWhereOrderIsPromised() {
+        inputs(3);
+        out(1, "out", "");
+        assertThat(promise.notOvertaken(inputs, visible, true)).hasSize(2);
+
+        out(2, "out", "");
+        assertThat(promise.notOvertaken(inputs, visible, true)).isEmpty();
+        assertThat(promise.notOvertaken(inputs, visible, false)).hasSize(1);
+        promise.isOrdered = false;
+        assertThat(promise.notOvertaken(inputs, visible, true)).hasSize(1);
     }
 
     @Test
@@ -229,7 +288,7 @@ class ExactlyOnceCheckerTest {
                 .isInstanceOf(AssertionError.class)
                 .hasMessage("""
 
-                Expecting each record to be processed exactly once, but:
+                Expecting each record to be processed as promised, but:
 
                 BROKEN: seed 42, 2 records to process and 0 aborted ones, 2 records came out and 1 were aborted on the way,\
                  2 faults and other events
@@ -250,14 +309,6 @@ class ExactlyOnceCheckerTest {
                       the group's first commit past it: 2 of in-0 at __consumer_offsets-3 offset 0,\
                  outside of any transaction
                       -40 ms: instance 0 is killed
-                  OFFSETS_APART (1): 0
-                    [0] of key even
-                      its output and its offset were not committed in the same transaction:
-                        out-0 offset 0, producer 5 epoch 0, transaction COMMITTED
-                      input: in-0 offset 0
-                      the group's first commit past it: 2 of in-0 at __consumer_offsets-3 offset 0,\
-                 outside of any transaction
-                      -40 ms: instance 0 is killed
                 """);
     }
 
@@ -270,7 +321,16 @@ class ExactlyOnceCheckerTest {
     }
 
     private void out(long number, long offset, long producerId, TransactionOutcome fate) {
-        visible.add(new Output(number, "out-0", offset, 0, NOW_MS, producerId, (short) 0, fate));
+        visible.add(new Output(
+                new Content(number, "out", "", ""), "out-0", offset, 0, NOW_MS, producerId, (short) 0, fate));
+    }
+
+    private void out(long number, String topic, String value) {
+        visible.add(new Output(new Content(number, topic, "total", value), topic + "-0", visible.size(), NOW_MS));
+    }
+
+    private void inputs(int count) {
+        IntStream.range(0, count).forEach(number -> input(number, InputFate.THERE));
     }
 
     private void commit(long offset, long producerId, TransactionOutcome fate) {
@@ -283,18 +343,20 @@ class ExactlyOnceCheckerTest {
     }
 
     private ExactlyOnceVerdict verdict() {
-        return ExactlyOnceChecker.check(new Observation(
-                42,
-                inputs,
-                visible,
-                visible.size() + 1,
-                inLogs,
-                commits,
-                Map.of("in-0", committed),
-                List.of(new Event(NOW_MS - 40, "instance 0 is killed"), new Event(NOW_MS - 5_000, "long ago")),
-                isTransactional,
-                kills,
-                0));
+        return ExactlyOnceChecker.check(
+                promise,
+                new Observation(
+                        42,
+                        inputs,
+                        visible,
+                        visible.size() + 1,
+                        inLogs,
+                        commits,
+                        Map.of("in-0", committed),
+                        List.of(new Event(NOW_MS - 40, "instance 0 is killed"), new Event(NOW_MS - 5_000, "long ago")),
+                        new Coverage(),
+                        kills,
+                        0));
     }
 
     private void assertKinds(Kind... kinds) {

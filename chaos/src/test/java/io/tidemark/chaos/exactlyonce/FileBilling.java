@@ -17,16 +17,20 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 /**
  * A program that writes a line to a file for each record. With {@code commit-last} it skips records that are already in
  * the file and commits after writing, which is correct. With {@code commit-first} it commits before writing, which
- * loses records.
+ * loses records. So does {@code mark-first}, which notes a record in a second file, works, and then writes it.
  */
 final class FileBilling {
+    private static final long WORK_MS = 20;
+
     private FileBilling() {}
 
-    /** @param arguments bootstrap servers, input, group, the file, and {@code commit-first} or {@code commit-last} */
-    public static void main(String[] arguments) throws IOException {
+    /** @param arguments bootstrap servers, input, group, the file, and the mode */
+    public static void main(String[] arguments) throws IOException, InterruptedException {
         Path file = Path.of(arguments[3]);
         boolean commitsFirst = arguments[4].equals("commit-first");
-        Set<String> written = new HashSet<>(Files.readAllLines(file));
+        boolean marksFirst = arguments[4].equals("mark-first");
+        Path seen = marksFirst ? file.resolveSibling("seen") : file;
+        Set<String> written = new HashSet<>(Files.readAllLines(seen));
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers", arguments[0],
                 "group.id", arguments[2],
@@ -44,6 +48,10 @@ final class FileBilling {
                 }
                 for (ConsumerRecord<String, String> record : records) {
                     if (written.add(record.value())) {
+                        if (marksFirst) {
+                            Files.writeString(seen, record.value() + "\n", StandardOpenOption.APPEND);
+                            Thread.sleep(WORK_MS);
+                        }
                         Files.writeString(file, record.value() + "\n", StandardOpenOption.APPEND);
                     }
                 }

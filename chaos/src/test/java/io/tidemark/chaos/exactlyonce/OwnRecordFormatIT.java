@@ -84,6 +84,7 @@ class OwnRecordFormatIT {
                 .group("billing")
                 .records(40)
                 .kills(2)
+                .withoutDisturbances()
                 .inputRecord(
                         number -> {
                             Order order = new Order(number, "customer-" + number % 3);

@@ -41,6 +41,15 @@ class ProcessPipelineIT {
     }
 
     @Test
+    void programThatMarksARecordBeforeItWritesLosesBetweenFetchAndCommit() throws Exception {
+        Files.createFile(folder.resolve("seen"));
+
+        ExactlyOnceVerdict verdict = run("mark-first");
+
+        assertThat(verdict.kinds()).as(verdict.report()).containsExactly(Kind.LOST);
+    }
+
+    @Test
     void programThatDoesNotRunIsNamedWithWhatItPrinted() {
         assertThatThrownBy(() -> run("commit-last", "no such folder/bills"))
                 .isInstanceOf(IllegalStateException.class)
@@ -61,7 +70,6 @@ class ProcessPipelineIT {
                     .toSink(() -> lines(bills))
                     .group("billing")
                     .records(RECORDS)
-                    .kills(2)
                     .pipeline(
                             1,
                             instance -> Pipeline.process(

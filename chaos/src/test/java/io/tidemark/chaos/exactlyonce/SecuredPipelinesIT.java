@@ -39,6 +39,7 @@ class SecuredPipelinesIT {
                     .group("billing")
                     .records(60)
                     .kills(2)
+                    .withoutDisturbances()
                     .patience(PATIENCE)
                     .pipeline(1, instance -> new Application(instance, RightPipelines.plainTransactionalLoop()))
                     .verdict();

@@ -72,6 +72,7 @@ class SharedInputIT {
                 .group("billing")
                 .records(40)
                 .kills(2)
+                .withoutDisturbances()
                 .pipeline(
                         1,
                         instance -> Pipeline.of(() -> {

@@ -73,6 +73,7 @@ class SourcePipelinesIT {
                 .to(topic)
                 .records(15)
                 .kills(2)
+                .withoutDisturbances()
                 .pipeline(1, instance -> Pipeline.of(() -> start(instance, firstRow)));
     }
 

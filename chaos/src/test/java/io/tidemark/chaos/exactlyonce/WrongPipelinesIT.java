@@ -144,15 +144,13 @@ class WrongPipelinesIT {
 
     @Test
     @Tag("slow")
-    void offsetsOutsideOfTheTransactionAreApart() throws Exception {
-        convictTransactional(
-                1, WrongPipelines::commitsOffsetsOutsideOfTheTransaction, Kind.DUPLICATED, Kind.OFFSETS_APART);
+    void offsetsOutsideOfTheTransactionDuplicate() throws Exception {
+        convictTransactional(1, WrongPipelines::commitsOffsetsOutsideOfTheTransaction, Kind.DUPLICATED);
     }
 
     @Test
-    void outputOutsideOfTheTransactionIsApart() throws Exception {
-        convictTransactional(
-                1, WrongPipelines::writesOutsideOfTheTransaction, Kind.OFFSETS_APART, Kind.DUPLICATED, Kind.LOST);
+    void outputOutsideOfTheTransactionDuplicates() throws Exception {
+        convictTransactional(1, WrongPipelines::writesOutsideOfTheTransaction, Kind.DUPLICATED);
     }
 
     @Test
@@ -187,7 +185,7 @@ class WrongPipelinesIT {
 
     @Test
     void lastOffsetInPlaceOfTheNextDuplicates() throws Exception {
-        convictTransactional(1, WrongPipelines::commitsTheLastOffset, Kind.DUPLICATED, Kind.OFFSETS_APART);
+        convictTransactional(1, WrongPipelines::commitsTheLastOffset, Kind.DUPLICATED);
     }
 
     @Test

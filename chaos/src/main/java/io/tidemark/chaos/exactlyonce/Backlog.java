@@ -1,0 +1,200 @@
+package io.tidemark.chaos.exactlyonce;
+
+import io.tidemark.chaos.exactlyonce.Observation.Input;
+import io.tidemark.chaos.exactlyonce.Observation.Kills;
+import io.tidemark.chaos.exactlyonce.Observation.Output;
+import io.tidemark.chaos.strike.Coverage;
+import io.tidemark.chaos.strike.Traffic;
+import io.tidemark.chaos.strike.Waits;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Waits until the application has processed the input so far. It waits for {@link ExactlyOnce#patience}, unless later
+ * records show that waiting cannot mend the output. Used by the test's thread.
+ */
+final class Backlog {
+    /** The least time without output after which the application is taken to have nothing left to do. */
+    private static final Duration QUIET = Duration.ofSeconds(1);
+    /** The least time without output after which a disturbed instance is restarted: two default heartbeat intervals. */
+    private static final Duration STALLED = Duration.ofSeconds(6);
+    /** How often more records are sent in one wait, to see whether the application has gone on. */
+    private static final int MOST_PROBES = 3;
+
+    private static final int MOST_PROBED_KEYS = 50;
+
+    private final ExactlyOnce settings;
+    private final Promise promise;
+    private final SeededInput input;
+    private final RunOutput output;
+    private final GroupCommits commits;
+    private final Instances instances;
+    private final Traffic traffic;
+    private final Waits waits;
+    private List<Input> inputs = List.of();
+    private List<Output> visible = List.of();
+    private int size;
+    private long changedNanos;
+    private Duration latency = Duration.ZERO;
+
+    Backlog(
+            ExactlyOnce settings,
+            SeededInput input,
+            RunOutput output,
+            GroupCommits commits,
+            Instances instances,
+            Traffic traffic,
+            Waits waits) {
+        this.settings = settings;
+        this.promise = settings.promise;
+        this.input = input;
+        this.output = output;
+        this.commits = commits;
+        this.instances = instances;
+        this.traffic = traffic;
+        this.waits = waits;
+    }
+
+    /** Sets how long the application takes for a few records if nothing disturbs it. */
+    void expectLatency(Duration measured) {
+        latency = measured;
+    }
+
+    /** Returns the number of missing outputs, or of keys without their final value. */
+    int size() {
+        List<Output> now = output.visible();
+        if (inputs.size() != input.sent() || !now.equals(visible)) {
+            inputs = input.hasUnknownOutcomes() ? readInput() : input.acknowledged();
+            visible = now;
+            size = (promise.isAggregation() ? promise.wrongValues(inputs, now) : promise.missing(inputs, now)).size();
+            changedNanos = System.nanoTime();
+        }
+        waits.outstanding(size);
+        return size;
+    }
+
+    /** Returns what is wrong with the output that was last read, without evidence. */
+    List<Finding> findings() {
+        Observation soFar = new Observation(
+                settings.seed,
+                inputs,
+                visible,
+                0,
+                List.of(),
+                List.of(),
+                Map.of(),
+                List.of(),
+                new Coverage(),
+                new Kills(0, 0),
+                0);
+        return ExactlyOnceChecker.check(promise, soFar).findings();
+    }
+
+    /** Waits until the output is complete and the application at rest; returns false if output stays missing. */
+    boolean awaitEmpty() {
+        if (!awaitEmptyOr(() -> false)) {
+            return false;
+        }
+        waits.until(QUIET, traffic::isAtRest);
+        // An aggregate that counts twice passes through its right value.
+        return awaitEmptyOr(() -> false);
+    }
+
+    /** Waits like {@link #awaitEmpty}, and then a moment for the last commit. */
+    void awaitEnd() {
+        if (awaitEmpty() && !commits.committed().isEmpty()) {
+            waits.until(QUIET, () -> commits.arePast(inputs));
+        }
+    }
+
+    /** Waits until the output is complete or a condition holds; returns false if neither happens. */
+    boolean awaitEmptyOr(BooleanSupplier condition) {
+        changedNanos = System.nanoTime();
+        Wait wait = new Wait();
+        waits.until(() -> condition.getAsBoolean() || size() == 0 || wait.isInVain());
+        return size == 0 || condition.getAsBoolean();
+    }
+
+    /** Returns the input as it is in its topics. */
+    List<Input> readInput() {
+        input.endTransactions();
+        // A commit returns before all partitions have their markers.
+        waits.until(settings.patience, () -> isNothingOpen(settings.inputs));
+        return input.judged();
+    }
+
+    boolean isNothingOpen(List<String> topics) {
+        return settings.cluster.partitions().stream()
+                .filter(partition -> topics.contains(partition.topic()))
+                .allMatch(partition -> partition.highWatermark().isPresent()
+                        && partition.highWatermark().equals(partition.lastStableOffset()));
+    }
+
+    /** One wait for missing output. */
+    private final class Wait {
+        private int least = Integer.MAX_VALUE;
+        private long progressNanos;
+        private long examinedNanos = System.nanoTime();
+        private int probes;
+        /** The wrong values that each key of an aggregation has come to rest at. */
+        private final Map<String, Set<String>> wrongValues = new HashMap<>();
+
+        boolean isInVain() {
+            if (size < least) {
+                least = size;
+                progressNanos = System.nanoTime();
+            }
+            Duration quiet = QUIET.plus(latency.multipliedBy(2));
+            if (Waits.hasPassed(quiet, changedNanos) && Waits.hasPassed(quiet, examinedNanos)) {
+                examinedNanos = System.nanoTime();
+                if (promise.isOrdered && (promise.isAggregation() ? staysWrong() : isOvertaken())) {
+                    return true;
+                }
+            }
+            boolean isOver = Waits.hasPassed(settings.patience, progressNanos);
+            Duration stalled = settings.source == null ? STALLED.plus(latency) : quiet.plus(QUIET);
+            if ((isOver || Waits.hasPassed(stalled, progressNanos)) && instances.restartDisturbed()) {
+                progressNanos = System.nanoTime();
+                return false;
+            }
+            return isOver;
+        }
+
+        /** An output that a later one of its key has overtaken is lost or out of order, however long the wait is. */
+        private boolean isOvertaken() {
+            List<Input> open = promise.notOvertaken(inputs, visible, settings.outputs.size() <= 1);
+            probe(open);
+            return open.isEmpty();
+        }
+
+        /** A value is wrong for good if it follows each further input, which is committed, and never becomes right. */
+        private boolean staysWrong() {
+            if (!commits.arePast(inputs) || !traffic.isAtRest()) {
+                return false;
+            }
+            for (Promise.WrongValue wrong : promise.wrongValues(inputs, visible)) {
+                Set<String> values = wrongValues.computeIfAbsent(wrong.key(), none -> new HashSet<>());
+                if (values.add(wrong.actual()) && values.size() > MOST_PROBES) {
+                    return true;
+                }
+            }
+            probe(inputs);
+            return false;
+        }
+
+        private void probe(List<Input> behind) {
+            if (!behind.isEmpty() && settings.hasStrikes() && probes++ < MOST_PROBES) {
+                input.sendBehind(behind.stream()
+                        .map(Input::key)
+                        .distinct()
+                        .limit(MOST_PROBED_KEYS)
+                        .toList());
+            }
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.tidemark.chaos.exactlyonce;
+
+import io.tidemark.chaos.exactlyonce.Observation.Content;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.serialization.Deserializer;
+import org.apache.kafka.common.serialization.StringDeserializer;
+
+/** Finds the number, the key and the value in an output record. */
+final class OutputFormat {
+    private static final int MOST_DIGITS = 18;
+
+    private Function<String, Long> textNumber = OutputFormat::leadingNumber;
+    private Function<ConsumerRecord<byte[], byte[]>, Content> reader = reader(
+            record -> record.value() == null ? -1 : numberIn(record.value()),
+            new StringDeserializer(),
+            new StringDeserializer());
+
+    void useForText(Function<String, Long> number) {
+        textNumber = number;
+    }
+
+    <K, V> void use(ToLongFunction<ConsumerRecord<K, V>> number, Deserializer<K> keys, Deserializer<V> values) {
+        reader = reader(number, keys, values);
+    }
+
+    long numberIn(String text) {
+        return textNumber.apply(text);
+    }
+
+    /** Returns the content of a record. One in another format has a negative number. */
+    Content read(ConsumerRecord<byte[], byte[]> record) {
+        try {
+            return reader.apply(record);
+        } catch (RuntimeException e) {
+            return new Content(-1, record.topic(), "", "");
+        }
+    }
+
+    private static <K, V> Function<ConsumerRecord<byte[], byte[]>, Content> reader(
+            ToLongFunction<ConsumerRecord<K, V>> number, Deserializer<K> keys, Deserializer<V> values) {
+        return record -> {
+            K key = record.key() == null ? null : keys.deserialize(record.topic(), record.headers(), record.key());
+            V value = record.value() == null
+                    ? null
+                    : values.deserialize(record.topic(), record.headers(), record.value());
+            ConsumerRecord<K, V> read =
+                    new ConsumerRecord<>(record.topic(), record.partition(), record.offset(), key, value);
+            record.headers().forEach(header -> read.headers().add(header));
+            return new Content(number.applyAsLong(read), record.topic(), String.valueOf(key), String.valueOf(value));
+        };
+    }
+
+    /** Returns the number at the beginning of a text; -1 if there is none, or if it is too long to be one of a run. */
+    private static Long leadingNumber(String value) {
+        int end = 0;
+        while (end < value.length() && value.charAt(end) >= '0' && value.charAt(end) <= '9') {
+            end++;
+        }
+        return end == 0 || end > MOST_DIGITS ? -1L : Long.parseLong(value.substring(0, end));
+    }
+}

@@ -1,0 +1,226 @@
+package io.tidemark.chaos.strike;
+
+import io.tidemark.broker.protocol.ApiKey;
+import io.tidemark.broker.protocol.message.EndTxnRequest;
+import io.tidemark.chaos.gateway.Exchange;
+import io.tidemark.chaos.gateway.Gateway;
+import io.tidemark.chaos.gateway.Gateways;
+import io.tidemark.chaos.gateway.Interceptor;
+import io.tidemark.chaos.strike.Cycle.Membership;
+import io.tidemark.chaos.strike.Step.Role;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Sees all requests of the instances: learns their steps, and fires the trigger that is armed. Thread-safe. */
+public final class Traffic implements Interceptor {
+    private static final int MOST_STEPS = 24;
+    private static final Duration AT_REST = Duration.ofMillis(30);
+
+    /** What all instances of an application have shown. */
+    private static final class Learned {
+        private final Set<Step> steps = new LinkedHashSet<>();
+        private Membership membership = Membership.NONE;
+        private boolean commitsPromptly = true;
+        private boolean awaitsCommit;
+        private boolean isCutShort;
+        private boolean usesServices;
+        private boolean hasCommits;
+        private int commits;
+    }
+
+    private final Gateways gateways;
+    private final List<String> sourceOutputs;
+    private final Map<Integer, Activity> instances = new HashMap<>();
+    private final Map<Integer, Learned> stages = new HashMap<>();
+    private final Map<Exchange, Step> unanswered = new WeakHashMap<>();
+    /** The requests at whose answers the trigger fires. */
+    private final Map<Exchange, Trigger.Hit> aimedAt = new HashMap<>();
+
+    private @Nullable Trigger trigger;
+    private boolean isLearning;
+    private boolean hasLearned;
+
+    /** @param sourceOutputs the topics that the first application writes, if it reads no topic; otherwise empty */
+    public Traffic(Gateways gateways, List<String> sourceOutputs) {
+        this.gateways = gateways;
+        this.sourceOutputs = sourceOutputs;
+    }
+
+    /** Begins to follow an instance that starts. */
+    public synchronized void watch(Gateway gateway, int stage) {
+        StepReader reader = new StepReader(stage, gateways, stage == 0 ? sourceOutputs : List.of());
+        instances.put(gateway.instance(), new Activity(gateway, stage, reader));
+    }
+
+    /** Begins or ends learning. Requests of the start and of error handling are no steps, since they do not come again. */
+    public synchronized void learn(boolean isOn) {
+        isLearning = isOn;
+        hasLearned = !isOn;
+        if (hasLearned) {
+            stages.values().forEach(stage -> stage.commitsPromptly = stage.commits > 2 && !stage.awaitsCommit);
+        }
+    }
+
+    public synchronized Cycle cycle(int stage) {
+        Learned known = stage(stage);
+        return new Cycle(List.copyOf(known.steps), known.membership, known.commitsPromptly, known.isCutShort);
+    }
+
+    public synchronized boolean usesServices(int stage) {
+        return stage(stage).usesServices;
+    }
+
+    public synchronized void arm(Trigger next) {
+        trigger = next;
+        instances.values().forEach(instance -> instance.newInput.clear());
+    }
+
+    /** On return the trigger has fired, or it never will. */
+    public synchronized void disarm() {
+        trigger = null;
+        aimedAt.clear();
+    }
+
+    /** Returns true if no instance seems to be in the middle of a batch. */
+    public synchronized boolean isAtRest() {
+        return instances.values().stream()
+                .allMatch(instance -> Waits.hasPassed(
+                        instance.awaitsCommit && stage(instance.stage).commitsPromptly ? Striker.MOMENT : AT_REST,
+                        instance.stepNanos));
+    }
+
+    public boolean hasUncommittedWork(int instance) {
+        return with(instance, activity -> activity.awaitsCommit && stage(activity.stage).hasCommits);
+    }
+
+    public boolean isJoining(int instance) {
+        return with(instance, activity -> activity.isJoining);
+    }
+
+    /** Returns true if an instance has closed all its Kafka clients, and has sent nothing for this time. */
+    public boolean isDisconnected(int instance, Duration time) {
+        Gateway gateway = with(instance, activity -> activity.gateway);
+        return with(instance, activity -> activity.hasConnected && Waits.hasPassed(time, activity.exchangeNanos))
+                && gateways.call(gateway::kafkaConnections) == 0;
+    }
+
+    synchronized <T> T with(int instance, Function<Activity, T> access) {
+        return access.apply(Objects.requireNonNull(instances.get(instance)));
+    }
+
+    Gateways gateways() {
+        return gateways;
+    }
+
+    private Learned stage(int stage) {
+        return stages.computeIfAbsent(stage, none -> new Learned());
+    }
+
+    @Override
+    public synchronized void on(Exchange exchange) {
+        Activity instance = instances.get(exchange.gateway().instance());
+        if (instance == null || instance.gateway != exchange.gateway()) {
+            return;
+        }
+        ApiKey api = exchange.apiKey();
+        if (api == null) {
+            stage(instance.stage).usesServices = true;
+        } else {
+            instance.onKafka(api, exchange);
+        }
+        if (exchange.isAnswered()) {
+            onAnswer(instance, exchange);
+            return;
+        }
+        for (Step step : instance.reader.steps(exchange)) {
+            instance.stepNanos = System.nanoTime();
+            unanswered.put(exchange, step);
+            onStep(instance, step, exchange);
+        }
+    }
+
+    private void onAnswer(Activity instance, Exchange exchange) {
+        Learned stage = stage(instance.stage);
+        Step step = unanswered.remove(exchange);
+        if (step != null && instance.onAnswer(step)) {
+            stage.awaitsCommit = false;
+            stage.commits++;
+        }
+        Trigger.Hit hit = aimedAt.get(exchange);
+        if (hit != null) {
+            fire(exchange, hit);
+            return;
+        }
+        List<String> fetched = instance.reader.fetched(exchange);
+        if (!fetched.isEmpty()) {
+            instance.onFetch(fetched);
+            stage.awaitsCommit = true;
+            stage.membership = Collections.max(List.of(stage.membership, instance.membership));
+            onStep(instance, Step.fetch(instance.stage), exchange);
+        }
+    }
+
+    private void onStep(Activity instance, Step step, Exchange exchange) {
+        Learned stage = stage(step.stage());
+        stage.hasCommits |= step.role() == Role.COMMIT;
+        if ((isLearning || (hasLearned && step.role() == Role.COMMIT)) && !stage.steps.contains(step)) {
+            if (stage.steps.size() < MOST_STEPS || !step.isOutput()) {
+                stage.steps.add(step);
+            } else {
+                stage.isCutShort = true;
+            }
+        }
+        Trigger armed = trigger;
+        if (armed == null
+                || !hasWork(instance, step, armed)
+                || !armed.matches.test(instance.gateway.instance(), step)) {
+            return;
+        }
+        String request = instance.reader.describe(exchange, step);
+        String point = armed.isAtAnswer ? "after " + request + commitAfter(instance, step) : "before " + request;
+        String transactionalId = exchange.request() instanceof EndTxnRequest end ? end.transactionalId() : "";
+        Trigger.Hit hit = new Trigger.Hit(instance.gateway, request, point, transactionalId);
+        if (armed.isAtAnswer && !exchange.isAnswered()) {
+            aimedAt.put(exchange, hit);
+        } else {
+            fire(exchange, hit);
+        }
+    }
+
+    private boolean hasWork(Activity instance, Step step, Trigger armed) {
+        if (step.stage() == 0 && !sourceOutputs.isEmpty()) {
+            return armed.needsNewInput || step.role() != Role.SERVICE;
+        }
+        if (!armed.needsNewInput) {
+            return instance.hasFetched;
+        }
+        // Through a table, one instance can work on the records that another has fetched.
+        return step.role() == Role.COMMIT
+                ? !instance.newInput.isEmpty()
+                : instances.values().stream().anyMatch(any -> any.stage == step.stage() && !any.newInput.isEmpty());
+    }
+
+    private String commitAfter(Activity instance, Step step) {
+        return stage(step.stage()).steps.stream()
+                .filter(later -> instance.awaitsCommit && (step.isOutput() || step.isInTransaction()))
+                .filter(later -> !later.isInTransaction() && (later.role() == Role.COMMIT || later.role() == Role.END))
+                .map(later -> ", before " + later.name())
+                .findFirst()
+                .orElse("");
+    }
+
+    private void fire(Exchange exchange, Trigger.Hit hit) {
+        Trigger armed = Objects.requireNonNull(trigger);
+        disarm();
+        armed.fire(exchange, hit);
+    }
+}

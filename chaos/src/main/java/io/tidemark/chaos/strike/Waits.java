@@ -1,0 +1,87 @@
+package io.tidemark.chaos.strike;
+
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/** Waits for conditions, and prints every ten seconds what a verdict is doing. */
+public final class Waits implements AutoCloseable {
+    private static final long PRINT_SECONDS = 10;
+    private static final long LEAST_PAUSE_MS = 5;
+    private static final long MOST_PAUSE_MS = 100;
+    /** The pause between two looks is this part of the time waited so far, so that long waits cost little. */
+    private static final int PAUSE_DIVISOR = 15;
+
+    private final Runnable supervision;
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private volatile String doing = "starting the application and playing the script";
+    private volatile int outstanding;
+
+    /** @param supervision runs before each pause, and throws if waiting makes no sense any more */
+    public Waits(Runnable supervision) {
+        this.supervision = supervision;
+        Thread printer = new Thread(this::print, "exactly-once-progress");
+        printer.setDaemon(true);
+        printer.start();
+    }
+
+    public static boolean hasPassed(Duration time, long sinceNanos) {
+        return Duration.ofNanos(System.nanoTime() - sinceNanos).compareTo(time) >= 0;
+    }
+
+    public void doing(String text) {
+        doing = text;
+    }
+
+    public void outstanding(int outputs) {
+        outstanding = outputs;
+    }
+
+    /** Waits for a condition; returns false if it does not hold in time. */
+    public boolean until(Duration most, BooleanSupplier condition) {
+        long startNanos = System.nanoTime();
+        while (!condition.getAsBoolean()) {
+            supervision.run();
+            if (hasPassed(most, startNanos)) {
+                return false;
+            }
+            long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+            pause(Duration.ofMillis(Math.min(MOST_PAUSE_MS, LEAST_PAUSE_MS + waitedMs / PAUSE_DIVISOR)));
+        }
+        return true;
+    }
+
+    /** Waits for a condition that has a time limit of its own. */
+    public void until(BooleanSupplier condition) {
+        until(Duration.ofNanos(Long.MAX_VALUE), condition);
+    }
+
+    static void pause(Duration time) {
+        try {
+            TimeUnit.NANOSECONDS.sleep(time.toNanos());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("Interrupted while waiting for the pipeline", e);
+        }
+    }
+
+    private void print() {
+        try {
+            for (long seconds = PRINT_SECONDS;
+                    !closed.await(PRINT_SECONDS, TimeUnit.SECONDS);
+                    seconds += PRINT_SECONDS) {
+                // Not a log line: tests often have no logger, or one that shows only warnings.
+                System.err.println(
+                        "ExactlyOnce after " + seconds + " s: " + doing + "; " + outstanding + " outputs to come");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void close() {
+        closed.countDown();
+    }
+}

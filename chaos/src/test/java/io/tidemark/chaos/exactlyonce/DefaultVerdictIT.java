@@ -1,0 +1,175 @@
+package io.tidemark.chaos.exactlyonce;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.Cluster;
+import io.tidemark.chaos.exactlyonce.Application.Body;
+import io.tidemark.chaos.exactlyonce.Application.Trap;
+import io.tidemark.chaos.exactlyonce.Finding.Kind;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.KafkaException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests that a verdict without a script finds mistakes that only one kind of strike reveals, and names that strike. */
+@Tag("slow")
+@Timeout(300)
+class DefaultVerdictIT {
+    private final Cluster cluster = Cluster.builder()
+            .brokers(3)
+            .config("group.min.session.timeout.ms", "500")
+            .topic("orders", topic -> topic.partitions(2))
+            .topic("bills")
+            .start();
+    private final ExactlyOnce test =
+            ExactlyOnce.on(cluster).from("orders").to("bills").group("billing");
+
+    @AfterEach
+    void closeCluster() {
+        cluster.close();
+    }
+
+    @Test
+    void holdsAfterEveryKindOfStrike() throws Exception {
+        int leader = cluster.partition("bills", 0).leader();
+
+        ExactlyOnceVerdict verdict =
+                verdict(2, RightPipelines.plainTransactionalLoop()).assertHolds();
+
+        assertThat(verdict.report())
+                .contains(
+                        "killed after PRODUCE to bills, before END_TXN",
+                        "killed after TXN_OFFSET_COMMIT",
+                        "killed after END_TXN",
+                        "killed while PRODUCE to bills was delayed",
+                        "lost the answer to END_TXN",
+                        "had to abort",
+                        "aborted by the coordinator",
+                        "leave and join",
+                        "too late to commit, when another instance had taken over",
+                        "met new leaders of")
+                .doesNotContain("not tried", "suspected");
+        assertThat(cluster.partition("bills", 0).leaderEpoch()).isPositive();
+        assertThat(cluster.partition("bills", 0).leader()).isEqualTo(leader);
+    }
+
+    @Test
+    void applicationThatEndsAtAnErrorIsRestarted() throws Exception {
+        test.kills(1).pipeline(1, instance -> {
+            Trap start = new Trap();
+            return new Application(instance, life -> {
+                if (start.isFirst()) {
+                    RightPipelines.plainTransactionalLoop().live(life);
+                }
+                WrongPipelines.awaitTrue(life::isOver);
+            });
+        });
+
+        assertThat(test.verdict().assertHolds().report())
+                .contains(
+                        "then restarted",
+                        "not tried",
+                        "takes over: needs 2 instances",
+                        "a kill after PRODUCE to bills: kills(1)");
+    }
+
+    @Test
+    void abortWithoutSeekingBackLoses() throws Exception {
+        // Longer than the test's timeout: later records of the same keys show the loss.
+        test.patience(Duration.ofHours(1));
+
+        assertFinds(Kind.LOST, "had to abort", verdict(1, life -> {
+            Consumer<String, String> consumer = life.consumer(Map.of());
+            Producer<String, String> producer = life.transactional();
+            while (!life.isOver()) {
+                try {
+                    WrongPipelines.copy(life, consumer, producer, records -> {});
+                } catch (KafkaException e) {
+                    producer.abortTransaction();
+                }
+            }
+        }));
+    }
+
+    @Test
+    @SuppressWarnings("removal")
+    void commitWithoutTheGenerationLetsAZombieRepeat() throws Exception {
+        assertFinds(Kind.DUPLICATED, "zombie", verdict(2, life -> {
+            Consumer<String, String> consumer = life.consumer(Map.of());
+            Producer<String, String> producer = life.transactional();
+            while (!life.isOver()) {
+                ConsumerRecords<String, String> records = life.poll(consumer);
+                if (!records.isEmpty()) {
+                    producer.beginTransaction();
+                    WrongPipelines.sendAll(life, producer, records);
+                    producer.sendOffsetsToTransaction(life.after(records), new ConsumerGroupMetadata("billing"));
+                    producer.commitTransaction();
+                }
+            }
+        }));
+    }
+
+    @Test
+    void outputOutsideOfTheTransactionIsStruckFirst() throws Exception {
+        ExactlyOnceVerdict verdict = verdict(1, WrongPipelines.writesOutsideOfTheTransaction());
+
+        assertFinds(Kind.DUPLICATED, "killed after PRODUCE to bills", verdict);
+        assertThat(verdict.kills()).isOne();
+        assertThat(verdict.report()).contains("PRODUCE to bills is outside of any Kafka transaction");
+    }
+
+    @Test
+    void periodicCommitThatOvertakesASendLoses() throws Exception {
+        test.atLeastOnce();
+
+        assertFinds(Kind.LOST, "killed", verdict(1, life -> {
+            Consumer<String, String> consumer =
+                    life.consumer(Map.of("enable.auto.commit", "true", "auto.commit.interval.ms", "2000"));
+            Producer<String, String> producer = life.producer(Map.of());
+            while (!life.isOver()) {
+                life.poll(consumer).forEach(order -> producer.send(life.processed(order)));
+            }
+        }));
+    }
+
+    @Test
+    void outputThatComesSecondsAfterTheCommitIsAwaited() throws Exception {
+        RightPipelines.Sink inbox = new RightPipelines.Sink();
+        AtomicReference<Collection<String>> booked = new AtomicReference<>(List.of());
+        ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor();
+        try {
+            worker.scheduleWithFixedDelay(() -> booked.set(inbox.rows()), 4, 4, TimeUnit.SECONDS);
+            test.toSink(booked::get).records(20).kills(0);
+
+            assertThat(verdict(1, RightPipelines.atLeastOnceInto(inbox)).findings())
+                    .isEmpty();
+        } finally {
+            worker.shutdownNow();
+        }
+    }
+
+    private ExactlyOnceVerdict verdict(int instances, Body body) throws Exception {
+        return test.pipeline(instances, instance -> new Application(instance, body))
+                .verdict();
+    }
+
+    private static void assertFinds(Kind kind, String cause, ExactlyOnceVerdict verdict) {
+        assertThat(verdict.kinds()).as(verdict.report()).containsExactly(kind);
+        assertThat(verdict.findings().get(0).evidence())
+                .as(verdict.report())
+                .anyMatch(line -> line.startsWith("appeared after") && line.contains(cause));
+    }
+}

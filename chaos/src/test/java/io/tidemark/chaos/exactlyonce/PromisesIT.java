@@ -1,0 +1,155 @@
+package io.tidemark.chaos.exactlyonce;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tidemark.Cluster;
+import io.tidemark.chaos.exactlyonce.Application.Body;
+import io.tidemark.chaos.exactlyonce.Finding.Kind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests promises other than one output for each input record, exactly once. */
+@Tag("slow")
+@Timeout(300)
+class PromisesIT {
+    private final Cluster cluster = Cluster.builder()
+            .config("group.min.session.timeout.ms", "500")
+            .topic("orders", topic -> topic.partitions(2))
+            .topic("returns")
+            .topic("bills")
+            .topic("letters")
+            .start();
+    private final ExactlyOnce test =
+            ExactlyOnce.on(cluster).from("orders").to("bills").group("billing");
+
+    @AfterEach
+    void closeCluster() {
+        cluster.close();
+    }
+
+    @Test
+    void commitAfterTheOutputIsAtLeastOnce() throws Exception {
+        test.atLeastOnce()
+                .pipeline(1, running(RightPipelines.carefulLoopThatNobodyKills()))
+                .verdict()
+                .assertHolds();
+
+        List<String> bills = cluster.topic("bills").readCommittedRecords().stream()
+                .map(bill -> bill.valueText())
+                .toList();
+        assertThat(bills).hasSizeGreaterThan(Set.copyOf(bills).size());
+    }
+
+    @Test
+    void commitBeforeTheOutputIsNotAtLeastOnce() throws Exception {
+        test.atLeastOnce().pipeline(1, running(WrongLoops.commitsBeforeProcessingAndLives()));
+
+        assertThat(test.verdict().kinds()).containsExactly(Kind.LOST);
+    }
+
+    @Test
+    void filterAndSeveralOutputsHoldWithSeveralTopics() throws Exception {
+        // docs: exactly-once-outputs
+        test.from("orders", "returns")
+                .to("bills", "letters")
+                .outputs("bills", number -> List.of(number + " net", number + " tax"))
+                .outputs("letters", number -> number % 3 == 0 ? List.of(number + " thanks") : List.of());
+        // docs: end
+        Body splitting = transforming((order, producer) -> {
+            producer.send(new ProducerRecord<>("bills", order.key(), order.value() + " net"));
+            producer.send(new ProducerRecord<>("bills", order.key(), order.value() + " tax"));
+            if (Long.parseLong(order.value()) % 3 == 0) {
+                producer.send(new ProducerRecord<>("letters", order.key(), order.value() + " thanks"));
+            }
+        });
+
+        assertThat(test.pipeline(1, running(splitting)).verdict().assertHolds().report())
+                .contains("killed after PRODUCE to letters");
+        assertThat(cluster.topic("returns").readCommittedRecords()).isNotEmpty();
+    }
+
+    @Test
+    void countThatIsNotRolledBackHasAWrongValue() throws Exception {
+        // docs: exactly-once-final-values
+        test.finalValues(
+                orders -> orders.stream().collect(Collectors.toMap(ExactlyOnce.Input::key, order -> 1, Integer::sum)));
+        // docs: end
+        Map<String, Integer> counts = new ConcurrentHashMap<>();
+        Body counting = transforming((order, producer) -> producer.send(
+                new ProducerRecord<>("bills", order.key(), "" + counts.merge(order.key(), 1, Integer::sum))));
+
+        ExactlyOnceVerdict verdict = test.patience(Duration.ofHours(1))
+                .pipeline(1, running(counting))
+                .verdict();
+
+        assertThat(verdict.kinds()).containsExactly(Kind.WRONG_VALUE);
+        assertThat(verdict.report()).contains("appeared after");
+    }
+
+    @Test
+    void eachApplicationOfAChainIsKilled() throws Exception {
+        Pipeline.Factory billing = running(RightPipelines.plainTransactionalLoop());
+        Pipeline.Factory mailing = running(RightPipelines.plainTransactionalLoop());
+        // docs: exactly-once-chain
+        test.from("orders")
+                .pipeline(1, billing)
+                .then("bills", "mailing", 1, mailing)
+                .to("letters");
+        // docs: end
+
+        assertThat(test.withoutDisturbances().verdict().assertHolds().report())
+                .contains("instance 0 killed after END_TXN", "instance 1 killed after END_TXN");
+    }
+
+    @Test
+    void chainWhoseSecondApplicationReadsAbortedOutputRepeats() throws Exception {
+        test.pipeline(1, running(RightPipelines.plainTransactionalLoop()))
+                .then("bills", "mailing", 1, running(WrongPipelines.readsUncommitted()))
+                .to("letters");
+
+        assertThat(test.verdict().kinds()).contains(Kind.DUPLICATED);
+    }
+
+    @Test
+    void outputsForAnotherTopicAreRefused() {
+        test.outputs("letters", number -> List.of()).pipeline(1, running(life -> {}));
+
+        assertThatThrownBy(test::verdict).hasMessageContainingAll("[letters]", "[bills]");
+    }
+
+    private static Pipeline.Factory running(Body body) {
+        return instance -> new Application(instance, body);
+    }
+
+    private static Body transforming(BiConsumer<ConsumerRecord<String, String>, Producer<String, String>> process) {
+        return life -> {
+            Producer<String, String> producer = life.transactional();
+            Consumer<String, String> consumer = life.consumer(Map.of());
+            consumer.subscribe(List.of("orders", "returns"));
+            while (!life.isOver()) {
+                ConsumerRecords<String, String> records = life.poll(consumer);
+                if (!records.isEmpty()) {
+                    producer.beginTransaction();
+                    records.forEach(record -> process.accept(record, producer));
+                    producer.sendOffsetsToTransaction(life.after(records), consumer.groupMetadata());
+                    producer.commitTransaction();
+                }
+            }
+        };
+    }
+}
