@@ -387,7 +387,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      * @throws ClusterException if the cluster has not recovered in time; the message says what is missing
      */
     public void recover(Set<Integer> nodeIds, Duration timeout, Consumer<ClusterNode> listener) {
-        running.recover(nodeIds, timeout, node -> listener.accept(handleOf(node)));
+        running.healing().recover(nodeIds, timeout, node -> listener.accept(handleOf(node)));
     }
 
     /**

@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
 
 /**
  * Changes the leaders of partitions. The controller elects them, as for an operator's tools. On return the new leader
- * has taken over. Thread-safe.
+ * has taken over, and the former one has stepped down unless a fault keeps it from learning of that. Thread-safe.
  *
  * <pre>{@code
  * cluster.leadership().elect("orders", 0, 3);
@@ -43,6 +43,7 @@ public final class ClusterLeadership {
                     + "; wait for it, or electUnclean where there is no leader.\n" + state);
         }
         election.elect(state, brokerId);
+        cluster.running().failover().afterElection(cluster.view().partition(topic, partition));
         cluster.faultLog().add(topic + "-" + partition, "broker " + brokerId + " elected on purpose");
     }
 
@@ -55,6 +56,7 @@ public final class ClusterLeadership {
      */
     public int electUnclean(String topic, int partition) {
         int leader = election.electUnclean(topic, partition);
+        cluster.running().failover().afterElection(cluster.view().partition(topic, partition));
         cluster.faultLog().add(topic + "-" + partition, "broker " + leader + " elected unclean on purpose");
         return leader;
     }

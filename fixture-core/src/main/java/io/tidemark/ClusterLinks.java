@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /**
  * Cuts the network links between the nodes of a cluster. A cut link behaves like TCP over a network that loses every
  * packet: connections are not refused, and data that the sender has not given up arrives after the link is healed.
- * Links of clients are not affected. Thread-safe.
+ * Data of a node that ends before then is lost. Links of clients are not affected. Thread-safe.
  *
  * <pre>{@code
  * try (LinkFault cut = cluster.links().isolate(1)) {
@@ -129,6 +129,7 @@ public final class ClusterLinks {
 
     /** Heals every link. */
     public void heal() {
+        cluster.running().failover().beforeHeal();
         faults.releaseAll();
         cluster.faultLog().add("links", "healed");
     }
@@ -145,8 +146,9 @@ public final class ClusterLinks {
                 .map(scope -> faults.hold(scope, (from, to, purpose) -> cluster.faultLog()
                         .onTriggered(which, "link " + named(from) + " -> " + named(to), purpose)))
                 .toList();
-        LinkFault fault = new LinkFault(name, holds, cluster.members(), times -> cluster.faultLog()
-                .add("links", "healed " + name + ", triggered " + times + (times == 1 ? " time" : " times")));
+        LinkFault fault =
+                new LinkFault(name, holds, cluster.members(), cluster.running().failover(), times -> cluster.faultLog()
+                        .add("links", "healed " + name + ", triggered " + times + (times == 1 ? " time" : " times")));
         cluster.faultLog().add("links", name);
         cluster.faultLog().standing(fault, fault::isHealed, fault::triggerCount);
         return fault;

@@ -4,6 +4,7 @@ import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.MetadataReport.Topic;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.errors.ClusterException;
+import io.tidemark.lifecycle.RunningCluster;
 import io.tidemark.node.ClusterNodes;
 import io.tidemark.node.Node;
 import io.tidemark.node.Readiness;
@@ -35,9 +36,12 @@ public final class ClusterNode {
     /** Supplies the current state of all nodes. */
     private final ClusterNodes nodes;
 
-    ClusterNode(Node node, ClusterNodes nodes) {
+    private final RunningCluster cluster;
+
+    ClusterNode(Node node, RunningCluster cluster) {
         this.node = node;
-        this.nodes = nodes;
+        this.nodes = cluster.nodes();
+        this.cluster = cluster;
     }
 
     public int id() {
@@ -180,10 +184,13 @@ public final class ClusterNode {
 
     /**
      * Kills the node at once, in the middle of its work, as {@code kill -9} does. On return its port refuses
-     * connections. The controllers are informed, so that new leaders are elected within milliseconds.
+     * connections, and the other nodes act on the election: its partitions have another leader, or none if no replica is
+     * eligible. It does not wait for nodes that another fault may keep from learning of that, nor at all without a quorum
+     * of controllers or with {@code tidemark.crash.notice.enable=false}.
      */
     public void kill() {
         node.kill();
+        cluster.failover().afterCrash(node);
     }
 
     /**
@@ -208,6 +215,7 @@ public final class ClusterNode {
      */
     public void losePower(long seed) {
         node.losePower(seed);
+        cluster.failover().afterCrash(node);
     }
 
     /**
@@ -221,6 +229,7 @@ public final class ClusterNode {
     /** Shuts the node down cleanly: its partitions get other leaders first. On return its port refuses connections. */
     public void stop() {
         node.stop();
+        cluster.failover().afterStop(node);
     }
 
     /**

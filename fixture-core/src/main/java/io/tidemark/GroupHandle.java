@@ -4,6 +4,7 @@ import io.tidemark.backend.Capability;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.inspection.GroupInspection;
+import io.tidemark.inspection.ReadPositions;
 import io.tidemark.inspection.ShareGroupInspection;
 import io.tidemark.inspection.StreamsGroupInspection;
 import io.tidemark.names.KnownNames;
@@ -16,12 +17,14 @@ import io.tidemark.state.SharePartitionState;
 import io.tidemark.state.StreamsGroupState;
 import io.tidemark.timeline.GroupTimeline;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -35,6 +38,9 @@ import java.util.function.Predicate;
  * }</pre>
  */
 public final class GroupHandle {
+    /** How long {@link #awaitAssigned} waits for fetches. Members that are paused or do not poll send none. */
+    private static final Duration FETCH_PATIENCE = Duration.ofSeconds(3);
+
     private final Cluster cluster;
     private final String groupId;
 
@@ -185,6 +191,7 @@ public final class GroupHandle {
     /**
      * Waits until every partition of a topic is assigned to a member of the group, and every member has its assignment.
      * The coordinator is asked, so this works for the consumers of any application, whatever client they use.
+     * Then it waits like {@link #awaitReading}, but for at most 3 seconds and without failing.
      *
      * <pre>{@code
      * application.start();
@@ -195,12 +202,58 @@ public final class GroupHandle {
      * @throws ClusterException if the partitions are not assigned in time; the message shows the group
      */
     public void awaitAssigned(String topic, Duration timeout) {
+        long startNanos = System.nanoTime();
         List<PartitionHandle> partitions = cluster.topic(topic).partitions();
         Readiness.awaitNothing(
                 cluster.members(),
-                () -> missing(group -> group.state().equals(GroupState.STABLE) && isAssigned(group, partitions)),
+                () -> missing(group -> isAssigned(group, partitions)),
                 "Not every partition of " + topic + " is assigned to a member of group " + groupId,
                 timeout.toMillis());
+        if (cluster.running().control().capabilities().contains(Capability.REQUEST_FAULTS)) {
+            try {
+                awaitReading(
+                        topic,
+                        Collections.min(List.of(FETCH_PATIENCE, timeout.minusNanos(System.nanoTime() - startNanos))));
+            } catch (ClusterException e) {
+                cluster.requireNoHalt();
+                cluster.warn(
+                        toString(),
+                        "had not fetched every partition of " + topic + " when awaitAssigned returned;"
+                                + " with auto.offset.reset=latest it may miss records, so use awaitReading");
+            }
+        }
+    }
+
+    /**
+     * Waits until every partition of a topic is assigned, and the members fetch them all. They have their positions then,
+     * and get the next record even with {@code auto.offset.reset=latest}. They must poll meanwhile, in other threads. Their
+     * fetches are recognized by the {@code client.id}.
+     *
+     * <pre>{@code
+     * application.start();
+     * cluster.group("billing").awaitReading("orders", Duration.ofSeconds(20));
+     * }</pre>
+     *
+     * @throws IllegalArgumentException if there is no such topic
+     * @throws UnsupportedOperationException without {@link Capability#REQUEST_FAULTS}
+     * @throws ClusterException if the partitions are not fetched in time; the message names them
+     */
+    public void awaitReading(String topic, Duration timeout) {
+        cluster.require(Capability.REQUEST_FAULTS);
+        List<PartitionHandle> partitions = cluster.topic(topic).partitions();
+        List<String> names = partitions.stream().map(PartitionHandle::toString).toList();
+        try (ReadPositions positions =
+                new ReadPositions(cluster.members(), cluster.running().control(), topic)) {
+            Readiness.awaitNothing(
+                    cluster.members(),
+                    () -> lacking(group -> isAssigned(group, partitions)
+                            ? positions.unread(group, names).stream()
+                                    .map(name -> "a fetch of " + name + "; its member does not poll, or has paused it")
+                                    .toList()
+                            : List.of("it is " + group)),
+                    "Group " + groupId + " does not read every partition of " + topic,
+                    timeout.toMillis());
+        }
     }
 
     /**
@@ -219,6 +272,9 @@ public final class GroupHandle {
     }
 
     private boolean isAssigned(GroupState group, List<PartitionHandle> partitions) {
+        if (!group.state().equals(GroupState.STABLE)) {
+            return false;
+        }
         if (!group.type().equals(GroupState.STREAMS)) {
             return group.assigned()
                     .containsAll(
@@ -235,11 +291,15 @@ public final class GroupHandle {
     }
 
     private List<?> missing(Predicate<GroupState> wanted) {
+        return lacking(group -> wanted.test(group) ? List.of() : List.of("it is " + group));
+    }
+
+    private List<?> lacking(Function<GroupState, List<String>> lacks) {
         Optional<GroupState> group = snapshotIfPresent();
         if (group.isEmpty()) {
             return List.of(new MissingName("the group itself", groupId, this::groups));
         }
-        return wanted.test(group.get()) ? List.of() : List.of("it is " + group.get());
+        return lacks.apply(group.get());
     }
 
     @Override

@@ -119,7 +119,7 @@ public abstract sealed class InspectableCluster permits Cluster {
     }
 
     ClusterNode handleOf(Node node) {
-        return new ClusterNode(node, members());
+        return new ClusterNode(node, running());
     }
 
     private List<ClusterNode> handlesOf(List<Node> nodes) {

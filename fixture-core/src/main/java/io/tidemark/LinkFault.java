@@ -2,6 +2,7 @@ package io.tidemark;
 
 import io.tidemark.backend.HaltCheck;
 import io.tidemark.control.LinkHolds;
+import io.tidemark.node.Failover;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -24,11 +25,13 @@ public final class LinkFault implements AutoCloseable {
     private final String name;
     private final List<LinkHolds.Hold> holds;
     private final HaltCheck halts;
+    private final Failover failover;
     private final LongConsumer onHeal;
     private final AtomicBoolean healed = new AtomicBoolean();
 
     /** @param onHeal called once, at the first heal, with the number of times the fault was triggered */
-    LinkFault(String name, List<LinkHolds.Hold> holds, HaltCheck halts, LongConsumer onHeal) {
+    LinkFault(String name, List<LinkHolds.Hold> holds, HaltCheck halts, Failover failover, LongConsumer onHeal) {
+        this.failover = failover;
         this.halts = halts;
         this.name = name;
         this.holds = holds;
@@ -63,6 +66,9 @@ public final class LinkFault implements AutoCloseable {
 
     /** Heals the fault: the traffic that was held back is delivered in order. Calling it again has no effect. */
     public void heal() {
+        if (!isHealed()) {
+            failover.beforeHeal();
+        }
         holds.forEach(LinkHolds.Hold::release);
         if (healed.compareAndSet(false, true)) {
             onHeal.accept(triggerCount());

@@ -1,14 +1,12 @@
 package io.tidemark;
 
 import io.tidemark.broker.protocol.ErrorCode;
-import io.tidemark.broker.protocol.message.DescribeTransactionsRequest;
 import io.tidemark.broker.protocol.message.DescribeTransactionsResponse;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.inspection.TransactionInspection;
 import io.tidemark.names.KnownNames;
 import io.tidemark.state.TransactionSnapshot;
 import io.tidemark.transactions.TransactionRequests;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -51,15 +49,7 @@ public final class TransactionHandle {
      * @throws IllegalStateException if the coordinator does not know the id
      */
     public TransactionSnapshot snapshot() {
-        DescribeTransactionsRequest request =
-                new DescribeTransactionsRequest().setTransactionalIds(List.of(transactionalId));
-        TransactionRequests.Answer<DescribeTransactionsResponse> answer = requests.ofCoordinator(
-                transactionalId,
-                request,
-                DescribeTransactionsResponse.class,
-                response ->
-                        ErrorCode.forCode(response.transactionStates().get(0).errorCode()),
-                "describe");
+        TransactionRequests.Answer<DescribeTransactionsResponse> answer = requests.describe(transactionalId);
         DescribeTransactionsResponse.TransactionState described =
                 answer.response().transactionStates().get(0);
         if (described.errorCode() == ErrorCode.TRANSACTIONAL_ID_NOT_FOUND.code()) {

@@ -110,6 +110,7 @@ final class FakeBackend implements Backend {
         @Override
         public CompletableFuture<Void> shutdown() {
             calls.add("shutdown " + id);
+            registered.remove(id);
             return CompletableFuture.completedFuture(null);
         }
 
@@ -177,6 +178,8 @@ final class FakeBackend implements Backend {
         }
 
         @Override
-        public void onPeerCrash(int nodeId) {}
+        public void onPeerCrash(int nodeId) {
+            registered.remove(nodeId);
+        }
     }
 }

@@ -4,6 +4,7 @@ import io.tidemark.Cluster;
 import io.tidemark.ClusterLinks;
 import io.tidemark.ClusterNode;
 import io.tidemark.ClusterService;
+import io.tidemark.FaultSet;
 import io.tidemark.LinkFault;
 import io.tidemark.NodeDisk;
 import io.tidemark.SecurityChange;
@@ -11,35 +12,23 @@ import io.tidemark.ServiceFault;
 import io.tidemark.requests.RequestFault;
 import io.tidemark.state.NodeState;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
-/** Tracks the faults that one {@link Chaos} has injected, and heals them. Thread-safe. */
+/** Records the faults that one {@link Chaos} injects. Its {@link FaultSet} heals them. Thread-safe. */
 final class ActiveFaults {
-    private static final Duration HEAL_TIMEOUT = Duration.ofSeconds(60);
-
     private final Cluster cluster;
+    private final FaultSet toHeal;
     private final long startNanos = System.nanoTime();
-    private final Set<Integer> faultyNodes = new LinkedHashSet<>();
-    private final Set<Integer> skewed = new LinkedHashSet<>();
-    private final Set<Integer> refusing = new LinkedHashSet<>();
-    private final Set<Integer> faultyDisks = new LinkedHashSet<>();
-    private boolean isLeadershipChanged;
+    private final Set<Integer> refusing = ConcurrentHashMap.newKeySet();
     private final List<LinkFault> linkFaults = new ArrayList<>();
     private final List<RequestFault> requestFaults = new ArrayList<>();
-
-    /** Undoes the changes of security and the faults of services, the last one first. They need running nodes. */
-    private final Deque<Runnable> undoSteps = new ArrayDeque<>();
-
     private final DeclaredFaults declared = new DeclaredFaults();
     private final List<Fault> timeline = new ArrayList<>();
     private final SplittableRandom random;
@@ -47,6 +36,13 @@ final class ActiveFaults {
     ActiveFaults(Cluster cluster) {
         this.cluster = cluster;
         this.random = new SplittableRandom(cluster.seed());
+        this.toHeal = new FaultSet(
+                cluster,
+                node -> remember(node.state() == NodeState.PAUSED ? "resume" : "restart", String.valueOf(node.id())));
+    }
+
+    FaultSet toHeal() {
+        return toHeal;
     }
 
     DeclaredFaults declared() {
@@ -77,83 +73,92 @@ final class ActiveFaults {
 
     /** Changes leaders; the next heal gives partitions back to their preferred leaders. */
     void leadershipFault(String kind, String target, Runnable doIt) {
-        synchronized (this) {
-            isLeadershipChanged = true;
-        }
+        toHeal.addChange(() -> cluster.leadership().electPreferred());
         action(kind, target, doIt);
     }
 
     void fault(String kind, int nodeId, Consumer<ClusterNode> doIt) {
         doIt.accept(cluster.node(nodeId));
-        synchronized (this) {
-            faultyNodes.add(nodeId);
-        }
+        toHeal.addNode(nodeId);
         remember(kind, String.valueOf(nodeId));
+    }
+
+    /** Registers the end of a fault that lasts as long as its node belongs to the cluster. */
+    private void endWith(int nodeId, Consumer<ClusterNode> end) {
+        ClusterNode node = cluster.node(nodeId);
+        toHeal.addFault(() -> {
+            if (cluster.nodes().contains(node)) {
+                end.accept(node);
+            }
+            return true;
+        });
     }
 
     void refuseConnections(int nodeId) {
         fault("refuseConnections", nodeId, ClusterNode::refuseConnections);
-        synchronized (this) {
-            refusing.add(nodeId);
-        }
+        refusing.add(nodeId);
+        endWith(nodeId, node -> {
+            if (refusing.contains(nodeId)) {
+                acceptConnections(nodeId);
+            }
+        });
     }
 
     void acceptConnections(int nodeId) {
         fault("acceptConnections", nodeId, ClusterNode::acceptConnections);
-        synchronized (this) {
-            refusing.remove(nodeId);
-        }
+        refusing.remove(nodeId);
     }
 
     void skew(int nodeId, Duration by) {
-        cluster.clock().skew(nodeId, by);
-        synchronized (this) {
-            skewed.add(nodeId);
-        }
-        remember("skew", nodeId + " by " + by);
+        action("skew", nodeId + " by " + by, () -> cluster.clock().skew(nodeId, by));
+        endWith(nodeId, node -> cluster.clock().skew(nodeId, Duration.ZERO));
     }
 
     /** Injects a disk fault that has an effect at once. */
     void diskFault(String kind, int nodeId, Runnable doIt) {
-        fault(kind, nodeId, node -> {
-            synchronized (this) {
-                faultyDisks.add(nodeId);
-            }
-            doIt.run();
-        });
+        fault(kind, nodeId, node -> doIt.run());
+        endWith(nodeId, node -> node.disk().heal());
     }
 
     /** Injects a disk fault that has an effect only when the node uses its disk. */
-    void waitingDiskFault(String kind, int nodeId, Runnable doIt) {
+    void waitingDiskFault(String kind, int nodeId, boolean isState, Runnable doIt) {
         NodeDisk disk = cluster.node(nodeId).disk();
         long before = disk.triggerCount();
         diskFault(kind, nodeId, doIt);
-        declared.add(DeclaredFault.of(kind + " of node " + nodeId, () -> disk.triggerCount() - before));
+        declared.add(DeclaredFault.of(kind + " of node " + nodeId, () -> disk.triggerCount() - before)
+                .state(isState));
     }
 
     synchronized void linkFault(String kind, String target, Function<ClusterLinks, LinkFault> doIt) {
         LinkFault fault = doIt.apply(cluster.links());
-        declared.add(DeclaredFault.of(fault));
+        declared.add(DeclaredFault.of(fault).state(true));
         linkFaults.add(fault);
+        toHeal.addFault(this::healLinks);
         remember(kind, target);
     }
 
     void declared(RequestFault fault) {
-        declared.add(DeclaredFault.of(fault));
         synchronized (this) {
             requestFaults.add(fault);
         }
+        toHeal.addFault(this::healRequests);
+        declared.add(DeclaredFault.of(fault).state(fault.isState(this::exists)));
         remember("requests", fault.toString());
     }
 
-    synchronized void changed(SecurityChange change) {
-        undoSteps.push(change::undo);
+    boolean exists(String topic, int partition) {
+        return cluster.partitions().stream()
+                .anyMatch(state -> state.topic().equals(topic) && state.partition() == partition);
+    }
+
+    void changed(SecurityChange change) {
+        toHeal.addChange(change::undo);
         remember("security", change.toString());
     }
 
-    synchronized void injected(ClusterService service, ServiceFault fault) {
+    void injected(ClusterService service, ServiceFault fault) {
         declared.add(DeclaredFault.of(service.name() + " " + fault, fault::triggerCount));
-        undoSteps.push(() -> {
+        toHeal.addChange(() -> {
             // To heal a service that was stopped meanwhile could start it again.
             if (cluster.services().all().contains(service)) {
                 fault.heal();
@@ -162,97 +167,25 @@ final class ActiveFaults {
         remember(service.name(), fault.toString());
     }
 
-    private void undo() {
-        List<Runnable> undone;
-        synchronized (this) {
-            undone = List.copyOf(undoSteps);
-            undoSteps.clear();
+    /** Ends the link faults. Returns false if there were none. */
+    synchronized boolean healLinks() {
+        if (linkFaults.isEmpty()) {
+            return false;
         }
-        undone.forEach(Runnable::run);
+        linkFaults.forEach(LinkFault::heal);
+        linkFaults.clear();
+        remember("healLinks", "");
+        return true;
     }
 
-    synchronized void healLinks() {
-        if (!linkFaults.isEmpty()) {
-            linkFaults.forEach(LinkFault::heal);
-            linkFaults.clear();
-            remember("healLinks", "");
-        }
-    }
-
-    synchronized void healRequests() {
-        List<RequestFault> ending =
-                requestFaults.stream().filter(fault -> !fault.isHealed()).toList();
-        requestFaults.clear();
-        if (!ending.isEmpty()) {
-            ending.forEach(RequestFault::heal);
+    /** Ends the request faults. Returns false if there were none. */
+    synchronized boolean healRequests() {
+        boolean hadFaults = !requestFaults.isEmpty();
+        if (!requestFaults.stream().allMatch(RequestFault::isHealed)) {
+            requestFaults.forEach(RequestFault::heal);
             remember("healRequests", "");
         }
-    }
-
-    /** Heals all faults. On return every node is running and every replica is in sync. */
-    void heal() {
-        List<ClusterNode> broken;
-        synchronized (this) {
-            boolean isWhole = faultyNodes.isEmpty()
-                    && linkFaults.isEmpty()
-                    && requestFaults.isEmpty()
-                    && skewed.isEmpty()
-                    && undoSteps.isEmpty()
-                    && !isLeadershipChanged;
-            if (isWhole) {
-                return;
-            }
-            broken = cluster.nodes().stream()
-                    .filter(node -> faultyNodes.contains(node.id()))
-                    .toList();
-        }
-        healRequests();
-        healLinks();
-        healClocks();
-        broken.forEach(this::healDiskAndConnections);
-        Set<Integer> brokenIds = broken.stream().map(ClusterNode::id).collect(Collectors.toSet());
-        cluster.recover(
-                brokenIds,
-                HEAL_TIMEOUT,
-                node -> remember(node.state() == NodeState.PAUSED ? "resume" : "restart", String.valueOf(node.id())));
-        undo();
-        cluster.services().all().forEach(ClusterService::heal);
-        boolean isToBeGivenBack;
-        synchronized (this) {
-            faultyNodes.removeAll(brokenIds);
-            faultyNodes.retainAll(cluster.nodes().stream().map(ClusterNode::id).toList());
-            isToBeGivenBack = isLeadershipChanged;
-            isLeadershipChanged = false;
-        }
-        if (isToBeGivenBack) {
-            cluster.leadership().electPreferred();
-        }
-    }
-
-    private void healDiskAndConnections(ClusterNode node) {
-        boolean isDiskFaulty;
-        boolean isRefusing;
-        synchronized (this) {
-            isDiskFaulty = faultyDisks.remove(node.id());
-            isRefusing = refusing.contains(node.id());
-        }
-        if (isDiskFaulty) {
-            node.disk().heal();
-        }
-        if (isRefusing) {
-            acceptConnections(node.id());
-        }
-    }
-
-    private void healClocks() {
-        List<Integer> wrong;
-        synchronized (this) {
-            wrong = cluster.nodes().stream()
-                    .map(ClusterNode::id)
-                    .filter(skewed::contains)
-                    .toList();
-            skewed.clear();
-        }
-        wrong.forEach(nodeId -> cluster.clock().skew(nodeId, Duration.ZERO));
+        requestFaults.clear();
+        return hadFaults;
     }
 }

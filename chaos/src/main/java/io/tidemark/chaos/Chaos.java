@@ -54,9 +54,8 @@ public final class Chaos implements AutoCloseable {
     }
 
     /**
-     * Kills a node at once, as {@code kill -9} does. Its port stays reserved and refuses connections. The controller is
-     * notified of the crash and elects new leaders within milliseconds; with {@link #killSilently} this takes as long
-     * as in Kafka.
+     * Kills a node at once, as {@code kill -9} does. Its port stays reserved and refuses connections. On return its
+     * partitions have other leaders, if an election is possible: see {@link ClusterNode#kill}.
      */
     public Chaos kill(int nodeId) {
         return fault("kill", nodeId, ClusterNode::kill);
@@ -217,6 +216,8 @@ public final class Chaos implements AutoCloseable {
 
     /**
      * Stops all replication to a broker: its followers receive no records. Its session with the controller stays alive.
+     * It leaves the ISR when it has lacked a record for {@code replica.lag.time.max.ms}; to save that time,
+     * {@linkplain io.tidemark.ClusterClock#advance advance the clock}.
      */
     public Chaos stallReplication(int brokerId) {
         return linkFault("stallReplication", String.valueOf(brokerId), links -> links.stallReplication(brokerId));
@@ -371,24 +372,26 @@ public final class Chaos implements AutoCloseable {
 
     /**
      * Opens a transaction, writes records into it, and leaves it open: see {@link ClusterTransactions#open}.
-     * {@link #heal()} does not end it; commit or abort it.
+     * {@link #heal()} does not end it; {@link #close()} aborts it if it is still open.
      *
      * @param values the values of the records, at least one
      */
     public OpenTransaction openTransaction(String transactionalId, PartitionHandle partition, String... values) {
         OpenTransaction opened = cluster.transactions().open(transactionalId, partition, values);
+        activeFaults.toHeal().addTransaction(opened);
         activeFaults.remember("openTransaction", transactionalId + " in " + partition);
         return opened;
     }
 
     /**
      * Writes records of a hanging transaction, one that no transaction coordinator knows: see
-     * {@link ClusterTransactions#orphan}. {@link #heal()} does not end it; an operator aborts such a transaction.
+     * {@link ClusterTransactions#orphan}. {@link #heal()} does not end it; {@link #close()} aborts it.
      *
      * @param values the values of the records, at least one
      */
     public OrphanTransaction orphanTransaction(PartitionHandle partition, String... values) {
         OrphanTransaction orphan = cluster.transactions().orphan(partition, values);
+        activeFaults.toHeal().addTransaction(orphan);
         activeFaults.remember("orphanTransaction", orphan.producerId() + " in " + partition);
         return orphan;
     }
@@ -419,7 +422,7 @@ public final class Chaos implements AutoCloseable {
      * @throws io.tidemark.errors.ClusterException if the cluster has not recovered after 60 seconds
      */
     public Chaos heal() {
-        activeFaults.heal();
+        activeFaults.toHeal().heal();
         return this;
     }
 
@@ -433,15 +436,17 @@ public final class Chaos implements AutoCloseable {
     }
 
     /**
-     * {@linkplain #heal() Heals} all faults, unless the cluster is already closed.
+     * {@linkplain #heal() Heals} all faults and aborts the transactions that this object has left open, unless the
+     * cluster is already closed.
      *
-     * @throws AssertionError if a declared fault was never triggered and is not marked with {@link #maybe()}
+     * @throws AssertionError if a declared fault was never triggered and is not marked with {@link #maybe()}; a
+     *     state of links, disks or replication need not be triggered
      */
     @Override
     public void close() {
         if (!cluster.isClosed()) {
             activeFaults.declared().awaitTriggered();
-            heal();
+            activeFaults.toHeal().close();
         }
         activeFaults.declared().requireTriggered();
     }

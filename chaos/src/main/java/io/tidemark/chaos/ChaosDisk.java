@@ -50,7 +50,9 @@ public final class ChaosDisk {
     /** Makes every operation that changes a file of one partition fail. */
     public ChaosDisk failWrites(String topic, int partition) {
         return waiting(
-                "fail writes to " + topic + "-" + partition + " on the disk", () -> disk.failWrites(topic, partition));
+                "fail writes to " + topic + "-" + partition + " on the disk",
+                chaos.activeFaults().exists(topic, partition),
+                () -> disk.failWrites(topic, partition));
     }
 
     /** Makes every read of a file fail. */
@@ -61,7 +63,9 @@ public final class ChaosDisk {
     /** Makes every read of a file of one partition fail. */
     public ChaosDisk failReads(String topic, int partition) {
         return waiting(
-                "fail reads of " + topic + "-" + partition + " on the disk", () -> disk.failReads(topic, partition));
+                "fail reads of " + topic + "-" + partition + " on the disk",
+                chaos.activeFaults().exists(topic, partition),
+                () -> disk.failReads(topic, partition));
     }
 
     /** Makes the disk full: no file can grow. */
@@ -97,7 +101,12 @@ public final class ChaosDisk {
     }
 
     private ChaosDisk waiting(String kind, Runnable doIt) {
-        chaos.activeFaults().waitingDiskFault(kind, nodeId, doIt);
+        return waiting(kind, true, doIt);
+    }
+
+    /** @param isState false if the fault names a partition that does not exist, so that it has to be triggered */
+    private ChaosDisk waiting(String kind, boolean isState, Runnable doIt) {
+        chaos.activeFaults().waitingDiskFault(kind, nodeId, isState, doIt);
         return this;
     }
 

@@ -11,8 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * A fault that takes effect only when something triggers it, for example a matching request. It counts how often that
- * happens. Thread-safe.
+ * A fault that acts on requests, frames or disk operations, with the number of those that it has affected. Thread-safe.
  *
  * <pre>{@code
  * chaos.declared().forEach(System.out::println); // cut(1 <-> 2) triggered 41 times
@@ -24,6 +23,7 @@ public final class DeclaredFault {
     private final Supplier<String> whom;
     private final BooleanSupplier maybe;
     private volatile boolean mayMiss;
+    private volatile boolean isState;
 
     private DeclaredFault(String name, LongSupplier triggerCount, Supplier<String> whom, BooleanSupplier maybe) {
         this.name = name;
@@ -68,6 +68,17 @@ public final class DeclaredFault {
         return mayMiss || maybe.getAsBoolean();
     }
 
+    /** Sets whether the fault is a state, such as a cut, which was in force even if nothing has met it. */
+    DeclaredFault state(boolean newState) {
+        isState = newState;
+        return this;
+    }
+
+    /** Returns true if the fault had to be triggered, and was not. */
+    boolean isInVain() {
+        return !isState && !isMaybe() && triggerCount() == 0;
+    }
+
     void maybe() {
         mayMiss = true;
     }
@@ -76,6 +87,9 @@ public final class DeclaredFault {
     @Override
     public String toString() {
         long times = triggerCount();
+        if (times == 0 && isState) {
+            return name + " was in force, and nothing met it";
+        }
         return name
                 + (times == 0 ? " never triggered" : " triggered " + (times == 1 ? "once" : times + " times"))
                 + (times == 0 && isMaybe() ? ", which is allowed" : "")

@@ -28,21 +28,14 @@ final class DeclaredFaults {
         all.get(all.size() - 1).maybe();
     }
 
-    /**
-     * Gives each fault a last moment to be triggered. A test can see the state that a fault causes just before the request
-     * arrives that triggers it: a follower that is stalled at an offset has that log end before it fetches again.
-     */
+    /** Gives each fault a last moment to be triggered, for example by the next heartbeat of a consumer. */
     void awaitTriggered() {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LAST_MOMENT_MS);
         while (System.nanoTime() < deadline
                 && !Thread.currentThread().isInterrupted()
-                && all().stream().anyMatch(DeclaredFaults::isInVain)) {
+                && all().stream().anyMatch(DeclaredFault::isInVain)) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
         }
-    }
-
-    private static boolean isInVain(DeclaredFault fault) {
-        return fault.triggerCount() == 0 && !fault.isMaybe();
     }
 
     /**
@@ -56,7 +49,7 @@ final class DeclaredFaults {
             all.clear();
         }
         List<DeclaredFault> vain =
-                declared.stream().filter(DeclaredFaults::isInVain).toList();
+                declared.stream().filter(DeclaredFault::isInVain).toList();
         if (!vain.isEmpty()) {
             throw new AssertionError((vain.size() == 1 ? "A fault" : vain.size() + " faults")
                     + (vain.size() == 1 ? " was" : " were")

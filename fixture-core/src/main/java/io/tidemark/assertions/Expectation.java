@@ -17,9 +17,14 @@ import java.util.function.Function;
  * @param what the value that is checked, for example {@code high watermark}
  * @param expected the expected value as text
  * @param check returns the verdict on a state, independently of earlier states
+ * @param advice returns what to do about a state that has failed the check; empty if nothing is known
  */
-record Expectation<S>(String what, String expected, Function<S, Verdict> check) {
+record Expectation<S>(String what, String expected, Function<S, Verdict> check, Function<Object, String> advice) {
     private static final String NO_LEADER = "unknown, as the partition has no leader that is ready";
+
+    Expectation(String what, String expected, Function<S, Verdict> check) {
+        this(what, expected, check, state -> "");
+    }
 
     static Expectation<PartitionState> leader(int brokerId) {
         return new Expectation<>("leader", Integer.toString(brokerId), state -> {
@@ -47,7 +52,24 @@ record Expectation<S>(String what, String expected, Function<S, Verdict> check) 
     }
 
     static Expectation<PartitionState> isr(int... brokerIds) {
-        return brokers("ISR", PartitionState::isr, brokerIds);
+        Expectation<PartitionState> isr = brokers("ISR", PartitionState::isr, brokerIds);
+        return new Expectation<>(
+                isr.what(),
+                isr.expected(),
+                isr.check(),
+                seen -> seen instanceof PartitionState state ? adviceOnLag(state, brokerIds) : "");
+    }
+
+    private static String adviceOnLag(PartitionState state, int... expected) {
+        boolean hasFollowerTooMany = state.isr().stream()
+                .filter(id -> id != state.leader().orElse(id)
+                        && state.logEndOffset(id).isPresent())
+                .anyMatch(id -> Arrays.stream(expected).noneMatch(id::equals));
+        return hasFollowerTooMany
+                ? "A running follower leaves the ISR only when it has lacked a record for replica.lag.time.max.ms, by"
+                        + " default 30 s. To skip that wait, write a record with acks=1 after the stall, and call"
+                        + " cluster.clock().advance(Duration.ofSeconds(31)). Or lower that config, or stop the follower."
+                : "";
     }
 
     static Expectation<PartitionState> elr(int... brokerIds) {

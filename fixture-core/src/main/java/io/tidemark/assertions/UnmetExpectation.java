@@ -40,7 +40,8 @@ record UnmetExpectation(
         if (seed.isPresent()) {
             text.append("\nseed ").append(seed.getAsLong());
         }
-        return text.append('\n').toString();
+        String advice = state == null ? "" : expectation.advice().apply(state);
+        return text.append(advice.isEmpty() ? "\n" : "\n\n" + advice + "\n").toString();
     }
 
     private OptionalLong seed() {

@@ -49,6 +49,11 @@ public interface Backend {
      */
     default void forget(int nodeId) {}
 
+    /** Returns true if the nodes act on the notice that another one has crashed. Otherwise they wait for a timeout. */
+    default boolean noticesCrashes() {
+        return false;
+    }
+
     /** Returns true if the nodes keep their files elsewhere, and {@link #copyFiles} brings them to this machine. */
     default boolean copiesFiles() {
         return false;

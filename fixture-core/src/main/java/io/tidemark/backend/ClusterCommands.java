@@ -5,6 +5,7 @@ import io.tidemark.broker.faults.control.FaultCommand;
 import io.tidemark.broker.faults.event.NodeListener;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -83,7 +84,16 @@ public final class ClusterCommands {
         replies.join();
     }
 
-    private CompletableFuture<Void> sendToAll(FaultCommand command) {
+    /** Returns the commands whose effect lasts on a node. */
+    public synchronized List<FaultCommand> lastingOn(int nodeId) {
+        return lasting.entrySet().stream()
+                .filter(entry -> entry.getKey().concerns(nodeId))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    /** Sends all nodes a command without a lasting effect. The result completes when all have replied. */
+    public CompletableFuture<Void> sendToAll(FaultCommand command) {
         return CompletableFuture.allOf(
                 nodes.values().stream().map(node -> node.send(command)).toArray(CompletableFuture[]::new));
     }

@@ -35,6 +35,11 @@ public final class InProcessBackend implements Backend {
     }
 
     @Override
+    public boolean noticesCrashes() {
+        return true;
+    }
+
+    @Override
     public Set<Capability> capabilities() {
         return CAPABILITIES;
     }

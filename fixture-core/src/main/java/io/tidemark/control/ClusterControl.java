@@ -7,7 +7,6 @@ import io.tidemark.backend.ClusterCommands;
 import io.tidemark.backend.HaltCheck;
 import io.tidemark.backend.NodeSpec;
 import io.tidemark.broker.faults.control.FaultCommand.SkewClock;
-import io.tidemark.broker.faults.disk.DiskFaults;
 import io.tidemark.broker.faults.event.NodeEvent;
 import io.tidemark.broker.faults.event.NodeEvent.DiskFaultTriggered;
 import io.tidemark.broker.faults.event.NodeEvent.Journaled;
@@ -48,6 +47,7 @@ public final class ClusterControl {
     private final ClusterTime clock;
     private final ClusterJournal journal;
     private final LinkHolds links;
+    private final FetchWatches fetchWatches;
     private final RequestFaultRegistry requestFaults;
     private final Map<Integer, DiskControl> disks = new ConcurrentHashMap<>();
     /** The nodes for which a disk fault has made an operation fail since their last start. */
@@ -62,6 +62,7 @@ public final class ClusterControl {
         this.commands = new ClusterCommands(backend);
         this.clock = new ClusterTime(commands);
         this.journal = new ClusterJournal(clock::wallTimeMs);
+        this.fetchWatches = new FetchWatches(commands);
         this.links = new LinkHolds(commands);
         this.requestFaults = new RequestFaultRegistry(commands);
     }
@@ -135,6 +136,27 @@ public final class ClusterControl {
     /** Informs the running nodes that a node has crashed, so that they need not wait for a timeout. */
     public void reportCrash(int nodeId) {
         commands.reportCrash(nodeId);
+    }
+
+    /** See {@link Backend#noticesCrashes}. */
+    public boolean noticesCrashes() {
+        return backend.noticesCrashes();
+    }
+
+    /** Called when a node has ended in any way. What it has sent over cut links is lost. */
+    public void onNodeEnded(int nodeId) {
+        links.onNodeEnded(nodeId);
+    }
+
+    /** Returns what the faults in force keep nodes from doing. */
+    public Obstacles obstacles() {
+        return new Obstacles(commands);
+    }
+
+    /** Returns the watches on the fetches of consumers. Requires {@link Capability#REQUEST_FAULTS}. */
+    public FetchWatches fetchWatches() {
+        require(Capability.REQUEST_FAULTS);
+        return fetchWatches;
     }
 
     /** Returns the links between the nodes. Requires {@link Capability#CUT_LINKS}. */
@@ -225,16 +247,18 @@ public final class ClusterControl {
                 journal.add(nodeId, journaled);
             } else if (event instanceof RequestFaultTriggered triggered) {
                 requestFaults.onTriggered(nodeId, triggered);
+                fetchWatches.onTriggered(triggered);
             } else if (event instanceof MessageObserved observed) {
                 requestFaults.onObserved(nodeId, observed);
             } else if (event instanceof LinkFaultTriggered triggered) {
                 links.onTriggered(triggered);
             } else if (event instanceof DiskFaultTriggered triggered) {
-                if (!triggered.how().startsWith(DiskFaults.DELAY)) {
+                if (triggered.hasFailed()) {
                     withFailedDisk.add(nodeId);
                 }
                 disk(nodeId).onTriggered(triggered);
             } else if (event instanceof NodeFailed) {
+                onNodeEnded(nodeId);
                 reportCrash(nodeId);
             } else if (event instanceof RemoteFaultTriggered triggered) {
                 remoteFaults().onTriggered(triggered.faultId());

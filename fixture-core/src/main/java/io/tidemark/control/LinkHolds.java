@@ -2,6 +2,7 @@ package io.tidemark.control;
 
 import io.tidemark.backend.ClusterCommands;
 import io.tidemark.backend.NodeSpec;
+import io.tidemark.broker.faults.control.FaultCommand.DropHeldTraffic;
 import io.tidemark.broker.faults.control.FaultCommand.HoldLinks;
 import io.tidemark.broker.faults.control.FaultCommand.IntroduceNode;
 import io.tidemark.broker.faults.control.FaultCommand.ReleaseLinks;
@@ -48,6 +49,13 @@ public final class LinkHolds {
         holds.put(hold.id, hold);
         commands.begin(hold, new HoldLinks(hold.id, scope));
         return hold;
+    }
+
+    /** Discards the held traffic of a node that has ended. Nodes execute this before any later release. */
+    void onNodeEnded(int nodeId) {
+        if (!holds.isEmpty()) {
+            commands.sendToAll(new DropHeldTraffic(nodeId));
+        }
     }
 
     /** Releases every hold. */

@@ -4,33 +4,48 @@ import io.tidemark.backend.Capability;
 import io.tidemark.control.ClusterControl;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.node.ClusterNodes;
+import io.tidemark.node.ClusterView;
+import io.tidemark.node.Failover;
 import io.tidemark.node.Node;
+import io.tidemark.node.Outcome;
 import io.tidemark.node.Readiness;
 import io.tidemark.state.NodeState;
+import java.time.Duration;
 import java.util.Collection;
-import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Ends the faults of a cluster and brings its nodes back. */
-final class ClusterHealing {
+/** Ends all faults of a cluster, or some of them, and brings its nodes back. Thread-safe. */
+public final class ClusterHealing {
     /** The interval at which nodes are checked: one that goes down after the heal is restarted then. */
     private static final long LOOK_MS = 1_000;
 
     private final ClusterNodes nodes;
     private final ClusterControl control;
+    private final Supplier<Failover> failover;
+    private final Queue<Runnable> postponed = new ConcurrentLinkedQueue<>();
 
-    ClusterHealing(ClusterNodes nodes, ClusterControl control) {
+    ClusterHealing(ClusterNodes nodes, ClusterControl control, Supplier<Failover> failover) {
+        this.failover = failover;
         this.nodes = nodes;
         this.control = control;
     }
 
     /** Ends all faults. On return every node runs, and every broker sees all others unfenced. */
     void healAll() {
+        awaitElections();
         Set<Capability> capabilities = control.capabilities();
         if (capabilities.contains(Capability.CUT_LINKS)) {
             control.links().releaseAll();
@@ -47,24 +62,124 @@ final class ClusterHealing {
         if (capabilities.contains(Capability.SKEW_CLOCK)) {
             nodes.all().forEach(node -> control.skewClock(node.id(), 0));
         }
-        recover(nodes.all(), List::of, nodes.timeoutMs(), node -> {});
+        recover(
+                nodes.all(),
+                view -> Readiness.missing(view, nodes.brokerIds(), List.of()),
+                nodes.timeoutMs(),
+                node -> {});
+        runAll(postponed);
+    }
+
+    /** What it takes to heal some of the faults of a cluster. Each step runs once. Thread-safe. */
+    public static final class Steps {
+        private final Queue<BooleanSupplier> ends = new ConcurrentLinkedQueue<>();
+        private final Set<Integer> nodeIds = ConcurrentHashMap.newKeySet();
+        private final Deque<Runnable> undos = new ConcurrentLinkedDeque<>();
+
+        /** Adds a step that needs no running node. It returns false if its fault had ended before. */
+        public void addEnd(BooleanSupplier end) {
+            ends.add(end);
+        }
+
+        /** Adds a node to resume or restart. */
+        public void addNode(int nodeId) {
+            nodeIds.add(nodeId);
+        }
+
+        /** Adds a step that needs the recovered cluster. The last one runs first. */
+        public void addUndo(Runnable undo) {
+            undos.push(undo);
+        }
+    }
+
+    /** Ends some faults, and {@linkplain #recover recovers}. Returns false if there was nothing to do. */
+    public boolean heal(Steps steps, Duration timeout, Consumer<Node> listener) {
+        Set<Integer> nodeIds = Set.copyOf(steps.nodeIds);
+        boolean hadEnds = !steps.ends.isEmpty();
+        boolean wasInForce = !nodeIds.isEmpty() || !steps.undos.isEmpty();
+        if (hadEnds) {
+            awaitElections();
+        }
+        for (BooleanSupplier end = steps.ends.poll(); end != null; end = steps.ends.poll()) {
+            wasInForce |= end.getAsBoolean();
+        }
+        // The cluster may not have recovered yet from faults that ended earlier, or it may have others by now.
+        if (!wasInForce && !(hadEnds && isUndisturbed() && !hasAbandonedReplicas())) {
+            return false;
+        }
+        recover(nodeIds, timeout, listener);
+        steps.nodeIds.removeAll(nodeIds);
+        runAll(steps.undos);
+        return true;
+    }
+
+    /** Runs a task that needs working nodes: now, or else after the next heal of all faults. */
+    public void whenUndisturbed(Runnable task) {
+        if (isUndisturbed()) {
+            task.run();
+        } else {
+            postponed.add(task);
+        }
+    }
+
+    private void awaitElections() {
+        if (nodes.brokerIds().stream().anyMatch(control.obstacles()::mayDisturb)) {
+            failover.get().beforeHeal();
+        }
+    }
+
+    private static void runAll(Queue<Runnable> tasks) {
+        for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+            task.run();
+        }
+    }
+
+    private boolean isUndisturbed() {
+        return nodes.all().stream()
+                .allMatch(node -> node.state() == NodeState.RUNNING
+                        && !control.obstacles().mayDisturb(node.id()));
+    }
+
+    private boolean hasAbandonedReplicas() {
+        return !nodes.view().partitions().stream()
+                .allMatch(partition -> nodes.brokerIds().containsAll(partition.replicaIds()));
     }
 
     /**
-     * Resumes the nodes that are paused and restarts those that do not run. On return they all run, and every broker of
-     * the cluster is ready.
+     * Brings nodes back whose faults are healed. On return they run, and every replica is in the ISR. Unless other faults
+     * are in force, all records that the leaders had are committed too.
      *
-     * @param topics returns the topics whose replicas must all be in sync on return
+     * @param nodeIds the nodes; those that were removed from the cluster are ignored
      * @param listener is called with each node before it is resumed or restarted
      */
-    void recover(
-            Collection<Node> healed, Supplier<Collection<String>> topics, long timeoutMs, Consumer<Node> listener) {
+    public void recover(Collection<Integer> nodeIds, Duration timeout, Consumer<Node> listener) {
+        CatchUp catchUp = new CatchUp();
+        recover(
+                nodes.all().stream().filter(node -> nodeIds.contains(node.id())).toList(),
+                view -> {
+                    List<String> missing = Readiness.missing(view, nodes.brokerIds(), view.allTopics());
+                    return missing.isEmpty() && isUndisturbed() ? catchUp.missing(view) : missing;
+                },
+                timeout.toMillis(),
+                listener);
+    }
+
+    /** Resumes or restarts nodes until they all run and the cluster lacks nothing. */
+    private void recover(
+            Collection<Node> healed,
+            Function<ClusterView, List<String>> lacks,
+            long timeoutMs,
+            Consumer<Node> listener) {
         long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         while (true) {
             restart(healed, listener);
             ClusterException missing;
             try {
-                Readiness.await(nodes, nodes.brokerIds(), topics.get(), Math.min(LOOK_MS, timeoutMs));
+                Readiness.awaitNothing(
+                        nodes,
+                        () -> lacks.apply(nodes.view()),
+                        "The cluster is not ready",
+                        Math.min(LOOK_MS, timeoutMs));
                 if (healed.stream().allMatch(node -> node.state() == NodeState.RUNNING)) {
                     return;
                 }
@@ -88,13 +203,29 @@ final class ClusterHealing {
         });
         // A write that failed before the heal stops its node one turn of the node's loop later, so wait for two turns.
         Stream.generate(nodes::view).limit(2).forEach(view -> {});
-        // Start controllers first: a broker cannot register without one.
-        healed.stream()
-                .sorted(Comparator.comparing(Node::isBroker))
+        List<Node> down = healed.stream()
                 .filter(node -> node.state() != NodeState.RUNNING)
-                .forEach(node -> {
-                    listener.accept(node);
-                    node.restart();
-                });
+                .toList();
+        if (down.isEmpty()) {
+            return;
+        }
+        List<Node> voters = nodes.controllers();
+        // A broker cannot register without a quorum. A combined node therefore cannot start before the other voters.
+        restartTogether(down.stream().filter(voters::contains).toList(), listener);
+        down.stream().filter(node -> !voters.contains(node)).forEach(node -> restartTogether(List.of(node), listener));
+    }
+
+    private static void restartTogether(List<Node> together, Consumer<Node> listener) {
+        together.forEach(listener);
+        if (together.size() <= 1) {
+            together.forEach(Node::restart);
+            return;
+        }
+        CompletableFuture<?>[] starts = together.stream()
+                .map(node -> CompletableFuture.runAsync(
+                        node::restart, task -> new Thread(task, "tidemark-restart-" + node.id()).start()))
+                .toArray(CompletableFuture[]::new);
+        Outcome.await(
+                CompletableFuture.allOf(starts), 2 * together.get(0).timeout().toMillis(), "restart " + together);
     }
 }

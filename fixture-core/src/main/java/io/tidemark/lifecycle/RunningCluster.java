@@ -18,6 +18,7 @@ import io.tidemark.metrics.MetricReader;
 import io.tidemark.metrics.PrometheusEndpoint;
 import io.tidemark.node.ClusterNodes;
 import io.tidemark.node.ClusterView;
+import io.tidemark.node.Failover;
 import io.tidemark.node.Node;
 import io.tidemark.node.Readiness;
 import io.tidemark.security.ClusterSecurity;
@@ -25,7 +26,6 @@ import io.tidemark.settings.ClusterSpec;
 import io.tidemark.settings.TopicSpec;
 import io.tidemark.timeline.FaultLog;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +34,6 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -88,7 +87,7 @@ public final class RunningCluster {
         this.faultLog = new FaultLog(control::wallTimeMs);
         this.membership = new ClusterMembership(nodes, layout, control, faultLog);
         this.topics = new ClusterTopics(random, nodes);
-        this.healing = new ClusterHealing(nodes, control);
+        this.healing = new ClusterHealing(nodes, control, this::failover);
         this.metrics = new MetricReader(nodes);
         this.metricsEndpoint = new PrometheusEndpoint(metrics::all);
     }
@@ -259,6 +258,14 @@ public final class RunningCluster {
         return membership;
     }
 
+    public Failover failover() {
+        return new Failover(nodes, control, spec.config(), faultLog::warn);
+    }
+
+    public ClusterHealing healing() {
+        return healing;
+    }
+
     public FaultLog faultLog() {
         return faultLog;
     }
@@ -294,21 +301,6 @@ public final class RunningCluster {
         requireOpen();
         healing.healAll();
         faultLog.add("cluster", "healed");
-    }
-
-    /**
-     * Brings nodes back whose faults are healed. On return they run, and every replica of the cluster is in sync.
-     *
-     * @param nodeIds the nodes; those that were removed from the cluster are ignored
-     * @param listener is called with each node before it is resumed or restarted
-     */
-    public void recover(Collection<Integer> nodeIds, Duration timeout, Consumer<Node> listener) {
-        requireOpen();
-        healing.recover(
-                nodes.all().stream().filter(node -> nodeIds.contains(node.id())).toList(),
-                () -> view().allTopics(),
-                timeout.toMillis(),
-                listener);
     }
 
     /**

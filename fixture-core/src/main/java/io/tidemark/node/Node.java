@@ -61,6 +61,9 @@ public final class Node {
     private volatile BackendNode current;
     private volatile boolean hadFlippedBit;
 
+    /** The change of its listeners that a paused node makes when it is resumed. */
+    private CompletableFuture<Void> listenerChange = CompletableFuture.allOf();
+
     /**
      * Creates the node without starting it.
      *
@@ -255,6 +258,7 @@ public final class Node {
         }
         state = NodeState.KILLED;
         current.kill();
+        control.onNodeEnded(id);
         recordAction(how);
     }
 
@@ -266,6 +270,7 @@ public final class Node {
         }
         state = NodeState.KILLED;
         current.losePower(seed);
+        control.onNodeEnded(id);
         control.reportCrash(id);
         recordAction("lost its power");
     }
@@ -284,6 +289,7 @@ public final class Node {
         }
         await(current.shutdown(), "stop");
         state = NodeState.STOPPED;
+        control.onNodeEnded(id);
         recordAction("stopped");
     }
 
@@ -324,6 +330,7 @@ public final class Node {
             throw refused("pause", state() == NodeState.PAUSED ? "resume it first" : "restart it first");
         }
         state = NodeState.PAUSED;
+        listenerChange = CompletableFuture.allOf();
         current.pause();
         recordAction("paused");
     }
@@ -336,19 +343,33 @@ public final class Node {
         current.resume();
         state = NodeState.RUNNING;
         recordAction("resumed");
+        awaitListeners(listenerChange, "change the listeners of");
     }
 
     /** Makes the node refuse new connections and close the present ones, also after a restart. */
     public synchronized void refuseConnections() {
-        require(Capability.REQUEST_FAULTS);
-        await(control.requestFaults().refuse(id(), true), "refuse the connections of");
+        refuse(true, "refuse the connections of");
         recordAction("refuses connections");
     }
 
     public synchronized void acceptConnections() {
-        require(Capability.REQUEST_FAULTS);
-        await(control.requestFaults().refuse(id(), false), "take connections again at");
+        refuse(false, "take connections again at");
         recordAction("takes connections");
+    }
+
+    private void refuse(boolean isRefused, String what) {
+        require(Capability.REQUEST_FAULTS);
+        CompletableFuture<Void> change = control.requestFaults().refuse(id, isRefused);
+        if (state() == NodeState.PAUSED) {
+            listenerChange = CompletableFuture.allOf(listenerChange, change);
+        } else {
+            awaitListeners(change, what);
+        }
+    }
+
+    /** A node that has halted does not reply. Its next run gets the change. */
+    private void awaitListeners(CompletableFuture<Void> change, String what) {
+        Outcome.awaitUnless(() -> !state().isUp(), change, timeout.toMillis(), what + " " + this);
     }
 
     /** Reads or changes the page cache of a replica. The node must run, because it manages the files. */

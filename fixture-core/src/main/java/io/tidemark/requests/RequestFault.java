@@ -1,7 +1,9 @@
 package io.tidemark.requests;
 
 import io.tidemark.broker.faults.event.NodeEvent.RequestFaultTriggered;
+import io.tidemark.broker.faults.request.FetchAction;
 import io.tidemark.broker.faults.request.RequestFaultSpec;
+import io.tidemark.broker.faults.request.RequestScope;
 import io.tidemark.broker.faults.request.Trigger;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -9,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -205,6 +208,26 @@ public final class RequestFault implements AutoCloseable {
     /** Returns true if the fault may remain untriggered, see {@link #maybe()}. */
     public synchronized boolean isMaybe() {
         return mayMiss;
+    }
+
+    /**
+     * Returns true if the fault is a state of the cluster, which is in force whether or not a request meets it: a stall of
+     * replication, or a fault on all requests between nodes.
+     *
+     * @param exists tells whether a partition exists, by its topic and number; a stall of another one has stalled nothing
+     */
+    public boolean isState(BiPredicate<String, Integer> exists) {
+        RequestScope scope = spec.scope();
+        if (scope.kind() == RequestScope.Senders.CLIENTS
+                || !spec.trigger().equals(Trigger.always(spec.trigger().seed()))
+                || !scope.group().isEmpty()
+                || !scope.transactionalId().isEmpty()) {
+            return false;
+        }
+        return scope.topic().isEmpty()
+                ? scope.apis().isEmpty()
+                : spec.action() instanceof FetchAction.WithholdRecords
+                        && exists.test(scope.topic(), Math.max(0, scope.partition()));
     }
 
     /** Heals the fault like {@link #heal()}. */

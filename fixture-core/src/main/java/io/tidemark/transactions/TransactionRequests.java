@@ -5,6 +5,9 @@ import io.tidemark.broker.faults.control.MetadataReport.Topic;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.BufferRecords;
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.broker.protocol.message.DescribeTransactionsRequest;
+import io.tidemark.broker.protocol.message.DescribeTransactionsResponse;
+import io.tidemark.broker.protocol.message.EndTxnResponse;
 import io.tidemark.broker.protocol.message.FindCoordinatorRequest;
 import io.tidemark.broker.protocol.message.FindCoordinatorResponse;
 import io.tidemark.broker.protocol.message.ProduceRequest;
@@ -16,6 +19,7 @@ import io.tidemark.broker.types.Uuid;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.inspection.CoordinatorRequests;
 import io.tidemark.node.ClusterNodes;
+import io.tidemark.requests.KafkaRequests;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -93,6 +97,29 @@ public final class TransactionRequests {
                 error,
                 TransactionRequests::passes,
                 what + " transactional id " + transactionalId);
+    }
+
+    /** Asks the coordinator for the state of a transactional id. */
+    public Answer<DescribeTransactionsResponse> describe(String transactionalId) {
+        return ofCoordinator(
+                transactionalId,
+                new DescribeTransactionsRequest().setTransactionalIds(List.of(transactionalId)),
+                DescribeTransactionsResponse.class,
+                response ->
+                        ErrorCode.forCode(response.transactionStates().get(0).errorCode()),
+                "describe");
+    }
+
+    /** Asks the coordinator to commit or abort a transaction, and returns the error code. */
+    short end(String transactionalId, long producerId, int producerEpoch, boolean commit) {
+        return ofCoordinator(
+                        transactionalId,
+                        KafkaRequests.endTransaction(transactionalId, producerId, producerEpoch, commit),
+                        EndTxnResponse.class,
+                        answer -> ErrorCode.forCode(answer.errorCode()),
+                        commit ? "commit" : "abort")
+                .response()
+                .errorCode();
     }
 
     /**

@@ -1,8 +1,6 @@
 package io.tidemark.transactions;
 
 import io.tidemark.broker.protocol.ErrorCode;
-import io.tidemark.broker.protocol.message.EndTxnRequest;
-import io.tidemark.broker.protocol.message.EndTxnResponse;
 import io.tidemark.broker.protocol.message.InitProducerIdRequest;
 import io.tidemark.broker.protocol.message.InitProducerIdResponse;
 import io.tidemark.broker.record.RecordBatchBuilder;
@@ -123,18 +121,8 @@ public final class TransactionalProducer {
 
     /** Commits or aborts the transaction. On return this is decided, but the markers may not be written yet. */
     public void end(boolean commit) {
-        String task = commit ? "commit" : "abort";
-        EndTxnResponse response = requests.ofCoordinator(
-                        transactionalId,
-                        new EndTxnRequest()
-                                .setTransactionalId(transactionalId)
-                                .setProducerId(producerId)
-                                .setProducerEpoch(producerEpoch)
-                                .setCommitted(commit),
-                        EndTxnResponse.class,
-                        answer -> ErrorCode.forCode(answer.errorCode()),
-                        task)
-                .response();
-        TransactionRequests.requireNone(response.errorCode(), task + " transactional id " + transactionalId);
+        TransactionRequests.requireNone(
+                requests.end(transactionalId, producerId, producerEpoch, commit),
+                (commit ? "commit" : "abort") + " transactional id " + transactionalId);
     }
 }

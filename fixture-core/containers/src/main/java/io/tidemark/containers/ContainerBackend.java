@@ -61,6 +61,11 @@ public final class ContainerBackend implements Backend {
     }
 
     @Override
+    public boolean noticesCrashes() {
+        return !options.isApacheKafka();
+    }
+
+    @Override
     public Set<Capability> capabilities() {
         Set<Capability> all =
                 options.isApacheKafka() ? EnumSet.copyOf(ofApacheKafka.all()) : EnumSet.allOf(Capability.class);

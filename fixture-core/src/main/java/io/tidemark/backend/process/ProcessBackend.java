@@ -38,6 +38,11 @@ public final class ProcessBackend implements Backend {
     }
 
     @Override
+    public boolean noticesCrashes() {
+        return true;
+    }
+
+    @Override
     public Set<Capability> capabilities() {
         Set<Capability> capabilities = EnumSet.allOf(Capability.class);
         if (!Shell.isPresent()) {

@@ -110,6 +110,15 @@ public sealed interface FaultCommand extends NodeCommand<Void> {
         }
     }
 
+    /** Discards the held traffic that another node has sent. That node has ended, and cannot retransmit it. */
+    record DropHeldTraffic(int senderId) implements FaultCommand {
+        @Override
+        public CompletableFuture<Void> applyTo(NodeFaults faults) {
+            faults.dropHeldTraffic(senderId);
+            return done();
+        }
+    }
+
     /** Injects a fault into the node's disk. Does nothing if the disk already has the fault with this id. */
     record InjectDiskFault(long faultId, DiskFault fault) implements FaultCommand {
         @Override

@@ -64,7 +64,8 @@ public final class NodeFaults {
         this.disk = disk;
         this.listener = listener;
         this.requests = new NodeRequestFaults(listener, topicNameOf);
-        disk.onTriggered((how, operation) -> listener.onEvent(new DiskFaultTriggered(how, operation)));
+        disk.observe(
+                (how, operation, hasFailed) -> listener.onEvent(new DiskFaultTriggered(how, operation, hasFailed)));
     }
 
     public int nodeId() {
@@ -173,6 +174,10 @@ public final class NodeFaults {
         if (hold != null) {
             hold.release();
         }
+    }
+
+    void dropHeldTraffic(int senderId) {
+        links.dropHeldTraffic(senderId);
     }
 
     void skewClock(long aheadMs) {

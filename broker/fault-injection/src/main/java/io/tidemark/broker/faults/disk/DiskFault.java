@@ -51,7 +51,7 @@ public sealed interface DiskFault {
     record LimitedSpace(long freeBytes) implements DiskFault {
         @Override
         public void injectInto(DiskFaults faults) {
-            faults.limitFreeBytes(freeBytes);
+            faults.limitFreeBytes(freeBytes, freeBytes > 0);
         }
     }
 

@@ -28,12 +28,13 @@ public final class DiskFaults {
     /** The number of bytes by which all files together may still grow; null for no limit. */
     private volatile @Nullable AtomicLong freeBytes;
 
+    private volatile boolean isSpaceReused;
     private final AtomicLong triggerCount = new AtomicLong();
 
     /** The ids of the faults that were injected as {@link DiskFault}s. */
     private final Set<Long> injected = ConcurrentHashMap.newKeySet();
 
-    private volatile BiConsumer<String, String> triggerListener = (how, what) -> {};
+    private volatile Observer observer = (how, what, hasFailed) -> {};
 
     /** Waits for a number of milliseconds on the calling thread. */
     private final LongConsumer pause;
@@ -82,6 +83,12 @@ public final class DiskFaults {
      * part that fits and then fails.
      */
     public void limitFreeBytes(long bytes) {
+        limitFreeBytes(bytes, true);
+    }
+
+    /** @param isSpaceReused false if deletions, which may run in the background at any time, are to free no space */
+    void limitFreeBytes(long bytes, boolean isSpaceReused) {
+        this.isSpaceReused = isSpaceReused;
         freeBytes = new AtomicLong(bytes);
     }
 
@@ -100,29 +107,30 @@ public final class DiskFaults {
     void pass(DiskOperation operation) throws IOException {
         for (Slowness slowness : slow) {
             if (slowness.operations().test(operation)) {
-                recordTrigger(DELAY + slowness.delayMs() + " ms", operation);
+                recordTrigger(DELAY + slowness.delayMs() + " ms", operation, false);
                 pause.accept(slowness.delayMs());
             }
         }
         for (Predicate<DiskOperation> operations : failing) {
             if (operations.test(operation)) {
-                recordTrigger("input/output error", operation);
+                recordTrigger("input/output error", operation, true);
                 throw new IOException("input/output error (injected)");
             }
         }
         if (isFull() && operation.kind() == DiskOperation.Kind.CREATE) {
-            recordTrigger("full", operation);
+            recordTrigger("full", operation, true);
             throw new IOException(FULL);
         }
     }
 
-    private void recordTrigger(String how, DiskOperation operation) {
+    private void recordTrigger(String how, DiskOperation operation, boolean hasFailed) {
         triggerCount.incrementAndGet();
         Path path = operation.path();
         Path folder = path.getParent();
-        triggerListener.accept(
+        observer.onTriggered(
                 how,
-                operation.kind() + " of " + (folder == null ? path : folder.getFileName() + "/" + path.getFileName()));
+                operation.kind() + " of " + (folder == null ? path : folder.getFileName() + "/" + path.getFileName()),
+                hasFailed);
     }
 
     /**
@@ -130,7 +138,18 @@ public final class DiskFaults {
      * thread that uses the disk.
      */
     public void onTriggered(BiConsumer<String, String> listener) {
-        triggerListener = listener;
+        observe((how, operation, hasFailed) -> listener.accept(how, operation));
+    }
+
+    /** Registers a listener like {@link #onTriggered}, which also learns whether the operation has failed. */
+    public void observe(Observer newObserver) {
+        observer = newObserver;
+    }
+
+    /** Receives each fault that took effect. */
+    @FunctionalInterface
+    public interface Observer {
+        void onTriggered(String how, String operation, boolean hasFailed);
     }
 
     /**
@@ -172,7 +191,7 @@ public final class DiskFaults {
         long before = free.getAndUpdate(left -> Math.max(0, left - growth));
         if (before < growth) {
             triggerCount.incrementAndGet();
-            triggerListener.accept("full", "a file that grows by " + growth + " bytes");
+            observer.onTriggered("full", "a file that grows by " + growth + " bytes", true);
         }
         return Math.min(before, growth);
     }
@@ -180,7 +199,7 @@ public final class DiskFaults {
     /** Releases space after a file was truncated or deleted. */
     void releaseSpace(long bytes) {
         AtomicLong free = freeBytes;
-        if (free != null) {
+        if (free != null && isSpaceReused) {
             free.addAndGet(bytes);
         }
     }

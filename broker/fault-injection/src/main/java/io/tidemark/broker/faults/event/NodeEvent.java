@@ -1,5 +1,6 @@
 package io.tidemark.broker.faults.event;
 
+import io.tidemark.broker.faults.disk.DiskFaults;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.types.TopicPartition;
 import java.nio.ByteBuffer;
@@ -81,8 +82,14 @@ public sealed interface NodeEvent {
      *
      * @param how the kind of fault
      * @param operation the affected operation
+     * @param hasFailed false if the operation was only delayed
      */
-    record DiskFaultTriggered(String how, String operation) implements NodeEvent {}
+    record DiskFaultTriggered(String how, String operation, boolean hasFailed) implements NodeEvent {
+        /** Creates the event for a backend that has only the description of {@link DiskFaults}. */
+        public DiskFaultTriggered(String how, String operation) {
+            this(how, operation, !how.startsWith(DiskFaults.DELAY));
+        }
+    }
 
     /**
      * A client has pushed its metrics to the node (KIP-714).

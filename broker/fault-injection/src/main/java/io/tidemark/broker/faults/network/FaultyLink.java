@@ -31,6 +31,7 @@ final class FaultyLink implements Link, FrameHandler {
     private @Nullable Throwable closeCause;
     private boolean isReadable = true;
     private boolean isClosed;
+    private volatile boolean isLost;
 
     /**
      * Creates a link.
@@ -73,7 +74,7 @@ final class FaultyLink implements Link, FrameHandler {
             frame.release();
         } else if (open == null) {
             outbound.add(frame);
-        } else if (isHeldTo() || !outbound.isEmpty()) {
+        } else if (isHeldTo() || isLost || !outbound.isEmpty()) {
             network.recordTriggerTo(peerId(), handler.purpose());
             outbound.add(frame);
         } else {
@@ -92,7 +93,7 @@ final class FaultyLink implements Link, FrameHandler {
 
     @Override
     public void onFrame(Link from, ByteBuf frame) {
-        if (isClosed) {
+        if (isClosed || isLost) {
             return;
         }
         if (isHeldFrom() || isSomethingHeld()) {
@@ -117,9 +118,20 @@ final class FaultyLink implements Link, FrameHandler {
         }
     }
 
+    /** Lets nothing pass any more. The link is closed when its holds are released. From any thread. */
+    void lose() {
+        isLost = true;
+    }
+
     /** Sends and delivers what no hold covers any more. Called when a hold was released. */
     void passWhatMay() {
         if (isClosed) {
+            return;
+        }
+        if (isLost) {
+            if (!isHeldTo() && !isHeldFrom()) {
+                close();
+            }
             return;
         }
         if (real == null) {
@@ -206,15 +218,15 @@ final class FaultyLink implements Link, FrameHandler {
         }
     }
 
-    private int peerId() {
+    int peerId() {
         return network.nodeAt(peerPort);
     }
 
-    private boolean isHeldTo() {
+    boolean isHeldTo() {
         return network.isHeldTo(peerId(), handler.purpose());
     }
 
-    private boolean isHeldFrom() {
+    boolean isHeldFrom() {
         return network.isHeldFrom(peerId(), handler.purpose());
     }
 

@@ -3,11 +3,13 @@ package io.tidemark.broker.faults.network;
 import io.tidemark.broker.time.Loop;
 import io.tidemark.broker.transport.ConnectionLimits;
 import io.tidemark.broker.transport.Network;
+import io.tidemark.broker.transport.Network.FrameHandler;
+import io.tidemark.broker.transport.Network.Link;
+import io.tidemark.broker.transport.Network.Listener;
 import io.tidemark.broker.types.Endpoint;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 
 /** The network of one node, whose links to other nodes {@link LinkFaults} can cut. */
 final class FaultyNetwork implements Network {
@@ -16,8 +18,7 @@ final class FaultyNetwork implements Network {
     private final Loop loop;
     private final LinkFaults faults;
     private final int connectTimeoutMs;
-    private final Set<FaultyLink> links = new LinkedHashSet<>();
-    private final Runnable onRelease;
+    private final Set<FaultyLink> links = new CopyOnWriteArraySet<>();
 
     FaultyNetwork(int nodeId, Network real, Loop loop, LinkFaults faults, int connectTimeoutMs) {
         this.nodeId = nodeId;
@@ -25,13 +26,27 @@ final class FaultyNetwork implements Network {
         this.loop = loop;
         this.faults = faults;
         this.connectTimeoutMs = connectTimeoutMs;
-        this.onRelease = () -> loop.execute(() -> new ArrayList<>(links).forEach(FaultyLink::passWhatMay));
-        faults.addListener(onRelease);
+        faults.attach(this);
+    }
+
+    /** Called when a hold was released. From any thread. */
+    void onRelease() {
+        loop.execute(() -> links.forEach(FaultyLink::passWhatMay));
+    }
+
+    /** Does not use the loop, because a paused node may run again only after the hold is released. From any thread. */
+    void dropHeldTraffic(int senderId) {
+        for (FaultyLink link : links) {
+            // A proxy has the links that other nodes have opened, so the sender can be at either end.
+            if (senderId == nodeId ? link.isHeldTo() : (senderId == link.peerId() && link.isHeldFrom())) {
+                link.lose();
+            }
+        }
     }
 
     /** Stops listening for released holds. From any thread. */
     void detach() {
-        faults.removeListener(onRelease);
+        faults.detach(this);
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Cuts the links that nodes open to other nodes of their cluster. A cut link behaves like TCP over a network that loses every packet.
  * Nothing is refused or closed, and connection attempts time out. When the cut is healed, everything sent meanwhile
- * arrives, unless one end has closed the link by then.
+ * arrives, unless one end has closed the link by then, or the sender has ended.
  *
  * <p>Cuts cover the links between nodes, in both directions, but not the links of clients. Safe from any thread.
  */
@@ -25,7 +25,7 @@ public final class LinkFaults {
     private final Map<Integer, String> hosts = new ConcurrentHashMap<>();
 
     private final List<Hold> holds = new CopyOnWriteArrayList<>();
-    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final List<FaultyNetwork> networks = new CopyOnWriteArrayList<>();
 
     /** Wraps a node's host so that holds apply to its links to other nodes. */
     public NodeHost on(int nodeId, NodeHost host, int connectTimeoutMs) {
@@ -85,12 +85,17 @@ public final class LinkFaults {
         return host == null ? to : new Endpoint(to.listener(), host, to.port(), to.securityProtocol());
     }
 
-    void addListener(Runnable onRelease) {
-        listeners.add(onRelease);
+    /** Discards the traffic of a node that has ended, on the links on which it is held now. */
+    public void dropHeldTraffic(int senderId) {
+        networks.forEach(network -> network.dropHeldTraffic(senderId));
     }
 
-    void removeListener(Runnable onRelease) {
-        listeners.remove(onRelease);
+    void attach(FaultyNetwork network) {
+        networks.add(network);
+    }
+
+    void detach(FaultyNetwork network) {
+        networks.remove(network);
     }
 
     /**
@@ -139,7 +144,7 @@ public final class LinkFaults {
         /** Releases the held traffic, in order, and lets all further traffic pass. Calling it again has no effect. */
         public void release() {
             if (holds.remove(this)) {
-                listeners.forEach(Runnable::run);
+                networks.forEach(FaultyNetwork::onRelease);
             }
         }
 

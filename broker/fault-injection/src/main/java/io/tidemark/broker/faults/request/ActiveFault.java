@@ -120,6 +120,12 @@ final class ActiveFault {
         return true;
     }
 
+    /** Holds a request for a time, or until the fault is healed. Returns false if it is already healed. */
+    boolean delay(FaultPipeline pipeline, long ms, Runnable then) {
+        return hold(
+                pipeline, then, heldId -> pipeline.request().loop().schedule(Math.max(0, ms), () -> release(heldId)));
+    }
+
     /** Lets a held request continue. Does nothing if it was released before. */
     void release(long heldId) {
         Parked released;

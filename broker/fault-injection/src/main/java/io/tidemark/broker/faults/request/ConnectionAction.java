@@ -60,7 +60,9 @@ public sealed interface ConnectionAction extends RequestAction {
         @Override
         public boolean before(FaultPipeline pipeline, ActiveFault fault) {
             pipeline.request().mute();
-            pipeline.request().loop().schedule(giveUpMs, pipeline.request()::resetMutedLink);
+            if (!fault.delay(pipeline, giveUpMs, pipeline.request()::resetMutedLink)) {
+                pipeline.request().resetMutedLink();
+            }
             return true;
         }
     }

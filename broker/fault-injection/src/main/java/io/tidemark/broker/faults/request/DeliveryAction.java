@@ -83,7 +83,7 @@ public sealed interface DeliveryAction extends FetchAnswerAction {
                             fault.tell(pipeline);
                             long waitMs = deliver(deliveries, fault);
                             pipeline.request().changeAnswer(answer);
-                            return waitMs > 0 && pipeline.wait(waitMs, pipeline::nextAfter);
+                            return waitMs > 0 && fault.delay(pipeline, waitMs, pipeline::nextAfter);
                         },
                         pipeline::nextAfter);
     }

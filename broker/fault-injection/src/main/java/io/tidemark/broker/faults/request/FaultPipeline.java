@@ -199,12 +199,6 @@ final class FaultPipeline {
         return answer == null ? 0 : answer.sizeInBytes();
     }
 
-    /** Continues after a delay. Always returns true, as the fault has taken over the request. */
-    boolean wait(long ms, Runnable then) {
-        request.loop().schedule(Math.max(0, ms), then);
-        return true;
-    }
-
     /** Returns false for a Produce request with acks=0, the only request without an answer. */
     boolean expectsAnswer() {
         return !(request.body() instanceof ProduceRequest produce && produce.acks() == 0);

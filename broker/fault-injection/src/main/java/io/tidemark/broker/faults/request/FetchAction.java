@@ -50,8 +50,9 @@ public sealed interface FetchAction extends FetchAnswerAction {
                 fault,
                 () -> {
                     fault.tell(pipeline);
+                    pipeline.request().changeAnswer(answer);
                     // Wait, because a follower that gets no records fetches again immediately.
-                    return pipeline.wait(PAUSE_MS, () -> pipeline.request().replace(answer));
+                    return fault.delay(pipeline, PAUSE_MS, pipeline::nextAfter);
                 },
                 pipeline::nextAfter);
     }

@@ -17,12 +17,12 @@ public sealed interface TimingAction extends RequestAction {
 
         @Override
         public boolean before(FaultPipeline pipeline, ActiveFault fault) {
-            return !isHandled && pipeline.wait(delayMs(fault), pipeline::next);
+            return !isHandled && fault.delay(pipeline, delayMs(fault), pipeline::next);
         }
 
         @Override
         public boolean after(FaultPipeline pipeline, ActiveFault fault) {
-            return isHandled && pipeline.wait(delayMs(fault), pipeline::nextAfter);
+            return isHandled && fault.delay(pipeline, delayMs(fault), pipeline::nextAfter);
         }
 
         private long delayMs(ActiveFault fault) {
@@ -41,12 +41,12 @@ public sealed interface TimingAction extends RequestAction {
 
         @Override
         public boolean before(FaultPipeline pipeline, ActiveFault fault) {
-            return pipeline.wait(ms(pipeline.request().sizeInBytes()), pipeline::next);
+            return fault.delay(pipeline, ms(pipeline.request().sizeInBytes()), pipeline::next);
         }
 
         @Override
         public boolean after(FaultPipeline pipeline, ActiveFault fault) {
-            return pipeline.wait(ms(pipeline.answerBytes()), pipeline::nextAfter);
+            return fault.delay(pipeline, ms(pipeline.answerBytes()), pipeline::nextAfter);
         }
 
         @Override

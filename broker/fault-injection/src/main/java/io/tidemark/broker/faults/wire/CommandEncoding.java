@@ -23,6 +23,7 @@ import io.tidemark.broker.faults.control.BrokerCommand.TakeSnapshot;
 import io.tidemark.broker.faults.control.BrokerCommand.WatchClients;
 import io.tidemark.broker.faults.control.CallVersions;
 import io.tidemark.broker.faults.control.FaultCommand.DeclareRequestFault;
+import io.tidemark.broker.faults.control.FaultCommand.DropHeldTraffic;
 import io.tidemark.broker.faults.control.FaultCommand.HealDisk;
 import io.tidemark.broker.faults.control.FaultCommand.HealRemoteFault;
 import io.tidemark.broker.faults.control.FaultCommand.HealRequestFault;
@@ -169,6 +170,10 @@ public final class CommandEncoding {
                             ReleaseLinks.class,
                             (out, release) -> out.writeLong(release.holdId()),
                             in -> new ReleaseLinks(LONG.read(in))),
+                    variant(
+                            DropHeldTraffic.class,
+                            (out, drop) -> INT.write(out, drop.senderId()),
+                            in -> new DropHeldTraffic(INT.read(in))),
                     variant(
                             InjectDiskFault.class,
                             (out, inject) -> {

@@ -114,8 +114,9 @@ public final class EventEncoding {
                             (out, triggered) -> {
                                 TEXT.write(out, triggered.how());
                                 TEXT.write(out, triggered.operation());
+                                out.writeBoolean(triggered.hasFailed());
                             },
-                            in -> new DiskFaultTriggered(TEXT.read(in), TEXT.read(in))),
+                            in -> new DiskFaultTriggered(TEXT.read(in), TEXT.read(in), in.readBoolean("hasFailed"))),
                     variant(
                             MessageObserved.class,
                             (out, observed) -> {

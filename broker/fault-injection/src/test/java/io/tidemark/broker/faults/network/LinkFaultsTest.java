@@ -86,6 +86,32 @@ class LinkFaultsTest {
     }
 
     @Test
+    void heldAnswersOfANodeThatHasEndedNeverArrive() {
+        connected();
+        Hold hold = faults.hold(LinkScope.between(List.of(2), List.of(1)));
+        wire.answers("held");
+
+        faults.dropHeldTraffic(2);
+        hold.release();
+        wire.answers("still in the socket");
+        time.runDue();
+
+        assertThat(client.heard).containsExactly("open", "closed: null");
+    }
+
+    @Test
+    void heldRequestsOfANodeThatHasEndedNeverLeaveAProxy() {
+        Link link = connected();
+        Hold hold = faults.hold(LinkScope.between(List.of(1), List.of(2)));
+        link.send(frame("held"));
+
+        faults.dropHeldTraffic(1);
+        release(hold);
+
+        assertThat(wire.sent).isEmpty();
+    }
+
+    @Test
     void aCutLinkCannotBeOpenedAndItsConnectTimesOut() {
         Hold hold = faults.hold(LinkScope.between(List.of(2), List.of(1)));
         Link link = network.connect(address(PORT_OF_2), client);

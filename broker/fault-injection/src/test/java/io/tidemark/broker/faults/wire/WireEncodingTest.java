@@ -131,6 +131,7 @@ class WireEncodingTest {
                 new FaultCommand.HoldLinks(
                         4, LinkScope.between(List.of(1), List.of(2, 3)).on("replica-fetcher")),
                 new FaultCommand.ReleaseLinks(4),
+                new FaultCommand.DropHeldTraffic(2),
                 new FaultCommand.HealDisk(),
                 new FaultCommand.SkewClock(-60_000),
                 new FaultCommand.SetClock(Long.MAX_VALUE, 5));

@@ -1,0 +1,201 @@
+package io.tidemark.chaos.schedule;
+
+import static io.tidemark.assertions.TidemarkAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tidemark.Cluster;
+import io.tidemark.OpenTransaction;
+import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.state.NodeState;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
+import org.junit.jupiter.api.condition.OS;
+
+/** For each type of fault: a use of it, and what holds on the next line. A new type does not compile without its row. */
+final class FaultTable {
+    private static final Duration ALMOST_AN_HOUR = Duration.ofMinutes(55);
+
+    private FaultTable() {}
+
+    static Consumer<FaultTrial> rowOf(FaultType type) {
+        String fault = type.text();
+        return switch (type) {
+            case KILL, LOSE_POWER, STOP -> after(fault + " 1", FaultTrial::leaderIsReplaced);
+            case KILL_SILENTLY, REFUSE_CONNECTIONS -> after(fault + " 1", FaultTrial::givesNoAnswer);
+            case RESTART -> after("kill 1; restart 1", FaultTrial::leaderHasSteppedDown);
+            case PAUSE, ISOLATE, STALL_REPLICATION -> after(fault + " 2", FaultTrial::onlyBroker3Replicates);
+            case CUT, CUT_ONE_WAY -> after(fault + " 1 2", FaultTrial::onlyBroker3Replicates);
+            case SPLIT -> after("split 2/1,3", FaultTrial::onlyBroker3Replicates);
+            case STALL_PARTITION -> after("stallPartition 2 orders 0", FaultTrial::onlyBroker3Replicates);
+            case RESUME ->
+                after("pause 2; resume 2", trial -> assertThat(trial.write(2, "refused"))
+                        .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER));
+            case HOLD_HIGH_WATERMARK ->
+                after("holdHighWatermark orders 0", trial -> {
+                    trial.leads(1);
+                    trial.awaitTriggered();
+                    assertThat(trial.orders())
+                            .hasHighWatermark(1)
+                            .hasLogEndOffset(2, 1)
+                            .hasLogEndOffset(3, 1);
+                });
+            case ISOLATE_FROM_CONTROLLERS ->
+                after("isolateFromControllers 1; elect orders 0 2", trial -> {
+                    assertThat(trial.write(1, "lost")).isEqualTo(ErrorCode.NONE);
+                    trial.chaos().heal();
+                    assertThat(trial.valuesOn(1)).containsExactly("before");
+                });
+            case SLOW -> after("slow 1 3600000ms", FaultTable::writeIsDelayed);
+            case DELAY_REQUEST -> after("delayRequest PRODUCE 1 3600000ms", FaultTable::writeIsDelayed);
+            case LEAVE_UNANSWERED ->
+                after("leaveUnanswered PRODUCE 1", trial -> assertThatThrownBy(trial.writeWaits("before", "next")::join)
+                        .hasMessageContaining("no answer"));
+            case LOSE_ANSWER, CLOSE_CONNECTION ->
+                after(fault + " PRODUCE 2", trial -> {
+                    trial.givesNoAnswer();
+                    assertThat(trial.valuesOn(1)).hasSize(type == FaultType.LOSE_ANSWER ? 2 : 1);
+                });
+            case ANSWER_ERROR ->
+                after("answerError PRODUCE 2 POLICY_VIOLATION", trial -> assertThat(trial.write(1, "refused"))
+                        .isEqualTo(ErrorCode.POLICY_VIOLATION));
+            case ADD_BROKER ->
+                after("addBroker 4", trial -> trial.cluster().createTopic(topic -> topic.replicas(0, 4)));
+            case REMOVE_BROKER ->
+                after("addBroker 4; removeBroker 3", trial -> assertThat(trial.orders())
+                        .hasIsr(1, 2, 4));
+            case ADD_CONTROLLER ->
+                after("addController 1002", trial -> assertThat(voters(trial)).containsOnly(1001, 1002));
+            case REMOVE_CONTROLLER ->
+                after("addController 1002; removeController 1002", trial -> assertThat(voters(trial))
+                        .containsOnly(1001));
+            case EVICT -> FaultTable::segmentsAreEvicted;
+            case SLOW_DISK ->
+                after("slowDisk 1 5ms", trial -> {
+                    trial.leads(1);
+                    assertThat(trial.chaos().declared().get(0).triggerCount()).isPositive();
+                });
+            case FAIL_WRITES, FILL_DISK ->
+                after(fault + " 2", trial -> {
+                    trial.onlyBroker3Replicates();
+                    FaultTrial.until("the halt", () -> trial.cluster().broker(2).state() == NodeState.FAILED);
+                });
+            case FAIL_READS ->
+                after("failReads 1", trial -> {
+                    trial.leads(1);
+                    trial.awaitTriggered();
+                    assertThat(trial.orders()).hasHighWatermark(1);
+                });
+            case FLIP_BIT ->
+                after("flipBit 1 orders 0 0", trial -> {
+                    assertThatThrownBy(trial::consume).hasStackTraceContaining("corrupt");
+                    trial.chaos().heal();
+                    assertThat(trial.consume()).isEqualTo("before");
+                });
+            case REBALANCE -> FaultTable::membersRejoin;
+            case MOVE_GROUP, KILL_GROUP_COORDINATOR ->
+                trial -> {
+                    trial.consume();
+                    changes(trial, fault + " billing", cluster -> cluster.groups()
+                            .coordinatorPartition("billing")
+                            .leader());
+                };
+            case MOVE_TRANSACTION, KILL_TRANSACTION_COORDINATOR ->
+                trial -> {
+                    trial.chaos().openTransaction("payments", trial.orders(), "open");
+                    changes(trial, fault + " payments", cluster -> cluster.transaction("payments")
+                            .coordinator());
+                };
+            case HOLD_MARKERS -> FaultTable::markersAreHeld;
+            case ELECT, SHUFFLE_LEADERS ->
+                after(type == FaultType.ELECT ? "elect orders 0 3" : fault, trial -> {
+                    trial.leaderHasSteppedDown();
+                    trial.chaos().heal();
+                    assertThat(trial.orders()).hasLeader(1);
+                });
+            case ELECT_UNCLEAN ->
+                after("stop 2; stop 3; stop 1; restart 2; electUnclean orders 0", trial -> trial.leads(2));
+            case ADVANCE_CLOCK ->
+                after("advanceClock 3600000ms", trial -> assertThat(trial.clockAhead())
+                        .isGreaterThan(ALMOST_AN_HOUR));
+            case SKEW ->
+                after("skew 1 3600000ms", trial -> {
+                    assertThat(trial.clockAhead()).isGreaterThan(ALMOST_AN_HOUR);
+                    trial.chaos().heal();
+                    assertThat(trial.clockAhead()).isLessThan(Duration.ofMinutes(5));
+                });
+            case HEAL_LINKS ->
+                after("stallReplication 3; stallPartition 2 orders 0; healLinks", FaultTrial::onlyBroker3Replicates);
+            case HEAL -> after("kill 1; stallReplication 3; heal", FaultTrial::isHealed);
+        };
+    }
+
+    private static Consumer<FaultTrial> after(String steps, Consumer<FaultTrial> nextLine) {
+        return trial -> {
+            trial.play(steps);
+            nextLine.accept(trial);
+        };
+    }
+
+    private static void changes(FaultTrial trial, String step, ToIntFunction<Cluster> coordinator) {
+        trial.cluster().awaitHealthy(FaultTrial.SOON);
+        int before = coordinator.applyAsInt(trial.cluster());
+        trial.play(step);
+        assertThat(coordinator.applyAsInt(trial.cluster())).isNotEqualTo(before);
+    }
+
+    private static void writeIsDelayed(FaultTrial trial) {
+        assertThat(trial.writeWaits("before").join()).isEqualTo(ErrorCode.NONE);
+        assertThat(trial.orders()).eventually().hasHighWatermark(2);
+    }
+
+    private static List<Integer> voters(FaultTrial trial) {
+        return trial
+                .cluster()
+                .clients()
+                .admin()
+                .describeMetadataQuorum()
+                .quorumInfo()
+                .toCompletionStage()
+                .toCompletableFuture()
+                .join()
+                .voters()
+                .stream()
+                .map(voter -> voter.replicaId())
+                .toList();
+    }
+
+    private static void segmentsAreEvicted(FaultTrial trial) {
+        if (!OS.LINUX.isCurrentOs()) {
+            assertThatThrownBy(() -> trial.play("evict 2 orders 0")).isInstanceOf(UnsupportedOperationException.class);
+            return;
+        }
+        trial.play("evict 2 orders 0");
+        assertThat(trial.orders().pageCache(2).residency().total().isNone()).isTrue();
+    }
+
+    private static void membersRejoin(FaultTrial trial) {
+        try (var member = trial.consumer()) {
+            member.subscribe(List.of("orders"));
+            assertThat(member.poll(FaultTrial.SOON).count()).isOne();
+            int generation = member.groupMetadata().generationId();
+            trial.play("rebalance billing");
+            FaultTrial.until("the next generation", () -> {
+                member.poll(Duration.ZERO);
+                return member.groupMetadata().generationId() > generation;
+            });
+        }
+    }
+
+    private static void markersAreHeld(FaultTrial trial) {
+        OpenTransaction open = trial.chaos().openTransaction("payments", trial.orders(), "open");
+        trial.play("holdMarkers " + trial.cluster().transaction("payments").coordinator());
+        open.commit();
+        trial.awaitTriggered();
+        assertThat(trial.orders()).hasLastStableOffset(1);
+        trial.chaos().heal();
+        assertThat(trial.orders()).eventually().hasLastStableOffset(3);
+    }
+}

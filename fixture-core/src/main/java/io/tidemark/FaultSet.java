@@ -1,0 +1,92 @@
+package io.tidemark;
+
+import io.tidemark.lifecycle.ClusterHealing;
+import io.tidemark.state.OrphanTransaction;
+import io.tidemark.transactions.TransactionCleanup;
+import java.time.Duration;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Faults that are healed together, while the other faults of their cluster stay in force. Each {@code Chaos} has one.
+ * Thread-safe.
+ *
+ * <pre>{@code
+ * try (FaultSet faults = new FaultSet(cluster, node -> {})) {
+ *     cluster.broker(2).kill();
+ *     faults.addNode(2);
+ * }
+ * }</pre>
+ */
+public final class FaultSet implements AutoCloseable {
+    private static final Duration HEAL_TIMEOUT = Duration.ofSeconds(60);
+
+    private final Cluster cluster;
+    private final Consumer<ClusterNode> listener;
+    private final ClusterHealing.Steps steps = new ClusterHealing.Steps();
+    private final Queue<Runnable> aborts = new ConcurrentLinkedQueue<>();
+
+    /** @param listener is called with each node before a heal resumes or restarts it */
+    public FaultSet(Cluster cluster, Consumer<ClusterNode> listener) {
+        this.cluster = cluster;
+        this.listener = listener;
+    }
+
+    /**
+     * Adds a fault that ends before nodes are restarted, such as that of a link or a disk.
+     *
+     * @param end ends the fault; returns false if it had ended before
+     */
+    public void addFault(BooleanSupplier end) {
+        steps.addEnd(end);
+    }
+
+    /** Adds a node that may be paused or down. */
+    public void addNode(int nodeId) {
+        steps.addNode(nodeId);
+    }
+
+    /** Adds a change that is undone when all nodes run again, such as that of a password. The last one is undone first. */
+    public void addChange(Runnable undo) {
+        steps.addUndo(undo);
+    }
+
+    /** Adds a transaction that {@link #close()} aborts if it is still open. */
+    public void addTransaction(OpenTransaction open) {
+        aborts.add(() -> new TransactionCleanup(cluster.members())
+                .abort(open.transactionalId(), open.producerId(), open.producerEpoch()));
+    }
+
+    /** Adds a transaction without a coordinator, which {@link #close()} aborts if it is still open. */
+    public void addTransaction(OrphanTransaction orphan) {
+        aborts.add(() -> new TransactionCleanup(cluster.members()).abort(orphan));
+    }
+
+    /**
+     * Ends the faults, {@linkplain Cluster#recover recovers} the nodes, and undoes the changes.
+     *
+     * @throws io.tidemark.errors.ClusterException if the cluster has not recovered after 60 seconds
+     */
+    public void heal() {
+        if (cluster.running().healing().heal(steps, HEAL_TIMEOUT, node -> listener.accept(cluster.handleOf(node)))) {
+            cluster.services().all().forEach(ClusterService::heal);
+        }
+    }
+
+    /**
+     * Heals, and aborts the transactions. If other faults disturb the nodes, {@link Cluster#heal()} aborts them later. Does
+     * nothing if the cluster is closed.
+     */
+    @Override
+    public void close() {
+        if (cluster.isClosed()) {
+            return;
+        }
+        heal();
+        for (Runnable abort = aborts.poll(); abort != null; abort = aborts.poll()) {
+            cluster.running().healing().whenUndisturbed(abort);
+        }
+    }
+}

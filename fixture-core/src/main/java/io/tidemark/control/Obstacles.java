@@ -1,0 +1,68 @@
+package io.tidemark.control;
+
+import io.tidemark.backend.ClusterCommands;
+import io.tidemark.broker.faults.control.FaultCommand;
+import io.tidemark.broker.faults.control.FaultCommand.DeclareRequestFault;
+import io.tidemark.broker.faults.control.FaultCommand.HoldLinks;
+import io.tidemark.broker.faults.control.FaultCommand.InjectDiskFault;
+import io.tidemark.broker.faults.control.FaultCommand.RefuseConnections;
+import io.tidemark.broker.faults.request.ObserveAction;
+import io.tidemark.broker.faults.request.RequestFaultSpec;
+import io.tidemark.broker.faults.request.RequestScope;
+import io.tidemark.broker.types.InternalTopics;
+
+/**
+ * Tells which faults may keep nodes from working together, so that nobody waits for what cannot happen. A fault counts if it
+ * can have that effect, whatever its trigger or its delay. Thread-safe.
+ *
+ * <pre>{@code
+ * boolean learnsOfElections = !control.obstacles().mayBlockMetadata(2, 1001);
+ * }</pre>
+ */
+public final class Obstacles {
+    private final ClusterCommands commands;
+
+    Obstacles(ClusterCommands commands) {
+        this.commands = commands;
+    }
+
+    /** Returns true if a node may be unable to copy the metadata log from a controller, or to vote with it. */
+    public boolean mayBlockMetadata(int nodeId, int controllerId) {
+        return hasDiskFault(nodeId)
+                || hasDiskFault(controllerId)
+                || (nodeId != controllerId
+                        && commands.lastingOn(controllerId).stream()
+                                .anyMatch(fault -> mayBlockMetadata(fault, nodeId, controllerId)));
+    }
+
+    private static boolean mayBlockMetadata(FaultCommand fault, int from, int to) {
+        if (fault instanceof HoldLinks hold) {
+            return hold.scope().covers(from, to, from, "") || hold.scope().covers(to, from, from, "");
+        }
+        if (fault instanceof DeclareRequestFault declared && disturbsNodes(declared.fault())) {
+            RequestScope scope = declared.fault().scope();
+            return (scope.topic().isEmpty() || scope.topic().equals(InternalTopics.CLUSTER_METADATA))
+                    && (scope.senders().isEmpty() || scope.senders().contains(from))
+                    && (scope.receivers().isEmpty() || scope.receivers().contains(to));
+        }
+        return fault instanceof RefuseConnections;
+    }
+
+    /** Returns true if a node has a fault that affects more than its clients and its clock. */
+    public boolean mayDisturb(int nodeId) {
+        return commands.lastingOn(nodeId).stream()
+                .anyMatch(fault -> fault instanceof HoldLinks
+                        || fault instanceof RefuseConnections
+                        || fault instanceof InjectDiskFault
+                        || (fault instanceof DeclareRequestFault declared && disturbsNodes(declared.fault())));
+    }
+
+    private boolean hasDiskFault(int nodeId) {
+        return commands.lastingOn(nodeId).stream().anyMatch(InjectDiskFault.class::isInstance);
+    }
+
+    private static boolean disturbsNodes(RequestFaultSpec fault) {
+        return fault.scope().kind() != RequestScope.Senders.CLIENTS
+                && !(fault.action() instanceof ObserveAction observer && !observer.holds());
+    }
+}
