@@ -39,6 +39,7 @@ final class Backlog {
     private List<Input> inputs = List.of();
     private List<Output> visible = List.of();
     private int size;
+    private int fetchesAtProbe;
     private long changedNanos;
     private Duration latency = Duration.ZERO;
 
@@ -100,7 +101,7 @@ final class Backlog {
         if (!awaitEmptyOr(() -> false)) {
             return false;
         }
-        waits.until(QUIET, traffic::isAtRest);
+        waits.until(QUIET.plus(latency), traffic::isAtRest);
         // An aggregate that counts twice passes through its right value.
         return awaitEmptyOr(() -> false);
     }
@@ -188,7 +189,10 @@ final class Backlog {
         }
 
         private void probe(List<Input> behind) {
-            if (!behind.isEmpty() && settings.hasStrikes() && probes++ < MOST_PROBES) {
+            // An application that is starting or rebalancing has not even read the last ones.
+            boolean isReading = traffic.fetches() > fetchesAtProbe;
+            if (!behind.isEmpty() && settings.hasStrikes() && isReading && probes++ < MOST_PROBES) {
+                fetchesAtProbe = traffic.fetches();
                 input.sendBehind(behind.stream()
                         .map(Input::key)
                         .distinct()

@@ -61,6 +61,10 @@ final class ExactlyOnceChecker {
         } else if (promise.isOrdered) {
             checkOrder();
         }
+        if (findings.isEmpty() && observation.coverage().isCutShort()) {
+            unknown.add(
+                    "the output became right only when the application was stopped, so not all was tried; see patience()");
+        }
         findings.sort(Comparator.comparing(Finding::kind).thenComparing(Finding::number));
         long there = inputs.values().stream()
                 .filter(input -> input.fate() == InputFate.THERE)

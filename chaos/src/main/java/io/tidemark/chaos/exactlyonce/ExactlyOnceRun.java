@@ -60,16 +60,15 @@ public final class ExactlyOnceRun implements AutoCloseable {
         this.cluster = settings.cluster;
         this.isNoticedLate = settings.seed % 2 == 0;
         this.startMs = cluster.clock().now().toEpochMilli();
-        OwnRecords own = new OwnRecords();
-        this.input = new SeededInput(settings, own);
+        this.input = new SeededInput(settings);
         this.commits = new GroupCommits(cluster, settings.group);
         this.output = new RunOutput(settings, input);
-        this.gateways = new Gateways(cluster, own);
+        this.gateways = new Gateways(cluster, new OwnRecords());
         List<String> firstOutputs = stages.size() > 1 ? List.of(stages.get(1).input()) : settings.outputs;
         this.traffic = new Traffic(gateways, settings.source == null ? List.of() : firstOutputs);
         gateways.intercept(traffic);
         this.instances = new Instances(settings, stages, gateways, traffic, this::note);
-        this.waits = new Waits(() -> {
+        this.waits = new Waits(traffic::joining, () -> {
             cluster.requireNoHalt();
             instances.supervise();
         });

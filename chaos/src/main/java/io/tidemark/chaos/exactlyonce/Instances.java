@@ -10,12 +10,14 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Starts, stops, kills and supervises the instances of the application. Used by the test's thread. */
@@ -209,9 +211,16 @@ final class Instances implements Fleet, AutoCloseable {
         });
     }
 
-    /** Records that the running instances may die of what happens to them now. */
-    void markDisturbed() {
+    /** Runs a strike, of which the running instances may die. Its target is not taken for dead while it is paused. */
+    String disturb(int target, Supplier<String> strike) {
+        Life life = running.get(target);
         disturbed.addAll(running.keySet());
+        disturbed.remove(target);
+        String done = strike.get();
+        if (Objects.equals(life, running.get(target))) {
+            disturbed.add(target);
+        }
+        return done;
     }
 
     /**

@@ -66,6 +66,11 @@ final class Rounds {
         check("");
         while (isComplete) {
             Optional<Strike> next = plan.next(isBroken);
+            if (next.isEmpty() && !isBroken && !settings.group.isEmpty() && plan.mayLackPeriodicCommit()) {
+                waits.doing("waiting for a periodic commit");
+                waits.until(Striker.COMMIT_INTERVAL, () -> !plan.mayLackPeriodicCommit());
+                next = plan.next(false);
+            }
             if (next.isEmpty()) {
                 break;
             }
@@ -113,11 +118,12 @@ final class Rounds {
             plan.missed(strike);
             coverage.notTried(plan.describe(strike), "the application did not come to this step again");
             instances.startAll();
+            isComplete = isComplete && backlog.awaitEmpty();
             check("");
             return isComplete;
         }
-        instances.markDisturbed();
-        String done = striker.strike(strike, hit.get(), () -> input.sendBehind(keys));
+        String done = instances.disturb(
+                hit.get().gateway().instance(), () -> striker.strike(strike, hit.get(), () -> input.sendBehind(keys)));
         instances.startAll();
         isComplete = backlog.awaitEmpty();
         striker.cleanUp();
@@ -131,12 +137,17 @@ final class Rounds {
     private boolean aim(Strike strike, Trigger trigger, List<String> keys) {
         boolean isRare = traffic.cycle(strike.step().stage()).isPeriodic(strike.step());
         BooleanSupplier isHit = () -> trigger.hit().isPresent();
+        // An instance that has left for a rebalance may have work that no other one can do.
+        Duration absence = settings.patience.dividedBy(4);
+        long startNanos = System.nanoTime();
+        BooleanSupplier isOver = () -> isHit.getAsBoolean()
+                || (strike.action() == Strike.Action.REBALANCE && Waits.hasPassed(absence, startNanos));
         traffic.arm(trigger);
         try {
-            for (int tries = 0; tries < (isRare ? 1 : MOST_TRIES) && !isHit.getAsBoolean(); tries++) {
+            for (int tries = 0; tries < (isRare ? 1 : MOST_TRIES) && !isOver.getAsBoolean(); tries++) {
                 input.sendTogether(tries == 0 ? keys : input.keys(RECORDS, RECORDS));
                 trigger.await(Striker.MOMENT);
-                if (!backlog.awaitEmptyOr(isHit)) {
+                if (!backlog.awaitEmptyOr(isOver)) {
                     return false;
                 }
                 trigger.await(isRare ? Striker.COMMIT_INTERVAL : Striker.MOMENT);

@@ -4,7 +4,6 @@ import io.tidemark.chaos.exactlyonce.Observation.Content;
 import io.tidemark.chaos.exactlyonce.Observation.Input;
 import io.tidemark.chaos.exactlyonce.Observation.InputFate;
 import io.tidemark.chaos.exactlyonce.Observation.Output;
-import io.tidemark.chaos.gateway.OwnRecords;
 import io.tidemark.state.PartitionState;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -55,7 +54,6 @@ final class SeededInput implements AutoCloseable {
     private record Place(String partition, long offset) {}
 
     private final ExactlyOnce settings;
-    private final OwnRecords own;
     private final SplittableRandom random;
     private final List<Sent> sent = new ArrayList<>();
     private final String transactionalId = "exactly-once-input-" + UUID.randomUUID();
@@ -66,13 +64,13 @@ final class SeededInput implements AutoCloseable {
     /** Where the records are, by number, as the producer's thread has learned it or as they were read. */
     private final Map<Long, Place> places = new ConcurrentHashMap<>();
 
+    private final Map<Place, Long> numbers = new ConcurrentHashMap<>();
     private boolean hasUnknownOutcomes;
     private int ofOthers;
     private @Nullable Producer<byte[], byte[]> producer;
 
-    SeededInput(ExactlyOnce settings, OwnRecords own) {
+    SeededInput(ExactlyOnce settings) {
         this.settings = settings;
-        this.own = own;
         this.random = new SplittableRandom(settings.seed);
         this.first = firstNumber();
     }
@@ -232,7 +230,7 @@ final class SeededInput implements AutoCloseable {
     }
 
     private void found(long number, String partition, long offset) {
-        own.add(partition, offset, number);
+        numbers.put(new Place(partition, offset), number);
         places.put(number, new Place(partition, offset));
     }
 
@@ -349,7 +347,7 @@ final class SeededInput implements AutoCloseable {
     /** Returns the number of a record in the input topic; negative if this run did not write it. */
     private long numberInInput(ConsumerRecord<byte[], byte[]> record) {
         String partition = record.topic() + "-" + record.partition();
-        Long known = own.numberAt(partition, record.offset());
+        Long known = numbers.get(new Place(partition, record.offset()));
         if (known != null) {
             return known;
         }

@@ -19,6 +19,9 @@ final class Activity {
 
     boolean hasFetched;
     boolean awaitsCommit;
+    /** True from a step after a fetch until its commit is answered. */
+    boolean isInBatch;
+
     boolean isJoining;
     boolean mustRejoin;
     int heartbeats;
@@ -47,6 +50,7 @@ final class Activity {
         boolean isCommit = !step.isOutput() && !step.isInTransaction();
         if (isCommit) {
             awaitsCommit = false;
+            isInBatch = false;
             commits++;
         }
         return isCommit;

@@ -30,6 +30,11 @@ public final class Coverage {
         causes.putIfAbsent(number, strike);
     }
 
+    /** Returns true if the strikes have ended early, because the output was wrong or incomplete. */
+    public boolean isCutShort() {
+        return !causes.isEmpty();
+    }
+
     /** Returns a line for the evidence of a finding. */
     public Optional<String> causeOf(long number) {
         return Optional.ofNullable(causes.get(number))

@@ -26,7 +26,7 @@ public record Cycle(List<Step> steps, Membership membership, boolean commitsProm
 
     /** Returns true if the step comes by a timer, seconds after its records. */
     public boolean isPeriodic(Step step) {
-        return step.role() == Step.Role.COMMIT && !commitsPromptly;
+        return step.role() == Step.Role.COMMIT && !step.isInTransaction() && !commitsPromptly;
     }
 
     /** Returns the steps that take effect apart from all others, so that a kill next to them may do harm. */

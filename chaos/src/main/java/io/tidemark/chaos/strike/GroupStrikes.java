@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -90,15 +91,13 @@ final class GroupStrikes {
         }
         sendMore.run();
         // The output may stay incomplete: the zombie can hold a lock in a database, or an open transaction.
-        boolean isTakenOver = waits.until(
-                REBALANCE,
-                () -> (isAllOut.getAsBoolean() && traffic.isAtRest())
-                        || others.stream()
-                                .anyMatch(other -> traffic.with(
-                                        other,
-                                        activity -> !Collections.disjoint(activity.newInput, partitions)
-                                                && Waits.hasPassed(
-                                                        Striker.MOMENT.multipliedBy(2), activity.stepNanos))));
+        boolean isTakenOver = waits.until(REBALANCE, () -> {
+            Duration quiet = isAllOut.getAsBoolean() ? REACTION : Striker.MOMENT.multipliedBy(2);
+            Predicate<Activity> hasTakenOver =
+                    activity -> (partitions.isEmpty() || !Collections.disjoint(activity.newInput, partitions))
+                            && Waits.hasPassed(quiet, activity.stepNanos);
+            return others.stream().anyMatch(other -> traffic.with(other, hasTakenOver::test));
+        });
         return done
                 + (isTakenOver ? ", when another instance had taken over" : ", but no other instance had taken over");
     }
@@ -117,5 +116,7 @@ final class GroupStrikes {
         waits.until(
                 Striker.MOMENT,
                 () -> traffic.with(instance, activity -> Waits.hasPassed(REACTION, activity.stepNanos)));
+        // Its batch may end without a commit.
+        traffic.with(instance, activity -> activity.isInBatch = false);
     }
 }

@@ -63,6 +63,14 @@ public final class Plan {
         missed.add(strike);
     }
 
+    /** Returns true if an application may commit by a timer that has not run out yet. A classic rebalance shows that too. */
+    public boolean mayLackPeriodicCommit() {
+        return stages().map(cycles::apply)
+                .anyMatch(cycle -> cycle.with(Role.FETCH).findAny().isPresent()
+                        && cycle.with(Role.COMMIT).findAny().isEmpty()
+                        && !(hasDisturbances && cycle.membership() == Membership.CLASSIC));
+    }
+
     public String progress() {
         return "round " + begun.size() + " of " + (begun.size() + remaining().size());
     }
@@ -128,7 +136,8 @@ public final class Plan {
                 Action.KILL_AFTER,
                 cycle.steps().stream()
                         .filter(step -> step.role() != Role.FETCH)
-                        .sorted(Comparator.comparing(Step::isInTransaction)));
+                        .sorted(Comparator.comparing(Step::isInTransaction)
+                                .thenComparing(step -> step.role() == Role.END)));
         add(all, Action.KILL_BEFORE, cycle.with(Role.COMMIT).filter(step -> !step.isInTransaction()));
         add(all, Action.KILL_DURING, firstOutput(cycle));
         add(all, Action.KILL_DURING, cycle.with(Role.SERVICE).limit(1));

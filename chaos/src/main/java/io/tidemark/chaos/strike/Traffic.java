@@ -6,37 +6,19 @@ import io.tidemark.chaos.gateway.Exchange;
 import io.tidemark.chaos.gateway.Gateway;
 import io.tidemark.chaos.gateway.Gateways;
 import io.tidemark.chaos.gateway.Interceptor;
-import io.tidemark.chaos.strike.Cycle.Membership;
 import io.tidemark.chaos.strike.Step.Role;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Sees all requests of the instances: learns their steps, and fires the trigger that is armed. Thread-safe. */
 public final class Traffic implements Interceptor {
-    private static final int MOST_STEPS = 24;
-    private static final Duration AT_REST = Duration.ofMillis(30);
-
-    /** What all instances of an application have shown. */
-    private static final class Learned {
-        private final Set<Step> steps = new LinkedHashSet<>();
-        private Membership membership = Membership.NONE;
-        private boolean commitsPromptly = true;
-        private boolean awaitsCommit;
-        private boolean isCutShort;
-        private boolean usesServices;
-        private boolean hasCommits;
-        private int commits;
-    }
-
     private final Gateways gateways;
     private final List<String> sourceOutputs;
     private final Map<Integer, Activity> instances = new HashMap<>();
@@ -46,8 +28,7 @@ public final class Traffic implements Interceptor {
     private final Map<Exchange, Trigger.Hit> aimedAt = new HashMap<>();
 
     private @Nullable Trigger trigger;
-    private boolean isLearning;
-    private boolean hasLearned;
+    private int fetches;
 
     /** @param sourceOutputs the topics that the first application writes, if it reads no topic; otherwise empty */
     public Traffic(Gateways gateways, List<String> sourceOutputs) {
@@ -63,16 +44,11 @@ public final class Traffic implements Interceptor {
 
     /** Begins or ends learning. Requests of the start and of error handling are no steps, since they do not come again. */
     public synchronized void learn(boolean isOn) {
-        isLearning = isOn;
-        hasLearned = !isOn;
-        if (hasLearned) {
-            stages.values().forEach(stage -> stage.commitsPromptly = stage.commits > 2 && !stage.awaitsCommit);
-        }
+        instances.values().forEach(instance -> stage(instance.stage).learn(isOn));
     }
 
     public synchronized Cycle cycle(int stage) {
-        Learned known = stage(stage);
-        return new Cycle(List.copyOf(known.steps), known.membership, known.commitsPromptly, known.isCutShort);
+        return stage(stage).cycle();
     }
 
     public synchronized boolean usesServices(int stage) {
@@ -93,13 +69,21 @@ public final class Traffic implements Interceptor {
     /** Returns true if no instance seems to be in the middle of a batch. */
     public synchronized boolean isAtRest() {
         return instances.values().stream()
-                .allMatch(instance -> Waits.hasPassed(
-                        instance.awaitsCommit && stage(instance.stage).commitsPromptly ? Striker.MOMENT : AT_REST,
-                        instance.stepNanos));
+                .allMatch(instance -> stage(instance.stage).isAtRest(instance));
     }
 
     public boolean hasUncommittedWork(int instance) {
         return with(instance, activity -> activity.awaitsCommit && stage(activity.stage).hasCommits);
+    }
+
+    /** Returns the instances whose JoinGroup has no answer yet. */
+    public synchronized List<Integer> joining() {
+        return instances.keySet().stream().filter(this::isJoining).sorted().toList();
+    }
+
+    /** Returns how often the instances have got records. */
+    public synchronized int fetches() {
+        return fetches;
     }
 
     public boolean isJoining(int instance) {
@@ -142,9 +126,10 @@ public final class Traffic implements Interceptor {
             return;
         }
         for (Step step : instance.reader.steps(exchange)) {
-            instance.stepNanos = System.nanoTime();
             unanswered.put(exchange, step);
             onStep(instance, step, exchange);
+            instance.stepNanos = System.nanoTime();
+            instance.isInBatch = instance.awaitsCommit;
         }
     }
 
@@ -153,7 +138,6 @@ public final class Traffic implements Interceptor {
         Step step = unanswered.remove(exchange);
         if (step != null && instance.onAnswer(step)) {
             stage.awaitsCommit = false;
-            stage.commits++;
         }
         Trigger.Hit hit = aimedAt.get(exchange);
         if (hit != null) {
@@ -162,6 +146,7 @@ public final class Traffic implements Interceptor {
         }
         List<String> fetched = instance.reader.fetched(exchange);
         if (!fetched.isEmpty()) {
+            fetches++;
             instance.onFetch(fetched);
             stage.awaitsCommit = true;
             stage.membership = Collections.max(List.of(stage.membership, instance.membership));
@@ -170,15 +155,7 @@ public final class Traffic implements Interceptor {
     }
 
     private void onStep(Activity instance, Step step, Exchange exchange) {
-        Learned stage = stage(step.stage());
-        stage.hasCommits |= step.role() == Role.COMMIT;
-        if ((isLearning || (hasLearned && step.role() == Role.COMMIT)) && !stage.steps.contains(step)) {
-            if (stage.steps.size() < MOST_STEPS || !step.isOutput()) {
-                stage.steps.add(step);
-            } else {
-                stage.isCutShort = true;
-            }
-        }
+        stage(step.stage()).onStep(instance, step, isOfSource(step));
         Trigger armed = trigger;
         if (armed == null
                 || !hasWork(instance, step, armed)
@@ -196,8 +173,12 @@ public final class Traffic implements Interceptor {
         }
     }
 
+    private boolean isOfSource(Step step) {
+        return step.stage() == 0 && !sourceOutputs.isEmpty();
+    }
+
     private boolean hasWork(Activity instance, Step step, Trigger armed) {
-        if (step.stage() == 0 && !sourceOutputs.isEmpty()) {
+        if (isOfSource(step)) {
             return armed.needsNewInput || step.role() != Role.SERVICE;
         }
         if (!armed.needsNewInput) {
@@ -210,7 +191,7 @@ public final class Traffic implements Interceptor {
     }
 
     private String commitAfter(Activity instance, Step step) {
-        return stage(step.stage()).steps.stream()
+        return cycle(step.stage()).steps().stream()
                 .filter(later -> instance.awaitsCommit && (step.isOutput() || step.isInTransaction()))
                 .filter(later -> !later.isInTransaction() && (later.role() == Role.COMMIT || later.role() == Role.END))
                 .map(later -> ", before " + later.name())

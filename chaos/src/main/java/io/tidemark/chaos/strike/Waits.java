@@ -1,9 +1,11 @@
 package io.tidemark.chaos.strike;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Waits for conditions, and prints every ten seconds what a verdict is doing. */
 public final class Waits implements AutoCloseable {
@@ -13,13 +15,18 @@ public final class Waits implements AutoCloseable {
     /** The pause between two looks is this part of the time waited so far, so that long waits cost little. */
     private static final int PAUSE_DIVISOR = 15;
 
+    private final Supplier<List<Integer>> joining;
     private final Runnable supervision;
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile String doing = "starting the application and playing the script";
     private volatile int outstanding;
 
-    /** @param supervision runs before each pause, and throws if waiting makes no sense any more */
-    public Waits(Runnable supervision) {
+    /**
+     * @param joining returns the instances that wait for a rebalance, which explains many long waits
+     * @param supervision runs before each pause, and throws if waiting makes no sense any more
+     */
+    public Waits(Supplier<List<Integer>> joining, Runnable supervision) {
+        this.joining = joining;
         this.supervision = supervision;
         Thread printer = new Thread(this::print, "exactly-once-progress");
         printer.setDaemon(true);
@@ -71,9 +78,13 @@ public final class Waits implements AutoCloseable {
             for (long seconds = PRINT_SECONDS;
                     !closed.await(PRINT_SECONDS, TimeUnit.SECONDS);
                     seconds += PRINT_SECONDS) {
+                List<Integer> waiting = joining.get();
                 // Not a log line: tests often have no logger, or one that shows only warnings.
-                System.err.println(
-                        "ExactlyOnce after " + seconds + " s: " + doing + "; " + outstanding + " outputs to come");
+                System.err.println("ExactlyOnce after " + seconds + " s: " + doing
+                        + (outstanding == 0 ? "" : "; " + outstanding + " outputs to come")
+                        + (waiting.isEmpty()
+                                ? ""
+                                : "; the instances " + waiting + " wait for other members to rejoin"));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -87,6 +87,22 @@ class DefaultVerdictIT {
     }
 
     @Test
+    void instancesThatCannotReplaceEachOtherHold() throws Exception {
+        // The first instance leaves for the rebalance, and only it does the work.
+        test.kills(1).patience(Duration.ofSeconds(30));
+
+        ExactlyOnceVerdict verdict = verdict(2, life -> {
+            if (life.instance().number() == 0) {
+                RightPipelines.plainTransactionalLoop().live(life);
+            }
+            WrongPipelines.awaitTrue(life::isOver);
+        });
+
+        assertThat(verdict.assertHolds().report())
+                .contains("no other instance had taken over", "did not come to this step again");
+    }
+
+    @Test
     void abortWithoutSeekingBackLoses() throws Exception {
         // Longer than the test's timeout: later records of the same keys show the loss.
         test.patience(Duration.ofHours(1));
