@@ -50,9 +50,9 @@ final class FaultRun implements TestRun {
                 CompletableFuture.runAsync(() -> act(cluster, fault, isOver), KillRun::inThread);
         try (application) {
             test.run();
-            expected.awaitWork(cluster, () -> false);
+            expected.awaitWork(cluster, group -> true, () -> false);
         } catch (Throwable failure) {
-            throw fault.triggerCount() == 0 ? failure : expected.explained(name(), failure, cluster);
+            throw fault.triggerCount() == 0 ? failure : ExpectedResult.explained(name(), failure);
         } finally {
             isOver.set(true);
             fault.heal();

@@ -2,9 +2,10 @@ package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.chaos.gateway.Gateway;
 import io.tidemark.chaos.gateway.Gateways;
-import io.tidemark.chaos.gateway.KillPoint;
 import io.tidemark.chaos.gateway.OwnRecords;
-import io.tidemark.chaos.gateway.RequestMoment;
+import io.tidemark.chaos.kills.KillPoint;
+import io.tidemark.chaos.kills.KillSwitch;
+import io.tidemark.chaos.kills.RequestLog;
 import io.tidemark.spi.TestRun;
 import java.time.Duration;
 import java.util.List;
@@ -20,11 +21,14 @@ final class KillRun implements TestRun {
 
     private final KillPoint point;
     private final ExpectedResult expected;
+    private final RequestLog log;
+    private final CompletableFuture<Void> restarted = new CompletableFuture<>();
     private final boolean areRecordsCompared;
 
     KillRun(KillPoint point, ExpectedResult expected) {
         this.point = point;
         this.expected = expected;
+        this.log = new RequestLog(expected.settings().clientId());
         this.areRecordsCompared = !expected.settings().sameRecords().isEmpty();
     }
 
@@ -36,33 +40,35 @@ final class KillRun implements TestRun {
     @Override
     public String play(List<?> arguments, Body test) throws Throwable {
         TestedApplication application = TestedApplication.in(arguments);
-        RequestMoment moment = new RequestMoment(point, expected.settings().clientId());
+        LossWatch losses = new LossWatch(expected, application);
+        KillSwitch kill = new KillSwitch(point, log, killed -> inThread(() -> restart(application, killed, losses)));
         try (Gateways gateways = new Gateways(application.cluster(), new OwnRecords());
                 application) {
-            gateways.arm(moment);
+            gateways.intercept(kill);
             application.connectThrough(gateways);
-            if (!isKilled(application, gateways, moment, test)) {
-                return "The application did not send " + point.apiKey() + " " + point.number() + " in this run";
+            if (!isKilled(application, kill, losses, test)) {
+                return "The application did not send " + point.request().name() + " in this run";
             }
-            expected.awaitWork(application.cluster(), () -> false);
+            expected.awaitWork(application.cluster(), log::commitsFor, () -> false);
+            gateways.requireAlive();
         } catch (Throwable failure) {
-            throw moment.at().isEmpty() ? failure : expected.explained(name(), failure, application.cluster());
+            if (losses.hasInterrupted()) {
+                expected.requireSameRecords(name(), application.cluster());
+            }
+            throw kill.killed() == null ? failure : ExpectedResult.explained(name(), failure);
         }
         expected.requireSameRecords(name(), application.cluster());
         return "";
     }
 
     /** Runs the test, and waits until the application runs again. Returns false if it was not killed. */
-    private boolean isKilled(TestedApplication application, Gateways gateways, RequestMoment moment, Body test)
+    private boolean isKilled(TestedApplication application, KillSwitch kill, LossWatch losses, Body test)
             throws Throwable {
-        LossWatch losses = new LossWatch(expected, application);
-        CompletableFuture<Void> restarted = new CompletableFuture<>();
-        moment.killed().thenAcceptAsync(killed -> restart(application, killed, restarted, losses), KillRun::inThread);
         boolean isStopped = false;
         try {
             test.run();
             losses.end();
-            if (moment.await(0) == null) {
+            if (kill.killed() == null) {
                 // The test may end before the application has committed. It can be killed while it stops, too.
                 isStopped = true;
                 application.close();
@@ -74,9 +80,9 @@ final class KillRun implements TestRun {
             throw failure;
         } finally {
             losses.end();
-            gateways.withdraw(moment);
+            kill.withdraw();
         }
-        Gateway killed = moment.await(0);
+        Gateway killed = kill.killed();
         if (killed == null) {
             return false;
         }
@@ -94,17 +100,16 @@ final class KillRun implements TestRun {
         thread.start();
     }
 
-    private void restart(
-            TestedApplication application, Gateway killed, CompletableFuture<Void> restarted, LossWatch losses) {
+    private void restart(TestedApplication application, Gateway killed, LossWatch losses) {
         try {
-            application.restart(killed.instance());
+            application.restart(killed);
             restarted.complete(null);
         } catch (RuntimeException | Error e) {
             restarted.completeExceptionally(e);
             return;
         }
-        if (areRecordsCompared) {
-            losses.watch();
+        if (areRecordsCompared && !expected.usesServices()) {
+            losses.watch(log::commitsFor);
         }
     }
 

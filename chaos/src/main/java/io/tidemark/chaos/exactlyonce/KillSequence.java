@@ -1,17 +1,15 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.broker.protocol.ApiKey;
-import io.tidemark.chaos.gateway.KillPoint;
-import io.tidemark.chaos.gateway.SentRequest;
+import io.tidemark.chaos.kills.KillPoint;
+import io.tidemark.chaos.kills.Request;
 import io.tidemark.requests.ClientFault;
 import io.tidemark.spi.TestRepeater.Settings;
 import io.tidemark.spi.TestRun;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
 
@@ -40,7 +38,7 @@ final class KillSequence implements Iterator<TestRun> {
         isTimed = true;
         deadlineNanos = System.nanoTime() + settings.timeLimit().toNanos();
         if (settings.faults().contains(ClientFault.KILL)) {
-            for (KillPoint point : KillPoints.of(expected.sent(), expected.isProcess())) {
+            for (KillPoint point : KillPoint.of(expected.sent(), expected.isProcess())) {
                 runs.add(new KillRun(point, expected));
             }
         }
@@ -52,11 +50,11 @@ final class KillSequence implements Iterator<TestRun> {
     }
 
     private void addFaults(ClientFault fault, ExpectedResult expected) {
-        Map<ApiKey, Integer> numbers = new EnumMap<>(ApiKey.class);
-        for (SentRequest request : expected.sent()) {
-            if (request.isChange()) {
-                int number = numbers.merge(request.apiKey(), 1, Integer::sum);
-                runs.add(new FaultRun(fault, request.apiKey(), number, expected));
+        for (Request request : expected.sent()) {
+            ApiKey apiKey = request.kind().apiKey();
+            // The broker counts the requests for a fault, and cannot tell which fetches carry acknowledgements.
+            if (apiKey != null && apiKey != ApiKey.SHARE_FETCH) {
+                runs.add(new FaultRun(fault, apiKey, request.number(), expected));
             }
         }
     }

@@ -1,5 +1,7 @@
 package io.tidemark.chaos.exactlyonce;
 
+import java.util.function.Predicate;
+
 /**
  * Ends the wait of a test for records that are lost for certain: the restarted application has committed everything, had
  * time for its output, was closed cleanly, and the records are still not there. Without this, each such test would wait
@@ -20,9 +22,9 @@ final class LossWatch {
     }
 
     /** Returns when the test has ended, or when it was interrupted. */
-    void watch() {
+    void watch(Predicate<String> groups) {
         try {
-            boolean isAllCommitted = expected.awaitWork(application.cluster(), this::isOver);
+            boolean isAllCommitted = expected.awaitWork(application.cluster(), groups, this::isOver);
             if (isAllCommitted && expected.isLacking(application.cluster())) {
                 application.close();
                 if (expected.isLacking(application.cluster())) {
@@ -32,6 +34,10 @@ final class LossWatch {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    synchronized boolean hasInterrupted() {
+        return hasInterrupted;
     }
 
     private synchronized boolean isOver() {

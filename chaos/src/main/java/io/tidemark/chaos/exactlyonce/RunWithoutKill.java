@@ -3,12 +3,11 @@ package io.tidemark.chaos.exactlyonce;
 import io.tidemark.Cluster;
 import io.tidemark.chaos.gateway.Gateways;
 import io.tidemark.chaos.gateway.OwnRecords;
-import io.tidemark.chaos.gateway.SentRequest;
+import io.tidemark.chaos.kills.GroupProgress;
+import io.tidemark.chaos.kills.RequestLog;
 import io.tidemark.spi.TestRepeater.Settings;
 import io.tidemark.spi.TestRun;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** The first run of a test. It records the requests that the application sends, and the state at the end. */
@@ -31,13 +30,12 @@ final class RunWithoutKill implements TestRun {
     public String play(List<?> arguments, Body test) throws Throwable {
         TestedApplication application = TestedApplication.in(arguments);
         Cluster cluster = application.cluster();
-        List<SentRequest> sent = new ArrayList<>();
-        List<SentRequest> ofClient;
+        RequestLog log = new RequestLog(settings.clientId());
         boolean isProcess;
         long durationNanos;
         try (Gateways gateways = new Gateways(cluster, new OwnRecords());
                 application) {
-            gateways.listen(sent::add);
+            gateways.intercept(log);
             application.connectThrough(gateways);
             long startNanos = System.nanoTime();
             test.run();
@@ -45,25 +43,20 @@ final class RunWithoutKill implements TestRun {
             isProcess = application.isProcess();
             // The test may end before the application has committed, which it then does while it stops.
             application.close();
-            List<SentRequest> all = gateways.call(() -> List.copyOf(sent));
-            requireRequests(application, gateways, all);
-            ofClient = all.stream().filter(this::isOfClient).toList();
+            gateways.requireAlive();
+            requireRequests(application, gateways, log);
         }
         onPassed.accept(new ExpectedResult(
                 settings,
-                ofClient,
+                log.requests(),
                 TopicContents.of(cluster),
-                ExpectedResult.committed(cluster),
+                GroupProgress.of(cluster, log::commitsFor),
                 isProcess,
                 durationNanos));
         return "";
     }
 
-    private boolean isOfClient(SentRequest request) {
-        return request.clientId().startsWith(settings.clientId());
-    }
-
-    private void requireRequests(TestedApplication application, Gateways gateways, List<SentRequest> all) {
+    private void requireRequests(TestedApplication application, Gateways gateways, RequestLog log) {
         if (!application.isStarted()) {
             throw new IllegalStateException("The test has not started the application, so it cannot be killed. Start it"
                     + " with start(servers -> new Application(servers)) of the parameter TestedApplication");
@@ -72,9 +65,11 @@ final class RunWithoutKill implements TestRun {
             throw new IllegalStateException("No client of the application has connected to the address that start(...)"
                     + " passes on, so it cannot be killed. Set it as bootstrap.servers of all its clients");
         }
-        if (all.stream().noneMatch(request -> isOfClient(request) && request.isChange())) {
-            TreeSet<String> clientIds = new TreeSet<>();
-            all.stream().filter(SentRequest::isChange).forEach(request -> clientIds.add(request.clientId()));
+        List<String> clientIds = log.writers();
+        // An application that keeps its offsets in a database changes nothing in Kafka.
+        if (clientIds.isEmpty()
+                ? log.requests().isEmpty()
+                : clientIds.stream().noneMatch(id -> id.startsWith(settings.clientId()))) {
             throw new IllegalStateException("No client with a client.id that begins with [" + settings.clientId()
                     + "] has written or committed anything, so there is no request to kill the application at. "
                     + (clientIds.isEmpty()

@@ -1,9 +1,9 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.Cluster;
+import io.tidemark.chaos.gateway.Gateway;
 import io.tidemark.chaos.gateway.Gateways;
 import io.tidemark.errors.Closing;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,9 +24,6 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class TestedApplication implements AutoCloseable {
-    /** Longer than Kafka's clients wait for an answer or for their own end by default, which is 30 seconds. */
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-
     private final Cluster cluster;
     private final List<RestartablePipeline> restartable = new ArrayList<>();
     private final List<Pipeline> plain = new ArrayList<>();
@@ -69,7 +66,8 @@ public final class TestedApplication implements AutoCloseable {
 
     /**
      * Starts an application that runs in the JVM of the test. A kill cuts its connections, so that nothing that it does
-     * while it is closed reaches the cluster. What it writes to other systems until then stays.
+     * while it is closed reaches the cluster. To cut a database too, use {@link #startPipeline} and
+     * {@link Pipeline.Instance#jdbcUrl}.
      *
      * <pre>{@code
      * application.start(servers -> SpringApplication.run(
@@ -132,13 +130,13 @@ public final class TestedApplication implements AutoCloseable {
     }
 
     /** Ends an instance that was killed, and starts it again. */
-    void restart(int instance) {
-        instance(instance).restart(PATIENCE);
+    void restart(Gateway killed) {
+        instance(killed.instance()).restart(killed);
     }
 
     /** Starts an instance again that was killed during {@link #close()}. */
     void startAgain(int instance) {
-        instance(instance).startAgain(PATIENCE);
+        instance(instance).startAgain();
     }
 
     private synchronized RestartablePipeline instance(int instance) {
@@ -159,7 +157,7 @@ public final class TestedApplication implements AutoCloseable {
         Closing closing = new Closing();
         for (int i = restartable.size() - 1; i >= 0; i--) {
             RestartablePipeline pipeline = restartable.get(i);
-            closing.run(() -> pipeline.stop(PATIENCE));
+            closing.run(pipeline::stop);
         }
         for (int i = plain.size() - 1; i >= 0; i--) {
             closing.run(plain.get(i)::stop);

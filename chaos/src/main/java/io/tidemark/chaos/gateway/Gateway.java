@@ -18,6 +18,7 @@ import io.tidemark.broker.protocol.message.RequestHeader;
 import io.tidemark.broker.protocol.message.ShareGroupHeartbeatResponse;
 import io.tidemark.broker.protocol.message.StreamsGroupHeartbeatResponse;
 import io.tidemark.broker.record.RecordBatch;
+import io.tidemark.broker.time.Loop.Timer;
 import io.tidemark.broker.transport.Network.FrameHandler;
 import io.tidemark.broker.transport.Network.Link;
 import io.tidemark.chaos.gateway.OwnRecords.Range;
@@ -53,6 +54,8 @@ import org.jspecify.annotations.Nullable;
 public final class Gateway {
     static final String HOST = "127.0.0.1";
 
+    private static final long IDLE_AFTER_CUT_MS = 300;
+
     final HeldTraffic held = new HeldTraffic();
 
     private final Gateways all;
@@ -62,6 +65,7 @@ public final class Gateway {
     private final Map<String, Range> fetched = new TreeMap<>();
     private final Set<Member> members = new LinkedHashSet<>();
     private final Map<String, ProducerIdentity> producers = new HashMap<>();
+    private final Map<Link, Timer> idleAfterCut = new HashMap<>();
     private final ServicePorts services = new ServicePorts(this);
     private final InstanceThreads threads;
     private final String bootstrapServers;
@@ -309,6 +313,17 @@ public final class Gateway {
         }
     }
 
+    /** The sender of a closing producer can sleep for its request timeout, unless something happens on a connection. */
+    private void closeWhenIdle(Link client) {
+        Timer earlier = idleAfterCut.put(client, all.loop().schedule(IDLE_AFTER_CUT_MS, () -> {
+            idleAfterCut.remove(client);
+            client.close();
+        }));
+        if (earlier != null) {
+            earlier.cancel();
+        }
+    }
+
     private void answerAfterCut(Link client, ByteBuf frame) {
         RequestHeader header = RequestParser.header(frame);
         ApiKey apiKey = header == null ? null : ApiKey.forId(header.requestApiKey());
@@ -368,6 +383,7 @@ public final class Gateway {
                 link.onRequest(frame);
             } else if (isCut) {
                 answerAfterCut(client, frame);
+                closeWhenIdle(client);
             }
         }
 

@@ -18,11 +18,10 @@ public final class Statements {
     /** Some databases accept a password that looks like a name. */
     private static final Pattern SECRET = pattern("\\b(password|identified)\\b(?!\"?\\s*[,)]).+");
 
-    private static final Pattern HOUSEKEEPING =
-            pattern("|(begin|copied transaction|set|show|discard|deallocate)\\b[^;]*"
-                    + "|(select|values) ?\\(?\\?\\)?( from dual)?"
-                    + "|(select|call) (current_\\w+|version|database|readonly)(\\(\\))?"
-                    + "|select\\b[^;]*\\b(information_schema|pg_catalog)\\.[^;]*");
+    private static final Pattern HOUSEKEEPING = pattern("|(begin|start transaction|set|show|discard|deallocate)\\b[^;]*"
+            + "|(select|values) ?\\(?\\?\\)?( from dual)?"
+            + "|(select|call) (current_\\w+|version|database|readonly)(\\(\\))?"
+            + "|select\\b[^;]*\\b(information_schema|pg_catalog)\\.[^;]*");
 
     private static final Pattern QUERY = pattern("select\\b.*\\bfrom\\b.*");
     private static final Pattern CALL = pattern("\\bfrom ([\\w.\"]+|\\w+ table) ?\\(");
