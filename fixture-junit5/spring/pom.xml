@@ -56,19 +56,40 @@
       <artifactId>spring-context</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- Only SpringBootPipeline uses these four. -->
     <dependency>
       <groupId>io.tidemark</groupId>
       <artifactId>tidemark-chaos</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>${spring.kafka.group}</groupId>
+      <artifactId>${spring.kafka.artifact}</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-streams</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-jdbc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-test</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>${spring.kafka.group}</groupId>
-      <artifactId>${spring.kafka.artifact}</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -1,0 +1,175 @@
+package io.tidemark.spring;
+
+import io.tidemark.chaos.exactlyonce.Pipeline;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.SpringApplication;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.DefaultLifecycleProcessor;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.util.FileSystemUtils;
+
+/**
+ * Runs a Spring Boot application for {@code ExactlyOnce} or {@code @KillEverywhere}, with a new context for each start.
+ * Its Kafka clients and its data source connect through the instance's gateway, so a kill cuts both. This needs
+ * {@code tidemark-chaos} on the class path.
+ *
+ * <pre>{@code
+ * ExactlyOnce.on(cluster).from("orders").toSink(ledger::entries).group("ledger")
+ *         .pipeline(2, SpringBootPipeline.of(LedgerApplication.class, "spring.datasource.url=" + url));
+ * }</pre>
+ */
+public final class SpringBootPipeline implements Pipeline {
+    private static final Logger LOG = LoggerFactory.getLogger(SpringBootPipeline.class);
+    private static final List<String> DATABASE_URLS =
+            List.of("spring.datasource.url", "spring.datasource.hikari.jdbc-url", "spring.r2dbc.url");
+
+    /** How long a killed context waits for running work, in each phase of its shutdown. Spring's default is 30 s. */
+    private static final long KILLED_PHASE_MS = 500;
+
+    private final Class<?> application;
+    private final Map<String, String> properties;
+    private final Instance instance;
+    private volatile @Nullable Running running;
+
+    private record Running(ConfigurableApplicationContext context, BooleanSupplier hasFailed, Path state) {}
+
+    private SpringBootPipeline(Class<?> application, Map<String, String> properties, Instance instance) {
+        this.application = application;
+        this.properties = properties;
+        this.instance = instance;
+    }
+
+    /**
+     * Returns a factory for the instances of an application.
+     *
+     * @param application the class with {@code @SpringBootApplication}
+     * @param properties each as {@code key=value}; they override the application's files. A value may use the
+     *     placeholders {@code tidemark.instance}, {@code tidemark.input}, {@code tidemark.output} and {@code tidemark.group}
+     */
+    public static Factory of(Class<?> application, String... properties) {
+        Map<String, String> byKey = new LinkedHashMap<>();
+        for (int i = 0; i < properties.length; i++) {
+            String[] parts = properties[i].replaceFirst("^--", "").split("=", 2);
+            if (parts.length < 2 || parts[0].isBlank()) {
+                throw new IllegalArgumentException("Property " + (i + 1) + " for " + application.getSimpleName()
+                        + " must have the form key=value");
+            }
+            byKey.put(parts[0].strip(), parts[1].strip());
+        }
+        return instance -> new SpringBootPipeline(application, byKey, instance);
+    }
+
+    @Override
+    public void start() {
+        SpringApplication boot = new SpringApplication(application);
+        boot.setMainApplicationClass(application);
+        boot.setRegisterShutdownHook(false);
+        // A test writes its input before the consumers have joined their group.
+        boot.setDefaultProperties(
+                Map.of("spring.kafka.consumer.auto-offset-reset", "earliest", "spring.main.banner-mode", "off"));
+        boot.addInitializers(context -> reroute(context.getEnvironment()));
+        Path state = newFolder();
+        try {
+            ConfigurableApplicationContext context = boot.run(arguments(state));
+            running = new Running(context, StoppedListeners.in(context), state);
+        } catch (RuntimeException | Error e) {
+            FileSystemUtils.deleteRecursively(state.toFile());
+            throw e;
+        }
+    }
+
+    private static Path newFolder() {
+        try {
+            return Files.createTempDirectory("tidemark-streams-");
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot create a temporary folder for the state of Kafka Streams", e);
+        }
+    }
+
+    private String[] arguments(Path state) {
+        Map<String, Object> all = new LinkedHashMap<>();
+        all.put("tidemark.instance", instance.number());
+        all.put("tidemark.input", instance.input());
+        all.put("tidemark.output", instance.output());
+        all.put("tidemark.group", instance.group());
+        // Instances on one machine cannot share these.
+        all.put("server.port", 0);
+        all.put("spring.kafka.streams.state-dir", state);
+        all.putAll(properties);
+        return all.entrySet().stream()
+                .map(one -> "--" + one.getKey() + "=" + one.getValue())
+                .toArray(String[]::new);
+    }
+
+    /** Overrides the addresses from all other sources, which have been read by now. */
+    private void reroute(ConfigurableEnvironment environment) {
+        Map<String, Object> routed = new LinkedHashMap<>();
+        instance.clientConfig().forEach((name, value) -> {
+            if (!properties.containsKey("spring.kafka.properties." + name)) {
+                routed.put("spring.kafka.properties." + name, value);
+            }
+        });
+        for (String client : List.of("", "consumer.", "producer.", "streams.", "admin.")) {
+            routed.put("spring.kafka." + client + "bootstrap-servers", instance.bootstrapServers());
+            routed.put("spring.kafka." + client + "properties.bootstrap.servers", instance.bootstrapServers());
+        }
+        if (environment.getProperty("management.server.port", Integer.class, 0) > 0
+                && !properties.containsKey("management.server.port")) {
+            routed.put("management.server.port", 0);
+        }
+        String name = environment.getProperty("spring.datasource.name", "database");
+        for (String key : DATABASE_URLS) {
+            String url = environment.getProperty(key, "");
+            try {
+                if (!url.isEmpty()) {
+                    routed.put(key, instance.jdbcUrl(name, url));
+                }
+            } catch (IllegalArgumentException e) {
+                LOG.warn("{} stays as it is. {}", key, e.getMessage());
+            }
+        }
+        environment.getPropertySources().addFirst(new MapPropertySource("Tidemark gateway", routed));
+    }
+
+    /** Returns true if the context has closed itself, or an error has stopped a listener or Kafka Streams. */
+    @Override
+    public boolean hasEnded() {
+        Running now = running;
+        return now != null && (!now.context().isActive() || now.hasFailed().getAsBoolean());
+    }
+
+    @Override
+    public void stop() {
+        Running ending = running;
+        running = null;
+        if (ending != null) {
+            try {
+                ending.context().close();
+            } finally {
+                FileSystemUtils.deleteRecursively(ending.state().toFile());
+            }
+        }
+    }
+
+    @Override
+    public void kill() {
+        Running ending = running;
+        if (ending != null
+                && ending.context().getBeanFactory().getSingleton("lifecycleProcessor")
+                        instanceof DefaultLifecycleProcessor lifecycle) {
+            lifecycle.setTimeoutPerShutdownPhase(KILLED_PHASE_MS);
+        }
+        stop();
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.spring.ledger;
+
+import org.jspecify.annotations.NullMarked;
