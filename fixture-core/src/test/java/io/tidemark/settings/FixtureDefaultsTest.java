@@ -2,9 +2,13 @@ package io.tidemark.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,6 +16,8 @@ import org.junit.jupiter.api.Test;
 
 class FixtureDefaultsTest {
     private static final Path PAGE = Path.of("..", "samples", "docs", "settings.md");
+    private static final Path SIMULATED =
+            Path.of("../broker/src/test/resources/io/tidemark/broker/simulation/fixture-defaults.properties");
     private static final Pattern NAME_IN_FIRST_COLUMN = Pattern.compile("`([a-z.]+)`");
 
     @Test
@@ -23,6 +29,19 @@ class FixtureDefaultsTest {
     void replicationFactorsFitTheCluster() {
         assertThat(FixtureDefaults.forBrokers(1)).containsEntry("offsets.topic.replication.factor", "1");
         assertThat(FixtureDefaults.forBrokers(5)).containsEntry("offsets.topic.replication.factor", "3");
+    }
+
+    @Test
+    void theSimulationRunsThemAll() throws Exception {
+        Properties simulated = new Properties();
+        simulated.load(new StringReader(Files.readString(SIMULATED)));
+        Map<String, String> expected = new TreeMap<>();
+        Departures.apply(Map.of(Departures.SETTING, "off"), expected);
+        expected.replaceAll((switchName, off) -> "true");
+        expected.putAll(FixtureDefaults.forBrokers(3));
+        expected.putAll(FixtureDefaults.forTieredStorage(3));
+
+        assertThat(simulated).as("the configs in %s", SIMULATED).containsExactlyInAnyOrderEntriesOf(expected);
     }
 
     @Test

@@ -16,8 +16,10 @@ import io.tidemark.broker.simulation.oracle.PartitionModel;
 import io.tidemark.broker.simulation.transaction.TransactionOptions;
 import io.tidemark.broker.simulation.transaction.TransactionWorkload;
 import io.tidemark.broker.simulation.world.ClusterOptions;
+import io.tidemark.broker.simulation.world.FixtureProfile;
 import io.tidemark.broker.simulation.world.InvariantViolation;
 import io.tidemark.broker.simulation.world.NetworkFabric;
+import io.tidemark.broker.simulation.world.Shortcut;
 import io.tidemark.broker.simulation.world.SimulatedCluster;
 import io.tidemark.broker.simulation.world.SimulatedNode;
 import io.tidemark.broker.simulation.world.World;
@@ -26,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -33,21 +36,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One simulated run of a cluster. Clients work while {@link FaultInjector} injects faults; then all faults are healed,
- * and the cluster has to recover in time. Runs with negative seeds have tiered storage. With even seeds beyond 500
- * or -500, a log gets its files with its first record, as the logs of large topics do in the fixture.
+ * and the cluster has to recover in time. Runs with negative seeds have tiered storage. Some seeds run with the
+ * {@linkplain FixtureProfile defaults of the fixture}. With every second one of them, and with even seeds beyond 500 or
+ * -500, a log gets its files with its first record, as the logs of large topics do in the fixture.
  */
 public final class ClusterSimulation implements SimulatedNode.Listener {
     static final String PASSING_TOPIC = "passing";
     private static final int PIPELINED = 9;
 
     /**
-     * Logs get their files at once with the seeds up to this one, and with all odd seeds. Tests and {@code mutations.md}
+     * Logs get their files at once with the even seeds up to this one. Tests and {@code mutations.md}
      * name such seeds, and would need others if their runs changed.
      */
     private static final long LAST_PINNED_SEED = 500;
 
     private static final long APART = 0x7469_6465L;
     private static final long BOOT_US = 10 * World.SECOND;
+    private static final long FIXTURE_ELECTION_TIMEOUT_US = 500 * World.MS;
     private static final long HEAL_US = 60 * World.SECOND;
     private static final long STEP_US = 100 * World.MS;
 
@@ -85,10 +90,23 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
      * @param traceHash a hash of all events; it is equal for two runs only if they are equal
      * @param events the number of events
      * @param virtualMs the virtual duration in milliseconds
+     * @param shortcuts those that the run has taken
      */
-    public record Outcome(long seed, boolean isSound, String report, long traceHash, long events, long virtualMs) {}
+    public record Outcome(
+            long seed,
+            boolean isSound,
+            String report,
+            long traceHash,
+            long events,
+            long virtualMs,
+            Set<Shortcut> shortcuts) {}
 
     public ClusterSimulation(long seed) {
+        this(seed, Map.of());
+    }
+
+    /** @param overrides configs of all nodes that replace those of the seed */
+    ClusterSimulation(long seed, Map<String, String> overrides) {
         this.seed = seed;
         world = new World(seed);
         options = SimulationOptions.draw(
@@ -97,7 +115,7 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
                 TransactionOptions.isDrawn(seed) ? TransactionOptions.draw(seed) : null,
                 GroupOptions.isDrawn(seed) ? GroupOptions.draw(seed) : null);
         fabric = new NetworkFabric(world);
-        ClusterOptions ofCluster = options.cluster(nodeConfigs(seed));
+        ClusterOptions ofCluster = options.cluster(nodeConfigs(seed, overrides));
         oracle = new ClusterOracle(world, fabric.monitor(), ofCluster.voterIds());
         cluster = new SimulatedCluster(world, fabric, ofCluster, seed, this);
         oracle.watch(cluster.nodes());
@@ -155,11 +173,16 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
                 world, fabric, cluster, options, admin, quorumAdmin == null ? controller -> {} : quorumAdmin::change);
     }
 
-    private static Map<String, String> nodeConfigs(long seed) {
+    private static Map<String, String> nodeConfigs(long seed, Map<String, String> overrides) {
         Map<String, String> configs = new TreeMap<>(seed < 0 ? TIERED_NODES : Map.of());
-        if (Math.abs(seed) > LAST_PINNED_SEED && seed % 2 == 0) {
+        boolean isOfFixture = FixtureProfile.isDrawn(seed);
+        configs.putAll(isOfFixture ? FixtureProfile.configs() : FixtureProfile.WITHOUT_DEPARTURES);
+        // The disks are in memory, and a run has hundreds of segments. Only scenarios have index files of full size.
+        configs.remove("log.index.size.max.bytes");
+        if (isOfFixture ? Math.abs(seed) % 4 == 1 : Math.abs(seed) > LAST_PINNED_SEED) {
             configs.put(BrokerConfigs.LOG_EAGER_FILES_MAX_PARTITIONS, "0");
         }
+        configs.putAll(overrides);
         return configs;
     }
 
@@ -189,17 +212,32 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
                             + (transactions == null ? "" : ", " + transactions.summary())
                             + (groups == null ? "" : ", " + groups.summary()));
         } catch (Throwable e) {
-            return outcome(false, new FailureReport(seed, options, world, e).text());
+            return outcome(false, new FailureReport(world, e).ofSeed(seed, options));
         }
     }
 
     private Outcome outcome(boolean isSound, String report) {
-        return new Outcome(seed, isSound, report, world.trace().hash(), world.eventCount(), world.nowUs() / World.MS);
+        return new Outcome(
+                seed,
+                isSound,
+                report,
+                world.trace().hash(),
+                world.eventCount(),
+                world.nowUs() / World.MS,
+                world.trace().shortcuts());
     }
 
     private void boot() {
         for (SimulatedNode node : cluster.nodes()) {
             world.after(world.between(0, 500) * World.MS, node.id(), "start", node::start);
+        }
+        if (FixtureProfile.isDrawn(seed)) {
+            consumers.forEach(SimulatedConsumer::interruptFetches);
+            world.after(FIXTURE_ELECTION_TIMEOUT_US, 0, "election timeout", () -> {
+                if (options.controllers > 1 && cluster.activeController() != null) {
+                    world.trace().onShortcut(Shortcut.EARLY_ELECTION);
+                }
+            });
         }
         admin.start();
         Map<String, String> configs = topicConfigs(options);
@@ -363,10 +401,19 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
     public void onFault(SimulatedNode node, Throwable cause) {
         oracle.onFault(node, cause);
         faultInjector.onFault(node);
+        onKill(node);
     }
 
     @Override
     public void onPowerLoss(SimulatedNode node) {
         oracle.onPowerLoss(node);
+        onKill(node);
+    }
+
+    @Override
+    public void onKill(SimulatedNode node) {
+        if (FixtureProfile.isDrawn(seed)) {
+            new CrashNotices(world, cluster, oracle).onCrash(node);
+        }
     }
 }

@@ -2,16 +2,20 @@ package io.tidemark.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.simulation.world.FixtureProfile;
+import io.tidemark.broker.simulation.world.Shortcut;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulates many clusters with faults, each from its own seed, and checks that every invariant holds. */
@@ -64,6 +68,40 @@ class ClusterSimulationTest {
         ClusterSimulation.Outcome outcome = new ClusterSimulation(seed).run();
 
         assertThat(outcome.isSound()).as("%s: %s", what, outcome.report()).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void everyRuleHoldsInEveryScenario(Scenario scenario) {
+        assertThat(scenario.failure()).isEmpty();
+    }
+
+    /** Most changes of the broker change the runs. If the given seed no longer takes the shortcut, a later one does. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "EARLY_ELECTION, 507",
+        "BROKER_FENCED, 489",
+        "CONTROLLER_REPLACED, 257",
+        "MEMBER_REMOVED, 517",
+        "FETCH_ANSWERED, 499",
+        "SHARE_FETCH_ANSWERED, 409"
+    })
+    void runsWithTheDefaultsOfTheFixtureTakeEveryShortcut(Shortcut shortcut, long firstSeed) {
+        boolean isTaken = LongStream.range(firstSeed, firstSeed + 300)
+                .filter(FixtureProfile::isDrawn)
+                .anyMatch(seed -> takes(shortcut, seed, Map.of()) && !takes(shortcut, seed, shortcut.turnedOff()));
+
+        assertThat(isTaken)
+                .as("a run has %s, but not with %s", shortcut, shortcut.turnedOff())
+                .isTrue();
+    }
+
+    private static boolean takes(Shortcut shortcut, long seed, Map<String, String> overrides) {
+        ClusterSimulation.Outcome outcome = new ClusterSimulation(seed, overrides).run();
+        assertThat(outcome.isSound())
+                .as("with %s: %s", overrides, outcome.report())
+                .isTrue();
+        return outcome.shortcuts().contains(shortcut);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.tidemark.broker.simulation;
 
+import io.tidemark.broker.simulation.world.FixtureProfile;
 import io.tidemark.broker.simulation.world.InvariantViolation;
 import io.tidemark.broker.simulation.world.World;
 import java.io.PrintWriter;
@@ -8,22 +9,29 @@ import java.io.StringWriter;
 /**
  * The report of a failed run.
  *
- * @param seed the seed, which replays the run
- * @param options the options that were drawn from the seed
  * @param world the event queue, with the trace
  * @param cause the violated invariant, or an error of the simulation itself
  */
-record FailureReport(long seed, SimulationOptions options, World world, Throwable cause) {
+record FailureReport(World world, Throwable cause) {
     private static final int LINES = 60;
 
-    String text() {
+    String ofSeed(long seed, SimulationOptions options) {
+        return text("Seed " + seed) + "Options: " + options
+                + (FixtureProfile.isDrawn(seed) ? "; the defaults of the fixture override these" : "")
+                + "\nReplay this run: mvn -q -Psimulate -pl broker -am -Dtidemark.simulation.seed=" + seed;
+    }
+
+    String ofScenario(Scenario scenario) {
+        return text("Scenario " + scenario);
+    }
+
+    private String text(String run) {
         StringBuilder text = new StringBuilder();
-        text.append("Seed ").append(seed).append(" fails after ").append(world.nowUs() / World.MS);
+        text.append(run).append(" fails after ").append(world.nowUs() / World.MS);
         text.append(" virtual ms and ")
                 .append(world.eventCount())
                 .append(" events:\n  ")
                 .append(cause.getMessage());
-        text.append("\nOptions: ").append(options);
         text.append("\nThe last events:\n");
         world.trace()
                 .lines(LINES)
@@ -33,8 +41,6 @@ record FailureReport(long seed, SimulationOptions options, World world, Throwabl
             cause.printStackTrace(new PrintWriter(stack));
             text.append(stack);
         }
-        text.append("Replay this run: mvn -q -Psimulate -pl broker -am -Dtidemark.simulation.seed=")
-                .append(seed);
         return text.toString();
     }
 }

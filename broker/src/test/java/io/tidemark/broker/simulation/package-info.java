@@ -3,7 +3,8 @@
  *
  * <p>{@link io.tidemark.broker.simulation.ClusterSimulation} is one run. Its {@code SimulationOptions} are drawn from a
  * seed. Clients work while {@code FaultInjector} injects faults; then all faults are healed, and the cluster has to
- * recover in time. The same seed gives the same run, event for event, in every JVM.
+ * recover in time. The same seed gives the same run, event for event, in every JVM. A
+ * {@link io.tidemark.broker.simulation.Scenario} is a run that follows a script instead.
  *
  * <p>Each package uses only those before it in this list:
  * <ol>

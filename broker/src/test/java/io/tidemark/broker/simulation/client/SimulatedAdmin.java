@@ -41,9 +41,23 @@ public final class SimulatedAdmin extends SimulatedClient {
                 .setReplicationFactor((short) replicationFactor);
         configs.forEach((key, value) -> topic.configs()
                 .add(new CreateTopicsRequest.CreatableTopicConfig().setName(key).setValue(value)));
+        create(topic);
+    }
+
+    /** Creates a topic with one partition on the given brokers, and retries until it exists. */
+    public void create(String name, List<Integer> replicas) {
+        CreateTopicsRequest.CreatableTopic topic = new CreateTopicsRequest.CreatableTopic()
+                .setName(name)
+                .setNumPartitions(-1)
+                .setReplicationFactor((short) -1);
+        topic.assignments().add(new CreateTopicsRequest.CreatableReplicaAssignment().setBrokerIds(replicas));
+        create(topic);
+    }
+
+    private void create(CreateTopicsRequest.CreatableTopic topic) {
         CreateTopicsRequest request =
                 new CreateTopicsRequest().setTimeoutMs(2_000).setTopics(new ArrayList<>(List.of(topic)));
-        Runnable again = () -> later(100, () -> create(name, partitions, replicationFactor, configs));
+        Runnable again = () -> later(100, () -> create(topic));
         loop.execute(() -> send(
                 anyBroker(),
                 request,

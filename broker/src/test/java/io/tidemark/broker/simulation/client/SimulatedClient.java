@@ -128,6 +128,11 @@ public abstract class SimulatedClient {
         link.send(RequestFrames.encode(key, (short) version, 0, "one-way", request));
     }
 
+    /** Closes the links that await responses, as the operating system does for a killed process. */
+    protected void disconnect() {
+        links.values().forEach(Peer::close);
+    }
+
     protected int anyBroker() {
         return random.nextInt(1, brokers + 1);
     }

@@ -32,6 +32,7 @@ public final class SimulatedConsumer extends SimulatedClient {
     private final Map<Integer, Position> positions = new TreeMap<>();
     private @Nullable Topic known;
     private int turn;
+    private boolean interruptsFetches;
 
     /** @param view collects the records of a read_committed consumer; null for a read_uncommitted one */
     public SimulatedConsumer(
@@ -64,6 +65,11 @@ public final class SimulatedConsumer extends SimulatedClient {
         });
     }
 
+    /** Makes the consumer follow some fetches with a request that closes its fetch session, as one that closes does. */
+    public void interruptFetches() {
+        interruptsFetches = true;
+    }
+
     private void poll() {
         Topic current = topic(topic);
         if (current == null) {
@@ -88,6 +94,10 @@ public final class SimulatedConsumer extends SimulatedClient {
             askLatest(leader, led);
         } else {
             fetch(leader, led);
+            if (interruptsFetches && random.nextInt(4) == 0) {
+                FetchRequest closing = new FetchRequest().setSessionEpoch(-1);
+                later(random.nextLong(0, 30), () -> send(leader, closing, -1, response -> {}, () -> {}));
+            }
         }
     }
 

@@ -56,6 +56,10 @@ final class ConsumerGroupModel {
         this.id = id;
     }
 
+    boolean hasMember(String memberId) {
+        return members.containsKey(memberId);
+    }
+
     void onEpoch(int newEpoch) {
         require(newEpoch >= epoch, "INV-56", "its epoch goes back from " + epoch + " to " + newEpoch);
         epoch = newEpoch;

@@ -4,6 +4,7 @@ import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.simulation.client.CoordinatorClient;
 import io.tidemark.broker.simulation.oracle.ClusterOracle;
+import io.tidemark.broker.simulation.world.Shortcut;
 import io.tidemark.broker.simulation.world.SimulatedMachine;
 import io.tidemark.broker.simulation.world.World;
 import io.tidemark.broker.types.TopicPartition;
@@ -107,11 +108,25 @@ abstract class GroupMember extends CoordinatorClient {
         questions.clear();
         if (leaves) {
             leave();
+        } else if (options.crashesCloseLinks) {
+            disconnect();
+            watchRemoval(memberId);
         }
         life++;
         isIn = false;
         owned.clear();
         later(random.nextLong(20, 2_000), this::begin);
+    }
+
+    /** Reports it if the group loses a crashed member well before the end of its session. */
+    private void watchRemoval(String crashedId) {
+        if (stalledUntilUs == 0 && groupOracle.isMember(crashedId) && instanceId == null) {
+            later(options.sessionTimeoutMs * 2L / 3, () -> {
+                if (!groupOracle.isMember(crashedId)) {
+                    world.trace().onShortcut(Shortcut.MEMBER_REMOVED);
+                }
+            });
+        }
     }
 
     /** Lets the member stay in its group from now on. */

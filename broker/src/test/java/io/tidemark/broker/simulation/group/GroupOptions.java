@@ -1,6 +1,7 @@
 package io.tidemark.broker.simulation.group;
 
 import io.tidemark.broker.simulation.transaction.TransactionOptions;
+import io.tidemark.broker.simulation.world.FixtureProfile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +55,11 @@ public final class GroupOptions {
     final int statePartitions;
     final int updatesPerSnapshot;
 
-    private GroupOptions(SplittableRandom random, boolean hasStreamsGroup) {
+    /** Whether the links of a member close when it crashes. Otherwise it just falls silent. */
+    final boolean crashesCloseLinks;
+
+    private GroupOptions(SplittableRandom random, boolean hasStreamsGroup, boolean crashesCloseLinks) {
+        this.crashesCloseLinks = crashesCloseLinks;
         int count = random.nextInt(1, 4);
         for (int i = 0; i < count; i++) {
             groups.add(OTHERS.get(random.nextInt(OTHERS.size())));
@@ -82,7 +87,7 @@ public final class GroupOptions {
 
     /** Draws the options of a seed, which must have groups by {@link #isDrawn}. */
     public static GroupOptions draw(long seed) {
-        return new GroupOptions(source(seed).split(), hasStreamsGroup(seed));
+        return new GroupOptions(source(seed).split(), hasStreamsGroup(seed), FixtureProfile.isDrawn(seed));
     }
 
     /** Returns whether the run of a seed has a streams group. */

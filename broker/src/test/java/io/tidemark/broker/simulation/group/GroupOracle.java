@@ -75,10 +75,10 @@ final class GroupOracle implements ClusterOracle.BrokerCheck {
     private long acknowledgedCount;
     private boolean isVoid;
 
-    GroupOracle(World world, ClusterOracle oracle, int deliveryLimit) {
+    GroupOracle(World world, ClusterOracle oracle, GroupOptions options) {
         this.world = world;
         this.oracle = oracle;
-        this.shares = new ShareOracle(world, oracle, this::fail, deliveryLimit);
+        this.shares = new ShareOracle(world, oracle, this::fail, options);
         this.shareRecords = new CommittedRecords(ShareRecordTypes.INSTANCE, shares);
     }
 
@@ -103,6 +103,11 @@ final class GroupOracle implements ClusterOracle.BrokerCheck {
                         + other + " and " + identity);
             }
         }
+    }
+
+    /** Returns whether the committed log has a member in a consumer group or streams group. */
+    boolean isMember(String memberId) {
+        return consumerGroups.values().stream().anyMatch(group -> group.hasMember(memberId));
     }
 
     /** Returns an offset that was never committed before. */

@@ -37,7 +37,7 @@ public final class GroupWorkload {
         this.oracle = oracle;
         this.topics = topics;
         this.admin = admin;
-        groupOracle = new GroupOracle(world, oracle, options.deliveryLimit);
+        groupOracle = new GroupOracle(world, oracle, options);
         oracle.checkAlso(groupOracle);
         for (int i = 0; i < options.groups.size(); i++) {
             Kind kind = options.groups.get(i);

@@ -13,14 +13,21 @@ import java.util.SplittableRandom;
  * @param types how the member will acknowledge each offset
  * @param finishedUs when the member has finished them
  */
-record HeldRecords(TopicPartition partition, long firstOffset, long lastOffset, List<Byte> types, long finishedUs) {
-    private static final byte ACCEPT = 1;
+record HeldRecords(
+        TopicPartition partition,
+        SharePartitionModel.Delivery delivery,
+        long firstOffset,
+        long lastOffset,
+        List<Byte> types,
+        long finishedUs) {
+    static final byte ACCEPT = 1;
     private static final byte RELEASE = 2;
-    private static final byte REJECT = 3;
+    static final byte REJECT = 3;
 
     /** Draws what happens to the records. At the end of a run, members are quick and accept everything. */
     static HeldRecords draw(
             TopicPartition partition,
+            SharePartitionModel.Delivery delivery,
             long firstOffset,
             long lastOffset,
             long nowUs,
@@ -34,7 +41,7 @@ record HeldRecords(TopicPartition partition, long firstOffset, long lastOffset, 
         }
         boolean isSlow = !isEnding && random.nextInt(12) == 0;
         long delayMs = isEnding ? 1 : random.nextLong(1, isSlow ? 4_000 : 500);
-        return new HeldRecords(partition, firstOffset, lastOffset, types, nowUs + delayMs * World.MS);
+        return new HeldRecords(partition, delivery, firstOffset, lastOffset, types, nowUs + delayMs * World.MS);
     }
 
     boolean isFinished(long nowUs) {
@@ -44,9 +51,7 @@ record HeldRecords(TopicPartition partition, long firstOffset, long lastOffset, 
     void onAcknowledgeAsked(ShareMember member) {
         for (long offset = firstOffset; offset <= lastOffset; offset++) {
             byte type = types.get((int) (offset - firstOffset));
-            if (type != RELEASE) {
-                member.shareOracle().onAcknowledgeAsked(member.keyOf(partition), offset, type == ACCEPT);
-            }
+            member.shareOracle().onAcknowledgeAsked(member.keyOf(partition), member.memberId, offset, type);
         }
     }
 

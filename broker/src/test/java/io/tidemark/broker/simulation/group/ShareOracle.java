@@ -24,20 +24,20 @@ final class ShareOracle implements CommittedRecords.Listener {
     private final World world;
     private final ClusterOracle oracle;
     private final Consumer<String> failure;
-    private final int deliveryLimit;
+    private final GroupOptions options;
     private final Map<ShareKey, SharePartitionModel> partitions = new TreeMap<>();
     private long acceptedCount;
 
     /** @param failure reports a violation, unless committed records were lost */
-    ShareOracle(World world, ClusterOracle oracle, Consumer<String> failure, int deliveryLimit) {
+    ShareOracle(World world, ClusterOracle oracle, Consumer<String> failure, GroupOptions options) {
         this.world = world;
         this.oracle = oracle;
         this.failure = failure;
-        this.deliveryLimit = deliveryLimit;
+        this.options = options;
     }
 
     private SharePartitionModel model(ShareKey key) {
-        return partitions.computeIfAbsent(key, each -> new SharePartitionModel(each, deliveryLimit));
+        return partitions.computeIfAbsent(key, each -> new SharePartitionModel(each, options, world));
     }
 
     // --- the log of the share coordinators
@@ -79,13 +79,18 @@ final class ShareOracle implements CommittedRecords.Listener {
         guarded(() -> model(key).onDelivered(delivery, firstOffset, lastOffset));
     }
 
-    void onAcknowledgeAsked(ShareKey key, long offset, boolean isAccepted) {
-        model(key).onAcknowledgeAsked(offset, isAccepted);
+    /** @param atUs a time at which the session of the records' holder was still open */
+    void onStillHeld(ShareKey key, HeldRecords records, long atUs) {
+        guarded(() -> model(key).onStillHeld(records, atUs));
+    }
+
+    void onAcknowledgeAsked(ShareKey key, String memberId, long offset, byte type) {
+        model(key).onAcknowledgeAsked(memberId, offset, type);
     }
 
     void onAccepted(ShareKey key, long offset) {
         acceptedCount++;
-        guarded(() -> model(key).onAccepted(offset, world.nowUs()));
+        guarded(() -> model(key).onAccepted(offset));
     }
 
     private void guarded(Runnable check) {

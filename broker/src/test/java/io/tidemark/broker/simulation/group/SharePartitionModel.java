@@ -2,9 +2,11 @@ package io.tidemark.broker.simulation.group;
 
 import io.tidemark.broker.share.state.ShareKey;
 import io.tidemark.broker.simulation.world.InvariantViolation;
+import io.tidemark.broker.simulation.world.World;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -21,15 +23,22 @@ final class SharePartitionModel {
     private static final byte ARCHIVED = 4;
 
     private final ShareKey key;
+    private final World world;
     private final int deliveryLimit;
+    private final long shortestLockUs;
     private final TreeMap<Long, Cell> cells = new TreeMap<>();
     private final Set<Long> acceptAsked = new HashSet<>();
     private final Set<Long> rejectAsked = new HashSet<>();
     private final Map<Long, Long> acceptedAtUs = new HashMap<>();
     private final Set<String> deliveries = new HashSet<>();
 
-    /** Records that a member may have received for the last time. */
-    private final Set<Long> deliveredToLimit = new HashSet<>();
+    /** The members that have sent any acknowledgement of an offset, as {@code offset/member}. */
+    private final Set<String> acknowledgers = new HashSet<>();
+
+    /** For the records that a member has received for the last time: the earliest time at which that lock can end. */
+    private final Map<Long, Long> lastLockEndUs = new HashMap<>();
+
+    private final Map<Long, Archival> archivals = new HashMap<>();
 
     private int stateEpoch = -1;
     private int leaderEpoch = -1;
@@ -46,15 +55,21 @@ final class SharePartitionModel {
         }
     }
 
+    /** When a record was logged as archived, and by the leader of which epoch. */
+    private record Archival(long atUs, int leaderEpoch) {}
+
     /** A batch of offsets with the same logged state; {@code lastOffset} is inclusive. */
     record Batch(long firstOffset, long lastOffset, byte state, short count) {}
 
     /** Deliveries from one leader epoch on one broker have counts that rise; null if the epoch is not certain. */
     record Delivery(String memberId, @Nullable Integer leaderEpoch, long askedUs, short count) {}
 
-    SharePartitionModel(ShareKey key, int deliveryLimit) {
+    SharePartitionModel(ShareKey key, GroupOptions options, World world) {
         this.key = key;
-        this.deliveryLimit = deliveryLimit;
+        this.world = world;
+        this.deliveryLimit = options.deliveryLimit;
+        // The clock of a broker may run 2 % fast, and counts whole milliseconds.
+        this.shortestLockUs = options.lockMs * World.MS * 97 / 100;
     }
 
     // --- what is logged
@@ -95,14 +110,18 @@ final class SharePartitionModel {
         require(newStart >= startOffset, "INV-68", "the start offset goes back to " + newStart);
         for (long offset = Math.max(startOffset, 0); startOffset >= 0 && offset < newStart; offset++) {
             Cell cell = cells.get(offset);
-            // The end of its last lock archives a record, also if the write of that state fails.
+            // As in Kafka, the end of its last lock archives a record, also if the write of that state fails.
             require(
-                    (cell != null && cell.isFinal()) || deliveredToLimit.contains(offset),
+                    (cell != null && cell.isFinal()) || mayLastLockBeOver(offset),
                     "INV-77",
                     "the start offset passes offset " + offset + ", which is " + cell);
         }
         startOffset = newStart;
         cells.headMap(newStart).clear();
+    }
+
+    private boolean mayLastLockBeOver(long offset) {
+        return world.nowUs() >= lastLockEndUs.getOrDefault(offset, Long.MAX_VALUE);
     }
 
     /** Sets the state of a batch. A write that was overtaken may arrive later, and then changes nothing. */
@@ -120,6 +139,9 @@ final class SharePartitionModel {
                     : now.state != ARCHIVED || rejectAsked.contains(offset) || now.count >= deliveryLimit;
             require(mayBe, "INV-77", "offset " + offset + " is " + now + ", which no member has asked for");
             cells.put(offset, now);
+            if (now.state == ARCHIVED) {
+                archivals.put(offset, new Archival(world.nowUs(), leaderEpoch));
+            }
         }
     }
 
@@ -129,7 +151,7 @@ final class SharePartitionModel {
         require(delivery.count <= deliveryLimit, "INV-80", firstOffset + " is delivered too often: " + delivery);
         for (long offset = firstOffset; offset <= lastOffset; offset++) {
             if (delivery.count == deliveryLimit) {
-                deliveredToLimit.add(offset);
+                lastLockEndUs.merge(offset, delivery.askedUs + shortestLockUs, Math::min);
             }
             Long acceptedUs = acceptedAtUs.get(offset);
             require(
@@ -145,21 +167,45 @@ final class SharePartitionModel {
         }
     }
 
-    void onAcknowledgeAsked(long offset, boolean isAccepted) {
-        (isAccepted ? acceptAsked : rejectAsked).add(offset);
+    /**
+     * Checks that a leader has not archived records while their lock ran. The log alone does not show this, because the
+     * end of a session also ends its locks.
+     */
+    void onStillHeld(HeldRecords records, long atUs) {
+        Delivery delivery = records.delivery();
+        for (long offset = records.firstOffset(); offset <= records.lastOffset(); offset++) {
+            Archival archival = archivals.get(offset);
+            // A late acknowledgement of an earlier delivery to the same member counts for this one.
+            if (archival != null && !acknowledgers.contains(offset + "/" + delivery.memberId)) {
+                require(
+                        !Objects.equals(delivery.leaderEpoch, archival.leaderEpoch)
+                                || archival.atUs >= Math.min(atUs, delivery.askedUs + shortestLockUs),
+                        "INV-77",
+                        "offset " + offset + " was archived while its lock ran: " + delivery);
+            }
+        }
+    }
+
+    void onAcknowledgeAsked(String memberId, long offset, byte type) {
+        acknowledgers.add(offset + "/" + memberId);
+        if (type == HeldRecords.ACCEPT) {
+            acceptAsked.add(offset);
+        } else if (type == HeldRecords.REJECT) {
+            rejectAsked.add(offset);
+        }
     }
 
     /**
      * Checks that an acknowledgement was stored before it was answered. It also succeeds, without an effect, if the
      * record is archived by then: another member has rejected it, or the lock of its last delivery has ended.
      */
-    void onAccepted(long offset, long nowUs) {
+    void onAccepted(long offset) {
         Cell cell = cells.get(offset);
         if (offset < startOffset || (cell != null && cell.state == ACKNOWLEDGED)) {
-            acceptedAtUs.putIfAbsent(offset, nowUs);
+            acceptedAtUs.putIfAbsent(offset, world.nowUs());
         } else {
             require(
-                    deliveredToLimit.contains(offset) || rejectAsked.contains(offset),
+                    mayLastLockBeOver(offset) || rejectAsked.contains(offset),
                     "INV-78",
                     "the acknowledgement of offset " + offset + " was answered before it was stored; it is " + cell);
         }

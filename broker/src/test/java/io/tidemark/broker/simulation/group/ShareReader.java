@@ -25,6 +25,7 @@ final class ShareReader {
     private final Set<TopicPartition> inSession = new TreeSet<>();
     private final List<HeldRecords> held = new ArrayList<>();
     private int sessionEpoch = OPEN;
+    private long lastSentUs;
 
     ShareReader(ShareMember member, int broker, SplittableRandom random) {
         this.member = member;
@@ -39,6 +40,7 @@ final class ShareReader {
             member.laterInThisLife(200, this::read);
             return;
         }
+        lastSentUs = member.nowUs();
         Map<TopicPartition, HeldRecords> done = sessionEpoch == OPEN ? Map.of() : takeFinished();
         if (!done.isEmpty() && random.nextBoolean()) {
             acknowledge(done);
@@ -160,7 +162,13 @@ final class ShareReader {
             TopicPartition partition, ShareFetchResponse.AcquiredRecords range, SharePartitionModel.Delivery delivery) {
         member.shareOracle().onDelivered(member.keyOf(partition), delivery, range.firstOffset(), range.lastOffset());
         held.add(HeldRecords.draw(
-                partition, range.firstOffset(), range.lastOffset(), member.nowUs(), random, member.isEnding()));
+                partition,
+                delivery,
+                range.firstOffset(),
+                range.lastOffset(),
+                member.nowUs(),
+                random,
+                member.isEnding()));
     }
 
     // --- ShareAcknowledge
@@ -216,6 +224,9 @@ final class ShareReader {
         switch (error) {
             case NONE -> {
                 sessionEpoch++;
+                for (HeldRecords records : held) {
+                    member.shareOracle().onStillHeld(member.keyOf(records.partition()), records, lastSentUs);
+                }
                 return false;
             }
             case SHARE_SESSION_NOT_FOUND, INVALID_SHARE_SESSION_EPOCH -> {}

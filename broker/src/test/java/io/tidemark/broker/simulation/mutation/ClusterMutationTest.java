@@ -12,7 +12,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,8 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks that the simulation detects mutants: brokers from which one rule was removed. Each mutant is slow, because it
- * runs in a new class loader without compiled code. So by default only those run that the first seed detects, and of
- * those of transactions only one per invariant, and of those of groups one per part of the broker.
+ * runs in a new class loader without compiled code. So by default only those run that a scenario or the first seed
+ * detects; of the latter only one per invariant for transactions, and one per part of the broker for groups.
  * {@code -Dtidemark.simulation.mutations=all} runs all.
  */
 @Tag("slow")
@@ -37,20 +36,18 @@ class ClusterMutationTest {
     private Path folder;
 
     @Test
-    void theTableHasASeedForEveryMutation() throws IOException {
-        Map<String, Long> seeds = MutationTable.ofThisModule().seeds();
+    void theTableHasARunForEveryMutation() throws IOException {
+        Map<String, String> runs = MutationTable.ofThisModule().runs();
 
         assertThat(Mutations.every()).hasSizeGreaterThanOrEqualTo(100);
-        assertThat(seeds.keySet())
+        assertThat(runs.keySet())
                 .containsExactlyInAnyOrderElementsOf(
                         Mutations.every().stream().map(Mutation::name).toList());
     }
 
     @Test
     void everyMutationStillHasItsPlaceInTheSource() throws IOException {
-        List<Mutation> all = new ArrayList<>(Mutations.every());
-        all.addAll(Mutations.OPEN);
-        for (Mutation mutation : all) {
+        for (Mutation mutation : Mutations.every()) {
             String source = Files.readString(Path.of("src/main/java/io/tidemark/broker", mutation.source() + ".java"))
                     .replace("\r\n", "\n");
             for (Mutation.Edit edit : mutation.edits()) {
@@ -64,11 +61,12 @@ class ClusterMutationTest {
     /** If a change has the effect of a mutation, one of these seeds detects it. */
     @Test
     void brokerWithoutMutationPassesWithEverySeedOfTheTable() throws IOException {
-        Collection<Long> seeds = MutationTable.ofThisModule().seeds().values();
+        Collection<String> runs = MutationTable.ofThisModule().runs().values();
 
-        List<String> failures = seeds.parallelStream()
+        List<String> failures = runs.parallelStream()
+                .filter(MutationTable::isSeed)
                 .distinct()
-                .map(seed -> new ClusterSimulation(seed).run())
+                .map(seed -> new ClusterSimulation(Long.parseLong(seed)).run())
                 .filter(outcome -> !outcome.isSound())
                 .map(ClusterSimulation.Outcome::report)
                 .toList();
@@ -83,34 +81,33 @@ class ClusterMutationTest {
                 .filter(one -> one.name().equals(name))
                 .findFirst()
                 .orElseThrow();
-        long known = MutationTable.ofThisModule().seeds().getOrDefault(name, 1L);
+        String known = MutationTable.ofThisModule().runs().getOrDefault(name, "1");
         try (MutantLoader mutant = MutantLoader.of(mutation, folder)) {
             int most = Mutations.ALL.contains(mutation) ? MOST_SEEDS : MOST_SEEDS_OF_SOME_RUNS;
-            boolean isNoticed = !mutant.failure(known).isEmpty()
-                    || IntStream.rangeClosed(1, most)
-                            .filter(seed -> Mutations.mayShow(mutation, seed))
-                            .anyMatch(seed -> !mutant.failure(seed).isEmpty());
+            boolean isNoticed = Mutations.runsFor(mutation, known, most).stream()
+                    .anyMatch(run -> !mutant.failure(run).isEmpty());
 
             assertThat(isNoticed)
-                    .as("mutant is detected by seed %d or one of the first %d seeds", known, most)
+                    .as("mutant is detected by run %s, a scenario or one of the first %d seeds", known, most)
                     .isTrue();
         }
     }
 
-    /** Returns the names of the mutations to test: those that the first seed detects, or all if the property is set. */
+    /** Returns the names of the mutations to test. */
     static List<String> chosen() throws IOException {
         if ("all".equals(System.getProperty("tidemark.simulation.mutations"))) {
             return Mutations.every().stream().map(Mutation::name).toList();
         }
-        Map<String, Long> seeds = MutationTable.ofThisModule().seeds();
+        Map<String, String> runs = MutationTable.ofThisModule().runs();
         List<String> chosen = new ArrayList<>();
         Set<String> parts = new HashSet<>();
         for (Mutation mutation : Mutations.every()) {
-            boolean isShown = seeds.getOrDefault(mutation.name(), 0L) == Mutations.firstSeed(mutation);
+            String run = runs.getOrDefault(mutation.name(), "0");
+            boolean isShown = run.equals(Long.toString(Mutations.firstSeed(mutation)));
             String part = GroupMutations.ALL.contains(mutation)
                     ? mutation.source().substring(0, mutation.source().indexOf('/'))
                     : mutation.rule();
-            if (isShown && (Mutations.ALL.contains(mutation) || parts.add(part))) {
+            if (!MutationTable.isSeed(run) || (isShown && (Mutations.ALL.contains(mutation) || parts.add(part)))) {
                 chosen.add(mutation.name());
             }
         }

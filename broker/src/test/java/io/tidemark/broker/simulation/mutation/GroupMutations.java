@@ -118,6 +118,22 @@ final class GroupMutations {
                     "            if (!range.delivery().state().isFinal()) {\n                break;",
                     "            if (range.delivery().isAvailable()) {\n                break;"),
             new Mutation(
+                    "the start offset passes a record whose last lock still runs",
+                    "INV-77",
+                    "share/partition/SharePartition",
+                    "return new AcknowledgeResult(ErrorCode.NONE, change.build());",
+                    "for (Range first : deliveries.within(startOffset, startOffset)) {\n"
+                            + "if (!change.batches.isEmpty() && first.delivery().isAcquiredBy(memberId)\n"
+                            + "&& first.delivery().count() >= settings.deliveryCountLimit()) {\n"
+                            + "onLogStart(startOffset + 1); } }\n"
+                            + "return new AcknowledgeResult(ErrorCode.NONE, change.build());"),
+            new Mutation(
+                    "the last lock of a record ends early",
+                    "INV-77",
+                    "share/partition/SharePartition",
+                    "delivery.lockEndMs() <= nowMs,",
+                    "(delivery.lockEndMs() <= nowMs || delivery.count() >= settings.deliveryCountLimit()),"),
+            new Mutation(
                     "the delivery count is not stored",
                     "INV-77",
                     "share/partition/SharePartition",

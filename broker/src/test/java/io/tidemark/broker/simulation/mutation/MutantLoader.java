@@ -2,6 +2,7 @@ package io.tidemark.broker.simulation.mutation;
 
 import io.tidemark.broker.Broker;
 import io.tidemark.broker.simulation.ClusterSimulation;
+import io.tidemark.broker.simulation.Scenario;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -108,11 +109,20 @@ final class MutantLoader extends URLClassLoader {
         }
     }
 
-    /** Runs a seed on the mutant. Returns the report if the run fails, else an empty text. */
-    String failure(long seed) {
+    /**
+     * Runs the mutant. Returns the report if the run fails, else an empty text.
+     *
+     * @param name a seed, or the name of a {@link Scenario}
+     */
+    String failure(String name) {
         try {
+            if (!MutationTable.isSeed(name)) {
+                Class<?> scenario = loadClass(Scenario.class.getName());
+                return (String) scenario.getMethod("failure")
+                        .invoke(scenario.getField(name).get(null));
+            }
             Class<?> simulation = loadClass(ClusterSimulation.class.getName());
-            Object run = simulation.getConstructor(long.class).newInstance(seed);
+            Object run = simulation.getConstructor(long.class).newInstance(Long.parseLong(name));
             Object outcome = simulation.getMethod("run").invoke(run);
             boolean isSound = (boolean) outcome.getClass().getMethod("isSound").invoke(outcome);
             return isSound

@@ -9,53 +9,47 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The file with the seeds that detect each mutation. Below the table, it lists the mutations that no seed detects.
+ * The file with the run that detects each mutation: a seed, or the name of a scenario.
  *
  * @param file a file in Markdown; it need not exist yet
  */
 record MutationTable(Path file) {
-    private static final String NOT_DETECTED = "Not detected at present:";
-
     /** Returns {@code mutations.md} in the test resources. */
     static MutationTable ofThisModule() {
         return new MutationTable(Path.of("src/test/resources/io/tidemark/broker/simulation/mutations.md"));
     }
 
-    /** Returns the seeds by the names of their mutations. Mutations without a seed are left out. */
-    Map<String, Long> seeds() throws IOException {
-        Map<String, Long> seeds = new TreeMap<>();
+    static boolean isSeed(String run) {
+        return run.matches("\\d+");
+    }
+
+    /** Returns the runs by the names of their mutations. Mutations without a run are left out. */
+    Map<String, String> runs() throws IOException {
+        Map<String, String> runs = new TreeMap<>();
         for (String line : lines()) {
             String[] cells = line.split("\\|");
-            if (cells.length > 4 && cells[3].trim().matches("\\d+")) {
-                seeds.put(cells[1].trim(), Long.parseLong(cells[3].trim()));
+            if (cells.length > 4 && cells[3].trim().matches("\\d+|[A-Z_]+")) {
+                runs.put(cells[1].trim(), cells[3].trim());
             }
         }
-        return seeds;
+        return runs;
     }
 
     private List<String> lines() throws IOException {
         return Files.exists(file) ? Files.readAllLines(file) : List.of();
     }
 
-    /** Replaces the rows of the table, and keeps the mutations that no seed detects with their notes. */
+    /** Replaces the rows of the table. */
     void write(List<String> rows) throws IOException {
         List<String> lines = new ArrayList<>(List.of(
                 "# Mutations",
                 "",
-                "Each mutation removes one rule from the broker (`Mutations`). With this seed, the simulation detects"
-                        + " it and reports",
-                "this violation. `ClusterMutationTest` checks the table; `MutationHunt` writes it, and tries at most"
-                        + " the first 500 seeds.",
+                "Each mutation removes one rule from the broker (`Mutations`). With this seed or `Scenario`, the simulation",
+                "detects it and reports this violation. `ClusterMutationTest` checks the table, and `MutationHunt` writes it.",
                 "",
-                "| mutation | invariant | seed | violation |",
+                "| mutation | invariant | seed or scenario | violation |",
                 "|---|---|---|---|"));
         lines.addAll(rows);
-        List<String> before = lines();
-        int notDetected = before.indexOf(NOT_DETECTED);
-        if (notDetected >= 0) {
-            lines.add("");
-            lines.addAll(before.subList(notDetected, before.size()));
-        }
         Files.createDirectories(file.toAbsolutePath().getParent());
         Files.write(file, lines);
     }

@@ -1,7 +1,12 @@
 package io.tidemark.broker.simulation.mutation;
 
+import io.tidemark.broker.simulation.Scenario;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The mutations that the simulation has to detect, each of which removes one rule from the broker. If a snippet no
@@ -21,6 +26,16 @@ final class Mutations {
     /** Returns whether the run of a seed can detect a mutation. */
     static boolean mayShow(Mutation mutation, long seed) {
         return TransactionMutations.mayShow(mutation, seed) && GroupMutations.mayShow(mutation, seed);
+    }
+
+    /** Returns the runs to try for a mutation: the known one, all scenarios, and then the seeds from 1 to the last. */
+    static List<String> runsFor(Mutation mutation, String known, int lastSeed) {
+        Set<String> runs = new LinkedHashSet<>(List.of(known));
+        Stream.of(Scenario.values()).forEach(scenario -> runs.add(scenario.name()));
+        IntStream.rangeClosed(1, lastSeed)
+                .filter(seed -> mayShow(mutation, seed))
+                .forEach(seed -> runs.add(Integer.toString(seed)));
+        return List.copyOf(runs);
     }
 
     /** Returns the first seed that can detect a mutation. */
@@ -72,6 +87,12 @@ final class Mutations {
                     "partition/LeaderPartition",
                     "return isr.maximal().contains(follower.brokerId())\n",
                     "return false\n"),
+            new Mutation(
+                    "a replica that leaves the ISR does not hold back the high watermark until the change is applied",
+                    "INV-4",
+                    "partition/LeaderPartition",
+                    "leaving.addAll(isr.maximal());",
+                    ""),
             new Mutation(
                     "acks=all is answered before the high watermark has passed the batch",
                     "INV-5",
@@ -376,16 +397,4 @@ final class Mutations {
                     "quorum/QuorumReplica",
                     "directory.forceFormat(ELECTION_LANE);",
                     "if (directory == null) { return; }"));
-
-    /**
-     * Mutations that no tried seed detects. Unit tests detect them instead. This one only shows if
-     * {@code min.insync.replicas} is raised while a response of the controller is in transit, and an election follows
-     * at once. {@code LeaderPartitionTest} covers that in its two tests of a replica that leaves the ISR.
-     */
-    static final List<Mutation> OPEN = List.of(new Mutation(
-            "a replica that leaves the ISR does not hold back the high watermark until the change is applied",
-            "INV-4",
-            "partition/LeaderPartition",
-            "leaving.addAll(isr.maximal());",
-            ""));
 }

@@ -122,6 +122,28 @@ final class TransactionMutations {
                     "                    place(marker);\n                    return false;",
                     "                    onWritten(marker);\n                    return true;"),
             new Mutation(
+                    "an abort does not wait for the leader of a new offsets topic",
+                    "INV-44",
+                    "transaction/markers/MarkerSender",
+                    "switch (error) {",
+                    "boolean isNew = marker.partition().topic().startsWith(\"__\")\n"
+                            + "&& image.get().topics().partition(marker.partition()).partitionEpoch() == 0;\n"
+                            + "boolean isSkipped = isNew && error == ErrorCode.NOT_LEADER_OR_FOLLOWER\n"
+                            + "&& !marker.transaction().markers().isCommit();\n"
+                            + "switch (isSkipped ? ErrorCode.NONE : error) {"),
+            new Mutation(
+                    "an abort marker is not written for a producer that has only markers in its epoch",
+                    "INV-44",
+                    "api/transaction/MarkerWrite",
+                    "ByteBuf batch = marker.toBatch(nowMs);",
+                    "for (var known : partition.log().producers().active()) {\n"
+                            + "if (!marker.commit() && known.producerId() == marker.producerId()\n"
+                            + "&& known.producerEpoch() == marker.producerEpoch() && known.lastSequence() < 0\n"
+                            + "&& known.coordinatorEpoch() == marker.coordinatorEpoch()\n"
+                            + "&& partition.highWatermark() == partition.logEndOffset()) {\n"
+                            + "done.accept(ErrorCode.NONE); return; } }\n"
+                            + "ByteBuf batch = marker.toBatch(nowMs);"),
+            new Mutation(
                     "markers without a response are not sent again",
                     "INV-44",
                     "transaction/markers/MarkerSender",

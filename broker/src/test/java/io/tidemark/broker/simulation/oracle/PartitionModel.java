@@ -101,6 +101,10 @@ public final class PartitionModel {
         this.topicId = topicId;
     }
 
+    public int committedCount() {
+        return committed.size();
+    }
+
     /** Appends a value to the committed records. */
     void commit(String value, int leaderEpoch) {
         committed.add(value);

@@ -12,10 +12,8 @@ import io.tidemark.broker.types.TopicPartition;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +26,7 @@ final class PartitionTransactions {
     private final Listener listener;
     private final Map<Long, Producer> producers = new HashMap<>();
     private final List<Span> spans = new ArrayList<>();
-    private final Set<String> markers = new HashSet<>();
+    private final Map<String, Long> markers = new HashMap<>();
     private final TreeMap<Long, String> committed = new TreeMap<>();
     private long end;
     private MarkerReplayer.@Nullable Marker lastMarker;
@@ -158,7 +156,7 @@ final class PartitionTransactions {
         lastMarker = new MarkerReplayer.Marker(
                 name, batch.producerId(), batch.producerEpoch(), marker.commit(), marker.coordinatorEpoch());
         producer.open = null;
-        markers.add(key(batch.producerId(), batch.producerEpoch(), marker.commit()));
+        markers.put(key(batch.producerId(), batch.producerEpoch(), marker.commit()), batch.baseOffset());
         if (open != null) {
             open.marker = batch.baseOffset();
             if (marker.commit()) {
@@ -172,8 +170,9 @@ final class PartitionTransactions {
         return producerId + "/" + producerEpoch + "/" + isCommit;
     }
 
-    boolean hasMarker(long producerId, short producerEpoch, boolean isCommit) {
-        return markers.contains(key(producerId, producerEpoch, isCommit));
+    /** Returns the offset of the last such marker; -1 if there is none. */
+    long lastMarkerOffset(long producerId, short producerEpoch, boolean isCommit) {
+        return markers.getOrDefault(key(producerId, producerEpoch, isCommit), -1L);
     }
 
     MarkerReplayer.@Nullable Marker lastMarker() {

@@ -1,6 +1,7 @@
 package io.tidemark.broker.simulation.transaction;
 
 import io.tidemark.broker.coordinator.CoordinatorPartition;
+import io.tidemark.broker.metadata.MetadataImage;
 import io.tidemark.broker.metadata.PartitionRegistration;
 import io.tidemark.broker.metadata.TopicImage;
 import io.tidemark.broker.record.EndTransactionMarker;
@@ -66,6 +67,8 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
     private final Map<String, List<Given>> given = new HashMap<>();
     private final Set<String> askedEnds = new HashSet<>();
     private final Map<String, Long> acknowledgedOffsets = new HashMap<>();
+    private final DueMarkers dueMarkers = new DueMarkers(logs);
+    private MetadataImage imageOfCoordinator = MetadataImage.EMPTY;
     private boolean isVoid;
     private long beganCount;
     private long committedCount;
@@ -132,6 +135,10 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
             attempt.fate = SimulatedTransaction.Fate.COMMIT_ASKED;
         }
         askedEnds.add(end(attempt.id.name(), attempt.producerId, attempt.producerEpoch, isCommit));
+    }
+
+    void onAbortAsked(String id, Owner owner) {
+        askedEnds.add(end(id, owner.producerId(), owner.producerEpoch(), false));
     }
 
     private static String end(String id, long producerId, short producerEpoch, boolean isCommit) {
@@ -294,6 +301,7 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
         }
         for (HostedPartition replica : hosted.partitions()) {
             if (replica.isLeader() && replica.topicPartition().topic().equals(TransactionOptions.STATE_TOPIC)) {
+                imageOfCoordinator = hosted.image();
                 guarded(() -> states.read(replica));
             }
         }
@@ -393,26 +401,17 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
         }
 
         @Override
+        public void onPrepared(TransactionStateModel.Step prepared) {
+            dueMarkers.onPrepared(prepared, imageOfCoordinator);
+        }
+
+        @Override
         public void onComplete(TransactionStateModel.Step prepared, boolean isCommit) {
             if (!isVersionTwo) {
                 // The next transaction has the same epoch.
                 askedEnds.remove(end(prepared.id(), prepared.producerId(), prepared.producerEpoch(), isCommit));
             }
-            for (TopicPartition partition : prepared.partitions()) {
-                PartitionTransactions log = logs.get(partition);
-                if (log == null && !isCommit && partition.topic().equals("__consumer_offsets")) {
-                    // AddOffsetsToTxn may come before this topic is created. It then gets no offsets and needs no
-                    // marker.
-                    continue;
-                }
-                PartitionTransactions.Span open = log == null ? null : log.open(prepared.producerId());
-                if (open != null
-                        || log == null
-                        || !log.hasMarker(prepared.producerId(), prepared.producerEpoch(), isCommit)) {
-                    throw new InvariantViolation("[INV-44] " + prepared + ", is logged as complete, but " + partition
-                            + " has no marker for it" + (open == null ? "" : ": it has " + open));
-                }
-            }
+            dueMarkers.onComplete(prepared, isCommit);
         }
     }
 

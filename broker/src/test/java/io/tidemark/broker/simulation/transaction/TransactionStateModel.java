@@ -49,6 +49,9 @@ final class TransactionStateModel {
         /** Returns whether a client has asked for this end of the transaction. */
         boolean isEndAsked(String transactionalId, long producerId, short producerEpoch, boolean isCommit);
 
+        /** Called when the decision to end a transaction is committed. */
+        void onPrepared(Step prepared);
+
         /** Called when a transaction is logged as complete, which means that all its markers are written. */
         void onComplete(Step prepared, boolean isCommit);
     }
@@ -141,6 +144,7 @@ final class TransactionStateModel {
                 boolean isAsked = listener.isEndAsked(now.id(), before.producerId(), before.producerEpoch(), isCommit);
                 require(isAsked || !isCommit, "INV-43", before, now);
                 prepared.add(key("" + isCommit, now.producerId(), now.producerEpoch()));
+                listener.onPrepared(now);
             }
             default -> listener.onComplete(before, now.state() == COMPLETE_COMMIT);
         }

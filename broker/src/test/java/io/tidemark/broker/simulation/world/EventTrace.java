@@ -2,8 +2,10 @@ package io.tidemark.broker.simulation.world;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /** The trace of a run: a hash of all events, and the last lines as text. Only equal runs have the same hash. */
 public final class EventTrace {
@@ -11,6 +13,7 @@ public final class EventTrace {
 
     private final ArrayDeque<Line> last = new ArrayDeque<>();
     private final boolean isPrinting = Boolean.getBoolean("tidemark.simulation.trace");
+    private final Set<Shortcut> shortcuts = EnumSet.noneOf(Shortcut.class);
     private long hash = 1_125_899_906_842_597L;
 
     private record Line(long timeUs, int place, String what, long one, long other) {
@@ -44,6 +47,14 @@ public final class EventTrace {
         if (last.size() > LINES) {
             last.remove();
         }
+    }
+
+    public void onShortcut(Shortcut seen) {
+        shortcuts.add(seen);
+    }
+
+    public Set<Shortcut> shortcuts() {
+        return EnumSet.copyOf(shortcuts);
     }
 
     void mix(long value) {

@@ -1,5 +1,6 @@
 package io.tidemark.broker.simulation.world;
 
+import io.tidemark.broker.protocol.ApiKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,6 +22,7 @@ public final class NetworkFabric {
     private final Set<Long> blocked = new HashSet<>();
     private final Map<Long, Long> baseLatencyUs = new HashMap<>();
     private final Map<Long, Long> slowUs = new HashMap<>();
+    private final Map<Long, ApiKey> withheld = new HashMap<>();
     private List<Pipe> stuck = new ArrayList<>();
     private double breakRate;
     private double delayRate;
@@ -98,7 +100,17 @@ public final class NetworkFabric {
         }
     }
 
+    /** Loses the responses of one API that one machine sends to another, so that their requests time out. */
+    public void withhold(int from, int to, ApiKey api) {
+        withheld.put(pair(from, to), api);
+    }
+
+    boolean isWithheld(int from, int to, ApiKey api) {
+        return withheld.get(pair(from, to)) == api;
+    }
+
     public void heal() {
+        withheld.clear();
         blocked.clear();
         slowUs.clear();
         breakRate = 0;

@@ -2,6 +2,7 @@ package io.tidemark.broker.simulation.world;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.OutboundFrame;
 import io.tidemark.broker.transport.Network.FrameHandler;
 import io.tidemark.broker.transport.Network.Link;
@@ -11,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,7 @@ final class SimulatedLink implements Link {
 
     private NetworkFabric.@Nullable Pipe out;
     private @Nullable SimulatedLink peer;
+    private @Nullable Consumer<ByteBuf> lookout;
     private int peerMachine;
     private boolean isOpen;
     private boolean isClosed;
@@ -132,6 +135,14 @@ final class SimulatedLink implements Link {
             frame.release();
         }
         Arrival arrival = new Arrival(bytes, note(bytes));
+        if (arrival.answers() != null
+                && network.fabric()
+                        .isWithheld(
+                                network.machine().id(),
+                                peerMachine,
+                                arrival.answers().api())) {
+            return;
+        }
         if (network.fabric().breaksNow()) {
             if (world.random().nextBoolean()) {
                 pipe.send("frame", () -> target.arrived(arrival));
@@ -171,13 +182,14 @@ final class SimulatedLink implements Link {
             return;
         }
         inbox.add(arrival);
-        if (isReadable) {
+        if (isReadable || lookout != null) {
             network.loop().execute(this::deliver);
         }
     }
 
     private void deliver() {
-        while (isReadable && !isClosed) {
+        // A lookout may answer the current request, which makes the link readable.
+        for (lookAhead(); isReadable && !isClosed; lookAhead()) {
             Arrival arrival = inbox.poll();
             if (arrival == null) {
                 return;
@@ -190,9 +202,31 @@ final class SimulatedLink implements Link {
     }
 
     @Override
+    public void onNextFrame(Consumer<ByteBuf> arrived) {
+        lookout = arrived;
+        if (!inbox.isEmpty()) {
+            network.loop().execute(this::deliver);
+        }
+    }
+
+    private void lookAhead() {
+        Consumer<ByteBuf> told = lookout;
+        if (told == null || isReadable || isClosed || inbox.isEmpty()) {
+            return;
+        }
+        lookout = null;
+        ApiKey waiting = asked.element().api();
+        told.accept(inbox.element().frame());
+        if (isReadable) {
+            world.trace().onShortcut(waiting == ApiKey.FETCH ? Shortcut.FETCH_ANSWERED : Shortcut.SHARE_FETCH_ANSWERED);
+        }
+    }
+
+    @Override
     public void readable(boolean wanted) {
         if (isReadable != wanted) {
             isReadable = wanted;
+            lookout = null;
             if (wanted) {
                 network.loop().execute(this::deliver);
             }

@@ -5,8 +5,10 @@ import io.tidemark.broker.BrokerConfig;
 import io.tidemark.broker.NodeInsight;
 import io.tidemark.broker.quorum.MetadataSource;
 import io.tidemark.broker.quorum.QuorumInsight;
+import io.tidemark.broker.raft.ElectionState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -28,12 +30,14 @@ public final class SimulatedNode {
 
     private int incarnation;
 
-    /** Is notified when a node fails or its machine loses power. */
+    /** Is notified when a node fails or is killed, or its machine loses power. */
     public interface Listener {
         /** Called when the node has stopped because of an error of its own. */
         void onFault(SimulatedNode node, Throwable cause);
 
         void onPowerLoss(SimulatedNode node);
+
+        default void onKill(SimulatedNode node) {}
     }
 
     SimulatedNode(World world, NetworkFabric fabric, SimulatedMachine machine, BrokerConfig config, Listener listener) {
@@ -206,6 +210,7 @@ public final class SimulatedNode {
             broker = null;
             killed.kill();
             end();
+            listener.onKill(this);
         }
     }
 
@@ -214,12 +219,32 @@ public final class SimulatedNode {
         Broker killed = broker;
         if (killed != null) {
             note("POWER LOSS");
+            String votedAs = hasVoted() ? identity() : null;
             stopped();
             broker = null;
             machine.power(false);
             killed.kill();
             machine.disk().powerLoss(seed);
+            if (votedAs != null && !votedAs.equals(identity())) {
+                throw new InvariantViolation(
+                        "[INV-67] Controller " + id() + " has lost the directory id with which it has voted");
+            }
             listener.onPowerLoss(this);
+        }
+    }
+
+    private boolean hasVoted() {
+        QuorumInsight voter = quorum();
+        return voter != null && !voter.isElectionPending() && voter.election().votedId() != ElectionState.NO_NODE;
+    }
+
+    /** Returns the text of {@code meta.properties}; empty if the file is missing. */
+    private String identity() {
+        Path file = config.logDirs().get(0).resolve("meta.properties");
+        try {
+            return machine.disk().exists(file) ? new String(machine.disk().readAll(file), StandardCharsets.UTF_8) : "";
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
