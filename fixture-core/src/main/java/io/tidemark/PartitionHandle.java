@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Gives access to the state and the records of a partition. Each call requests the current state from the brokers. Use
@@ -134,6 +135,13 @@ public final class PartitionHandle {
      */
     public List<ReplicaRecord> recordsOn(int brokerId) {
         return cluster.services().decode(topic(), inspection.recordsOn(brokerId));
+    }
+
+    /** Passes on the records of {@link #recordsOn} one by one, so the log may be larger than the heap. */
+    public void forEachRecordOn(int brokerId, Consumer<ReplicaRecord> action) {
+        inspection.forEachRecordOn(
+                brokerId,
+                record -> cluster.services().decode(topic, List.of(record)).forEach(action));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.tidemark.files;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.tidemark.broker.record.CorruptBatchException;
 import io.tidemark.broker.record.EndTransactionMarker;
@@ -10,6 +11,7 @@ import io.tidemark.errors.ClusterException;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TransactionOutcome;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -32,22 +34,13 @@ import java.util.stream.Stream;
 /** Reads the records of a replica from its segment files. The broker need not run. */
 public final class ReplicaFiles {
     private static final String SEGMENT_SUFFIX = ".log";
+    private static final int CHUNK_BYTES = 1 << 20;
     private static final Pattern FILE_OF_SEGMENT =
             Pattern.compile("(\\d{20})\\.(log|index|timeindex|txnindex|snapshot)");
 
     private ReplicaFiles() {}
 
-    /**
-     * Returns all records in the segments, in order, without transaction markers. A batch that is still being written
-     * is left out until it is complete.
-     *
-     * @param folder the partition's folder
-     */
-    public static List<ReplicaRecord> records(Path folder) {
-        return records(take -> forEachBatch(folder, take));
-    }
-
-    /** Returns the records like {@link #records(Path)}, from a source that passes all its batches to its argument. */
+    /** Returns all records, without transaction markers, of a source that passes all its batches to its argument. */
     public static List<ReplicaRecord> records(Consumer<Consumer<RecordBatch>> batches) {
         List<ReplicaRecord> records = new ArrayList<>();
         Map<Long, List<Integer>> undecided = new HashMap<>();
@@ -76,9 +69,14 @@ public final class ReplicaFiles {
     public static List<ReplicaRecord> readCommitted(List<ReplicaRecord> records, long lastStableOffset) {
         return records.stream()
                 .filter(record -> record.offset() < lastStableOffset)
-                .filter(record -> record.transactionOutcome() == TransactionOutcome.PLAIN
-                        || record.transactionOutcome() == TransactionOutcome.COMMITTED)
+                .filter(ReplicaFiles::isCommitted)
                 .toList();
+    }
+
+    /** Returns true unless the record belongs to an open or aborted transaction. */
+    public static boolean isCommitted(ReplicaRecord record) {
+        return record.transactionOutcome() == TransactionOutcome.PLAIN
+                || record.transactionOutcome() == TransactionOutcome.COMMITTED;
     }
 
     /** Passes every batch in the segments to {@code take}, in order, including transaction markers. */
@@ -105,16 +103,51 @@ public final class ReplicaFiles {
         }
     }
 
+    /** Reads a segment in chunks, since it may be larger than the heap. Each has its own array, so batches stay valid. */
     private static void forEachBatchOf(Path segment, Consumer<RecordBatch> take) {
+        long position = 0;
         try {
-            for (RecordBatch batch : RecordBatches.of(Unpooled.wrappedBuffer(Files.readAllBytes(segment)))) {
-                take.accept(batch);
+            long size = Files.size(segment);
+            ByteBuf chunk = Unpooled.EMPTY_BUFFER;
+            try (InputStream in = Files.newInputStream(segment)) {
+                do {
+                    position += takeBatches(chunk, take);
+                    long batchBytes = chunk.readableBytes() < RecordBatch.HEADER_BYTES
+                            ? 0
+                            : new RecordBatch(chunk, chunk.readerIndex()).sizeInBytes();
+                    if (batchBytes < 0 || batchBytes > size - position) {
+                        return;
+                    }
+                    byte[] bytes = new byte[(int) Math.min(size - position, Math.max(CHUNK_BYTES, batchBytes))];
+                    int rest = chunk.readableBytes();
+                    chunk.readBytes(bytes, 0, rest);
+                    chunk = Unpooled.wrappedBuffer(bytes, 0, rest + in.readNBytes(bytes, rest, bytes.length - rest));
+                    if (chunk.readableBytes() < bytes.length) {
+                        break;
+                    }
+                } while (position + chunk.readableBytes() < size);
             }
+            // Most segments are one chunk. They are closed by now: Windows cannot rename a folder with an open file.
+            takeBatches(chunk, take);
         } catch (NoSuchFileException e) {
             // Retention has deleted the segment meanwhile.
         } catch (IOException | CorruptBatchException e) {
-            throw new ClusterException("Cannot read the records of " + segment + ": " + e.getMessage(), e);
+            throw new ClusterException(
+                    "Cannot read the records of " + segment + (position == 0 ? "" : " from byte " + position) + ": "
+                            + e.getMessage(),
+                    e);
         }
+    }
+
+    /** Consumes the complete batches of a chunk, and returns their size. */
+    private static int takeBatches(ByteBuf chunk, Consumer<RecordBatch> take) {
+        int bytes = 0;
+        for (RecordBatch batch : RecordBatches.of(chunk)) {
+            take.accept(batch);
+            bytes += batch.sizeInBytes();
+        }
+        chunk.skipBytes(bytes);
+        return bytes;
     }
 
     /** Returns the records of one segment, without transaction markers. */

@@ -1,7 +1,9 @@
 package io.tidemark.inspection;
 
+import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.files.RecordScan;
 import io.tidemark.files.ReplicaFiles;
 import io.tidemark.node.ClusterNodes;
 import io.tidemark.node.Node;
@@ -14,6 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /**
  * Reads the state, the records and the producers of a partition. Records come from the files of the brokers.
@@ -64,10 +68,21 @@ public record PartitionInspection(ClusterNodes nodes, TopicPartition partition) 
 
     /** Returns all records in the log of one broker, committed or not, without transaction markers. */
     public List<ReplicaRecord> recordsOn(int brokerId) {
+        return ReplicaFiles.records(batchesOn(brokerId));
+    }
+
+    /** Passes on the records of {@link #recordsOn} without keeping them in memory. */
+    public void forEachRecordOn(int brokerId, Consumer<ReplicaRecord> take) {
+        RecordScan.forEach(batchesOn(brokerId), take);
+    }
+
+    private Consumer<Consumer<RecordBatch>> batchesOn(int brokerId) {
         Node broker = nodes.broker(brokerId);
-        return broker.hasTiers() && broker.state() == NodeState.RUNNING && !InternalTopics.contains(partition.topic())
-                ? new TierInspection(broker, partition).records()
-                : ReplicaFiles.records(broker.recordsOf(partition));
+        if (broker.hasTiers() && broker.state() == NodeState.RUNNING && !InternalTopics.contains(partition.topic())) {
+            return new TierInspection(broker, partition)::forEachBatch;
+        }
+        Path folder = broker.recordsOf(partition);
+        return take -> ReplicaFiles.forEachBatch(folder, take);
     }
 
     /** Returns the records below the high watermark. */
@@ -95,7 +110,10 @@ public record PartitionInspection(ClusterNodes nodes, TopicPartition partition) 
     public long lagFrom(long committedOffset) {
         PartitionState state = state();
         highWatermark(state);
-        return state.lag(recordsOn(state.leader().orElseThrow()), committedOffset);
+        AtomicLong lag = new AtomicLong();
+        forEachRecordOn(
+                state.leader().orElseThrow(), record -> lag.addAndGet(state.lag(List.of(record), committedOffset)));
+        return lag.get();
     }
 
     /** Returns the producers that the leader knows; empty if no leader answers. */

@@ -11,12 +11,11 @@ import io.tidemark.errors.ClusterException;
 import io.tidemark.files.ReplicaFiles;
 import io.tidemark.node.Node;
 import io.tidemark.node.Readiness;
-import io.tidemark.state.ReplicaRecord;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /** Inspects and moves the segments of a tiered partition on one running broker. Thread-safe. */
 public record TierInspection(Node broker, TopicPartition partition) {
@@ -29,26 +28,41 @@ public record TierInspection(Node broker, TopicPartition partition) {
                 .flatMap(reply -> reply);
     }
 
-    /** Returns the records of the replica in both tiers. */
-    List<ReplicaRecord> records() {
-        // The files come first: a segment that leaves the disk meanwhile is then read from remote storage.
-        NavigableMap<Long, RecordBatch> batches = new TreeMap<>();
-        ReplicaFiles.forEachBatch(broker.recordsOf(partition), batch -> batches.put(batch.baseOffset(), batch));
-        Readiness.awaitNothing(
+    /** Passes on the batches of the replica in both tiers, in order. */
+    void forEachBatch(Consumer<RecordBatch> take) {
+        if (move(0, 0).isEmpty()) {
+            ReplicaFiles.forEachBatch(broker.recordsOf(partition), take);
+            return;
+        }
+        AtomicLong endOffset = new AtomicLong();
+        Consumer<RecordBatch> once = batch -> {
+            if (batch.nextOffset() > endOffset.get()) {
+                endOffset.set(batch.nextOffset());
+                take.accept(batch);
+            }
+        };
+        Runnable fillGap = () -> Readiness.awaitNothing(
                 broker::requireNoHalt,
-                () -> addRemote(batches),
+                () -> readRemote(endOffset.get(), once),
                 "The records of " + partition + " on " + broker + " are not complete",
                 broker.timeout().toMillis());
-        return ReplicaFiles.records(batches.values()::forEach);
+        // A segment may leave the disk at any time, so each gap is filled from remote storage.
+        ReplicaFiles.forEachBatch(broker.recordsOf(partition), batch -> {
+            if (batch.baseOffset() > endOffset.get()) {
+                fillGap.run();
+            }
+            once.accept(batch);
+        });
+        fillGap.run();
     }
 
-    /** Adds the batches below the first local segment, and returns what is missing. */
-    private List<String> addRemote(NavigableMap<Long, RecordBatch> batches) {
+    /** Passes on the batches from an offset up to the first local segment, and returns what is missing. */
+    private List<String> readRemote(long fromOffset, Consumer<RecordBatch> take) {
         TierSnapshot tiers = move(0, 0).orElse(null);
         if (tiers == null) {
             return List.of();
         }
-        long next = tiers.logStartOffset();
+        long next = Math.max(fromOffset, tiers.logStartOffset());
         while (next < tiers.localBaseOffsets().get(0)) {
             Optional<ByteBuffer> read;
             try {
@@ -65,7 +79,7 @@ public record TierInspection(Node broker, TopicPartition partition) {
                 return List.of("offset " + next + ", which cannot be read from remote storage: " + tiers);
             }
             for (RecordBatch batch : RecordBatches.of(Unpooled.wrappedBuffer(read.get()))) {
-                batches.put(batch.baseOffset(), batch);
+                take.accept(batch);
                 next = batch.nextOffset();
             }
         }

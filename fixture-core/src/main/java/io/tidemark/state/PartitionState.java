@@ -101,10 +101,15 @@ public record PartitionState(
     public long lag(List<ReplicaRecord> log, long committedOffset) {
         long from = Math.max(committedOffset, logStartOffset().orElse(0));
         long end = highWatermark().orElse(0);
-        return log.stream()
-                .filter(record -> record.offset() >= from && record.offset() < end)
-                .filter(record -> record.transactionOutcome() != TransactionOutcome.ABORTED)
-                .count();
+        long lag = 0;
+        for (ReplicaRecord record : log) {
+            if (record.offset() >= from
+                    && record.offset() < end
+                    && record.transactionOutcome() != TransactionOutcome.ABORTED) {
+                lag++;
+            }
+        }
+        return lag;
     }
 
     /** Returns the replica on a broker, or null if that broker has none. */
