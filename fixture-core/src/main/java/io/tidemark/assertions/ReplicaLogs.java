@@ -62,8 +62,8 @@ record ReplicaLogs(PartitionState state, SortedMap<Integer, List<ReplicaRecord>>
                 + actual.size();
     }
 
-    private static List<ReplicaRecord> shown(List<ReplicaRecord> records, int from) {
-        return records.subList(from, Math.min(records.size(), from + MOST_SHOWN));
+    private static String shown(List<ReplicaRecord> records, int from) {
+        return Difference.shown(records.subList(from, Math.min(records.size(), from + MOST_SHOWN)));
     }
 
     @Override

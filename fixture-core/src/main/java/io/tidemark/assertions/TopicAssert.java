@@ -8,6 +8,7 @@ import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -89,7 +89,11 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
 
     /** Verifies the number of records. */
     public TopicAssert hasRecords(int count) {
-        return check("count of records", count, List::size);
+        return checkTopic(
+                "count of records",
+                Integer.toString(count),
+                TopicRecords.MOST_SHOWN,
+                records -> records.count() == count ? null : Long.toString(records.count()));
     }
 
     /**
@@ -121,10 +125,9 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
      * {@code hasValues("a")} fails.
      */
     public TopicAssert hasValues(String... values) {
-        return check(
-                "values",
-                Arrays.stream(values).sorted().toList(),
-                records -> records.stream().map(TopicAssert::valueOf).sorted().toList());
+        List<String> expected = Arrays.stream(values).sorted().toList();
+        return checkRecords(
+                "values", Difference.shown(expected), records -> Difference.inAnyOrder(expected, valuesOf(records)));
     }
 
     /**
@@ -133,10 +136,16 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
      * {@code hasValuesOfKey("order-3", "paid", "placed")} fails.
      */
     public TopicAssert hasValuesOfKey(String key, String... values) {
-        return check("values of key " + key, List.of(values), records -> records.stream()
-                .filter(record -> Objects.equals(record.keyText(), key))
-                .map(TopicAssert::valueOf)
-                .toList());
+        List<String> expected = List.of(values);
+        return checkRecords(
+                "values of key " + key,
+                Difference.shown(expected),
+                records -> Difference.inOrder(
+                        expected,
+                        records.stream()
+                                .filter(record -> Objects.equals(record.keyText(), key))
+                                .map(TopicAssert::valueOf)
+                                .toList()));
     }
 
     /**
@@ -144,7 +153,11 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
      * be no other keys.
      */
     public TopicAssert hasValuesByKey(Map<String, List<String>> values) {
-        return check("values by key", new TreeMap<>(values), TopicAssert::byKey);
+        SortedMap<String, List<String>> expected = new TreeMap<>(values);
+        return checkRecords(
+                "values by key",
+                "{" + Difference.joined(expected.entrySet(), ", ") + "}",
+                records -> Difference.byKey(expected, byKey(records)));
     }
 
     /**
@@ -152,11 +165,11 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
      * and {@code containsValues("a", "c")} fails.
      */
     public TopicAssert containsValues(String... values) {
-        return checkRecords("values", "with each of " + List.of(values), records -> {
-            List<String> seen = valuesOf(records);
+        return checkRecords("values", "with each of " + Difference.shown(List.of(values)), records -> {
+            Set<String> seen = new HashSet<>(valuesOf(records));
             List<String> missing =
                     Stream.of(values).filter(value -> !seen.contains(value)).toList();
-            return missing.isEmpty() ? null : "without " + missing;
+            return missing.isEmpty() ? null : "without " + Difference.shown(missing);
         });
     }
 
@@ -165,20 +178,20 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
      * none of them, which does not prove that none arrives later.
      */
     public TopicAssert doesNotContainValues(String... values) {
-        return checkRecords("values", "without any of " + List.of(values), records -> {
-            List<String> seen = valuesOf(records);
+        return checkRecords("values", "without any of " + Difference.shown(List.of(values)), records -> {
+            Set<String> seen = new HashSet<>(valuesOf(records));
             List<String> there = Stream.of(values).filter(seen::contains).toList();
-            return there.isEmpty() ? null : "with " + there;
+            return there.isEmpty() ? null : "with " + Difference.shown(there);
         });
     }
 
     /** Verifies that no value occurs more than once. */
     public TopicAssert hasNoDuplicateValues() {
         return checkRecords("values", "each of them once", records -> {
-            Set<String> seen = new TreeSet<>();
+            Set<String> seen = new HashSet<>();
             List<String> twice =
                     valuesOf(records).stream().filter(value -> !seen.add(value)).toList();
-            return twice.isEmpty() ? null : "more than once: " + twice;
+            return twice.isEmpty() ? null : "more than once: " + Difference.shown(twice);
         });
     }
 
@@ -189,9 +202,10 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
     public TopicAssert hasEachKeyInOnePartition() {
         isNotNull();
         return check(
-                subject(this::lookByPartition), new Expectation<>("partitions of each key", "one for each", records -> {
+                subject(() -> look(Integer.MAX_VALUE)),
+                new Expectation<>("partitions of each key", "one for each", records -> {
                     List<String> spread = records.keysInSeveralPartitions();
-                    return spread.isEmpty() ? new Met() : new NotYet(String.join("; ", spread));
+                    return spread.isEmpty() ? new Met() : new NotYet(Difference.joined(spread, "; "));
                 }));
     }
 
@@ -210,21 +224,19 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
         return String.valueOf(record.valueText());
     }
 
-    private TopicAssert check(String what, Object expected, Function<List<ReplicaRecord>, Object> actualOf) {
-        return checkRecords(what, expected.toString(), records -> {
-            Object seen = actualOf.apply(records);
-            return seen.equals(expected) ? null : seen.toString();
-        });
-    }
-
     /** Checks an expectation on the records. The check returns null if it is met, and the actual value otherwise. */
     private TopicAssert checkRecords(
             String what, String expected, Function<List<ReplicaRecord>, @Nullable String> check) {
+        return checkTopic(what, expected, Integer.MAX_VALUE, records -> check.apply(records.inOrder()));
+    }
+
+    private TopicAssert checkTopic(
+            String what, String expected, int mostKept, Function<TopicRecords, @Nullable String> check) {
         isNotNull();
         return check(
-                subject(this::lookByPartition),
+                subject(() -> look(mostKept)),
                 new Expectation<>(what + (readCommitted ? " in read_committed" : ""), expected, records -> {
-                    String other = check.apply(records.inOrder());
+                    String other = check.apply(records);
                     return other == null ? new Met() : new NotYet(other);
                 }));
     }
@@ -256,8 +268,8 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
                 seen -> Subject.deletedSince(actual.cluster(), seen.partitions().get(0)));
     }
 
-    private Optional<TopicRecords> lookByPartition() {
-        return actual.exists() ? Optional.of(TopicRecords.of(actual, readCommitted)) : Optional.empty();
+    private Optional<TopicRecords> look(int mostKept) {
+        return actual.exists() ? Optional.of(TopicRecords.of(actual, readCommitted, mostKept)) : Optional.empty();
     }
 
     /** A state that belongs to a topic. */

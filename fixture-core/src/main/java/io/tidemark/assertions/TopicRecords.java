@@ -2,6 +2,7 @@ package io.tidemark.assertions;
 
 import io.tidemark.PartitionHandle;
 import io.tidemark.TopicHandle;
+import io.tidemark.files.ReplicaFiles;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The records of a topic, read from the leaders of its partitions.
@@ -18,30 +20,47 @@ import java.util.TreeSet;
  * @param readCommitted true if these are the records that a read_committed consumer can read
  * @param partitions the state of all partitions, at least one
  * @param byPartition the records of each partition, in order
+ * @param count the number of records, including those that were not kept
  */
 record TopicRecords(
         String name,
         boolean readCommitted,
         List<PartitionState> partitions,
-        SortedMap<Integer, List<ReplicaRecord>> byPartition)
+        SortedMap<Integer, List<ReplicaRecord>> byPartition,
+        long count)
         implements TopicAssert.OfTopic {
-    private static final int MOST_SHOWN = 20;
+    static final int MOST_SHOWN = 20;
 
     /**
-     * Reads the records of each partition.
+     * Counts the records of all partitions, and keeps the first {@code mostKept} of them.
      *
      * @throws IllegalStateException if a partition has no leader
      * @throws IllegalArgumentException if the topic is deleted meanwhile
      */
-    static TopicRecords of(TopicHandle topic, boolean readCommitted) {
+    static TopicRecords of(TopicHandle topic, boolean readCommitted, int mostKept) {
+        AtomicLong count = new AtomicLong();
         List<PartitionState> partitions = topic.snapshot();
         SortedMap<Integer, List<ReplicaRecord>> byPartition = new TreeMap<>();
         for (PartitionState state : partitions) {
             PartitionHandle partition = topic.partition(state.partition());
-            byPartition.put(
-                    state.partition(), readCommitted ? partition.readCommittedRecords() : partition.committedRecords());
+            // Without a leader that is ready, the handle throws the exception that explains it.
+            long endOffset = readCommitted
+                    ? state.lastStableOffset().orElseGet(partition::lastStableOffset)
+                    : state.highWatermark().orElseGet(partition::highWatermark);
+            long startOffset = state.logStartOffset().orElseGet(partition::logStartOffset);
+            List<ReplicaRecord> kept = new ArrayList<>();
+            partition.forEachRecordOn(
+                    state.highWatermark().isPresent() ? state.leader().getAsInt() : partition.leader(), record -> {
+                        if (record.offset() >= startOffset
+                                && record.offset() < endOffset
+                                && (!readCommitted || ReplicaFiles.isCommitted(record))
+                                && count.incrementAndGet() <= mostKept) {
+                            kept.add(record);
+                        }
+                    });
+            byPartition.put(state.partition(), kept);
         }
-        return new TopicRecords(topic.name(), readCommitted, partitions, byPartition);
+        return new TopicRecords(topic.name(), readCommitted, partitions, byPartition, count.get());
     }
 
     /** Returns all records, partition by partition. */
@@ -73,7 +92,6 @@ record TopicRecords(
     /** Returns the first records with their partitions. */
     @Override
     public String toString() {
-        int count = inOrder().size();
         StringBuilder text =
                 new StringBuilder("topic " + name + " in " + (readCommitted ? "read_committed" : "read_uncommitted")
                         + ": " + count + (count == 1 ? " record" : " records"));
@@ -85,10 +103,10 @@ record TopicRecords(
             state.lastStableOffset()
                     .ifPresent(offset -> text.append(", last stable offset ").append(offset));
             for (ReplicaRecord record : byPartition.getOrDefault(state.partition(), List.of())) {
-                if (shown++ == MOST_SHOWN) {
+                text.append("\n    ").append(Difference.shortened(record));
+                if (++shown == MOST_SHOWN && count > shown) {
                     return text.append("\n    and so on").toString();
                 }
-                text.append("\n    ").append(record);
             }
         }
         return text.toString();
