@@ -61,7 +61,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      */
     @Override
     public String bootstrapServers() {
-        return running.nodes().bootstrapServers();
+        return handOut(running.nodes().bootstrapServers());
     }
 
     /**
@@ -119,7 +119,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      * @throws IllegalArgumentException if the brokers have no such listener; the message lists the ones they have
      */
     public String bootstrapServers(String listener) {
-        return running.nodes().bootstrapServers(listener);
+        return handOut(running.nodes().bootstrapServers(listener));
     }
 
     @Override

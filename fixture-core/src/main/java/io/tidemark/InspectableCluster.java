@@ -109,6 +109,14 @@ public abstract sealed class InspectableCluster permits Cluster {
         return running().faultLog();
     }
 
+    /** Returns its argument. If the nodes report their clients, the evidence now expects one of an application. */
+    String handOut(String address) {
+        if (running().control().capabilities().contains(Capability.REQUEST_FAULTS)) {
+            faultLog().onAddressTaken();
+        }
+        return address;
+    }
+
     ClusterJournal journal() {
         return running().control().journal();
     }
@@ -338,7 +346,8 @@ public abstract sealed class InspectableCluster permits Cluster {
      *
      * <p>Most of it is read from the cluster's files during this call. Events that retention or a metadata snapshot has
      * removed from these files are missing. Connections and log lines are recorded as they happen; the newest thousand
-     * of each are kept. The result contains the newest 5,000 events.
+     * of each are kept. The result contains up to 10,000 faults, and 5,000 other events: the most frequent kinds lose
+     * their oldest. A last event of the kind {@code WARNING} then says how many are missing.
      */
     public List<TimelineEvent> timeline() {
         return ClusterTimeline.of(members(), faultLog(), journal());

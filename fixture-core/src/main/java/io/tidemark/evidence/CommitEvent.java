@@ -19,20 +19,29 @@ import java.util.regex.Pattern;
  */
 record CommitEvent(TimelineEvent event, String group, String partition, long offset) {
     private static final Pattern TEXT = Pattern.compile("committed (\\d+) of (.+)");
+    private static final Pattern REMOVAL = Pattern.compile("(?:no longer has an offset|committed -\\d+) of (.+)");
 
     static List<CommitEvent> in(List<TimelineEvent> events) {
         return events.stream().flatMap(event -> of(event).stream()).toList();
     }
 
-    /** Returns the last committed offset of each group for one partition, by group id. */
-    static Map<String, Long> latest(List<TimelineEvent> events, String partition) {
-        Map<String, Long> latest = new TreeMap<>();
-        for (CommitEvent commit : in(events)) {
-            if (commit.partition().equals(partition)) {
-                latest.put(commit.group(), commit.offset());
+    /** Returns the committed offsets after these events, by group id and then by partition name. */
+    static Map<String, Map<String, Long>> latest(List<TimelineEvent> events) {
+        Map<String, Map<String, Long>> latest = new TreeMap<>();
+        events.forEach(event -> apply(event, latest));
+        return latest;
+    }
+
+    /** Updates the committed offsets, if the event changes them. */
+    static void apply(TimelineEvent event, Map<String, Map<String, Long>> committed) {
+        if (event.kind() == Kind.OFFSET) {
+            Map<String, Long> offsets = committed.computeIfAbsent(event.subject(), group -> new TreeMap<>());
+            of(event).ifPresent(commit -> offsets.put(commit.partition(), commit.offset()));
+            Matcher removal = REMOVAL.matcher(event.text());
+            if (removal.matches()) {
+                offsets.remove(removal.group(1));
             }
         }
-        return latest;
     }
 
     static Optional<CommitEvent> of(TimelineEvent event) {

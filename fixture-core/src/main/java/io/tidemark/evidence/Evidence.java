@@ -1,15 +1,15 @@
 package io.tidemark.evidence;
 
 import io.tidemark.Cluster;
+import io.tidemark.html.Html;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaHistory;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TimelineEvent.Kind;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -50,7 +50,7 @@ public record Evidence(
         List<ReplicaHistory> histories,
         SortedSet<String> clients,
         String failure) {
-    static final int MOST_RECORDS = 2_000;
+    private static final int LONGEST_LINE = 2_000;
     private static final int LAST_EVENTS = 8;
 
     private static final Set<Kind> TELLING = Collections.unmodifiableSet(EnumSet.of(
@@ -66,37 +66,19 @@ public record Evidence(
     }
 
     /**
-     * Collects the evidence of a cluster now.
+     * Collects the evidence of a cluster now. Warnings among its events say what was too large or could not be read.
      *
      * @param title the title of the page, for example the name of the test
      * @param failure the failure of the test; null if there was none
      */
     public static Evidence of(Cluster cluster, String title, @Nullable Throwable failure) {
-        List<PartitionState> partitions = cluster.partitions();
-        List<TimelineEvent> events = cluster.timeline();
-        SortedMap<String, List<ReplicaRecord>> records = new TreeMap<>();
-        SortedMap<String, SortedMap<String, Long>> lags = new TreeMap<>();
-        for (PartitionState partition : partitions) {
-            if (partition.leader().isPresent() && !partition.topic().startsWith("__")) {
-                List<ReplicaRecord> all = cluster.partition(partition.topic(), partition.partition())
-                        .recordsOn(partition.leader().getAsInt());
-                CommitEvent.latest(events, partition.name())
-                        .forEach((group, offset) -> lags.computeIfAbsent(group, name -> new TreeMap<>())
-                                .put(partition.name(), partition.lag(all, offset)));
-                records.put(
-                        partition.name(), List.copyOf(all.subList(Math.max(0, all.size() - MOST_RECORDS), all.size())));
-            }
-        }
-        return new Evidence(
-                title,
-                cluster.describe(),
-                events,
-                partitions,
-                records,
-                lags,
-                cluster.replicaHistories(),
-                cluster.connectedClients(),
-                traceOf(failure));
+        return new EvidenceCollector(cluster).collect(title).withFailure(failure);
+    }
+
+    /** Returns this evidence with another failure, for example one that occurred when the cluster was closed. */
+    public Evidence withFailure(@Nullable Throwable thrown) {
+        String trace = thrown == null ? "" : FailureTrace.of(thrown).text();
+        return new Evidence(title, description, events, partitions, records, lags, histories, clients, trace);
     }
 
     /**
@@ -113,11 +95,16 @@ public record Evidence(
     public Path writeTo(Path folder, String name) {
         try {
             Files.createDirectories(folder);
-            Files.writeString(folder.resolve(name + ".txt"), text());
-            return Files.writeString(folder.resolve(name + ".html"), EvidencePage.of(this));
+            write(folder.resolve(name + ".txt"), text());
+            return write(folder.resolve(name + ".html"), EvidencePage.of(this));
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot write the evidence into [" + folder + "]; is it writable?", e);
         }
+    }
+
+    /** Unlike {@code Files.writeString}, this accepts half of a surrogate pair. */
+    private static Path write(Path file, String text) throws IOException {
+        return Files.write(file, text.getBytes(StandardCharsets.UTF_8));
     }
 
     /**
@@ -153,7 +140,7 @@ public record Evidence(
     }
 
     String line(TimelineEvent event) {
-        return "+" + (event.timestampMs() - startMs()) + " ms  " + event;
+        return "+" + (event.timestampMs() - startMs()) + " ms  " + shortened(event);
     }
 
     private String text() {
@@ -166,17 +153,25 @@ public record Evidence(
         events.forEach(event -> text.append("  ").append(line(event)).append('\n'));
         records.forEach((partition, all) -> {
             text.append("\nRecords of ").append(partition).append(" in the leader's log:\n");
-            all.forEach(record -> text.append("  ").append(record).append('\n'));
+            all.forEach(record -> text.append("  ").append(shortened(record)).append('\n'));
         });
         return text.append(failure.isEmpty() ? "" : "\n" + failure).toString();
     }
 
-    private static String traceOf(@Nullable Throwable failure) {
-        if (failure == null) {
-            return "";
+    static String shortened(Object line) {
+        return Html.shortened(line.toString(), LONGEST_LINE);
+    }
+
+    /** Returns the events after the last reset. Those before it belong to other tests. */
+    List<TimelineEvent> sinceReset() {
+        for (int i = events.size() - 1; i >= 0; i--) {
+            TimelineEvent event = events.get(i);
+            if (event.kind() == Kind.FAULT
+                    && event.subject().equals("cluster")
+                    && event.text().equals("reset")) {
+                return events.subList(i + 1, events.size());
+            }
         }
-        StringWriter trace = new StringWriter();
-        failure.printStackTrace(new PrintWriter(trace, true));
-        return trace.toString();
+        return events;
     }
 }

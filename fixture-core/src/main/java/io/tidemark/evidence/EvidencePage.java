@@ -21,7 +21,14 @@ final class EvidencePage {
     }
 
     static String of(Evidence evidence) {
-        return Html.document(evidence.title(), "", "<main>" + new EvidencePage(evidence).body() + "</main>");
+        EvidencePage page = new EvidencePage(evidence);
+        String body;
+        try {
+            body = page.body();
+        } catch (RuntimeException | VirtualMachineError e) {
+            body = page.out + Html.element("p", "fault", "The rest is only in the text file beside this page: " + e);
+        }
+        return Html.document(evidence.title(), "", "<main>" + body + "</main>");
     }
 
     private String body() {

@@ -118,8 +118,8 @@ public final class EvidenceViews {
             String kind = event.kind().name().toLowerCase(Locale.ROOT);
             table.row(isLoud(event) ? "loud" : kind)
                     .values("+" + (event.timestampMs() - evidence.startMs()) + " ms", kind)
-                    .text(event.subject())
-                    .text(event.text());
+                    .text(Evidence.shortened(event.subject()))
+                    .text(Evidence.shortened(event.text()));
         }
         return table.toHtml();
     }

@@ -1,6 +1,8 @@
 package io.tidemark.evidence;
 
 import io.tidemark.html.Html;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -12,10 +14,32 @@ import java.util.stream.Collectors;
  */
 record FailureTrace(String text) {
     private static final int MESSAGE_LINES = 6;
+    private static final int LONGEST_MESSAGE = 20_000;
+    private static final int LONGEST_TRACE = 300_000;
     private static final Pattern RUNNER_FRAME =
             Pattern.compile("\\s+at (?:\\S*/)?(?:org\\.junit|org\\.apache\\.maven|(?:worker\\.)?org\\.gradle"
                     + "|com\\.intellij|org\\.eclipse\\.jdt|io\\.tidemark\\.junit5)\\.");
     private static final Pattern JDK_FRAME = Pattern.compile("\\s+at (?:java|jdk)\\.");
+
+    /** Prints a failure. Long messages are cut one by one, so that the frames after them stay. */
+    static FailureTrace of(Throwable failure) {
+        StringWriter trace = new StringWriter() {
+            @Override
+            public void write(String part, int from, int length) {
+                if (getBuffer().length() <= LONGEST_TRACE) {
+                    super.write(part, from, Math.min(length, LONGEST_MESSAGE));
+                    write(length > LONGEST_MESSAGE ? " and " + (length - LONGEST_MESSAGE) + " more characters" : "");
+                }
+            }
+        };
+        try {
+            failure.printStackTrace(new PrintWriter(trace, true));
+        } catch (RuntimeException | VirtualMachineError e) {
+            trace.write(failure.getClass().getName() + " cannot be printed: "
+                    + e.getClass().getName());
+        }
+        return new FailureTrace(Html.shortened(trace.toString(), LONGEST_TRACE));
+    }
 
     /** Returns the first lines of the message. */
     String message() {

@@ -2,13 +2,17 @@ package io.tidemark.evidence;
 
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TimelineEvent.Kind;
+import io.tidemark.timeline.ClusterTimeline;
+import io.tidemark.timeline.FaultLog;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -18,43 +22,68 @@ import org.jspecify.annotations.Nullable;
  */
 final class Findings {
     private static final int MOST_REFUSALS = 5;
+    private static final int MOST_OF_A_KIND = 10;
+    private static final int LAST_FAULTS = 4;
+    /** A cluster remembers no more clients than these. */
+    private static final int MOST_CLIENTS = 1_000;
 
-    /** A copy of the constant in {@code Clients}, because that class cannot be loaded without kafka-clients. */
-    private static final String FIXTURE_CLIENTS = "tidemark-";
+    /** The ids that {@code Clients} and the backends give to their clients. */
+    private static final Pattern FIXTURE_CLIENT =
+            Pattern.compile("tidemark-(fixture|(producer|consumer|share-consumer|admin)-\\p{XDigit}+)");
 
     private final Evidence evidence;
+    private final List<TimelineEvent> events;
     private final List<String> found = new ArrayList<>();
 
     private Findings(Evidence evidence) {
         this.evidence = evidence;
+        this.events = evidence.sinceReset();
     }
 
     static List<String> of(Evidence evidence) {
         Findings findings = new Findings(evidence);
-        findings.warnings();
-        findings.found.addAll(MissingOutput.of(evidence));
-        findings.found.addAll(PartitionFindings.of(evidence));
+        findings.warnings(event -> !isGap(event));
+        findings.addFirstOf(MissingOutput.of(evidence));
+        findings.addFirstOf(PartitionFindings.of(evidence));
         findings.refusals();
-        findings.groups();
+        findings.emptyGroups();
+        findings.lags();
         findings.clients();
         findings.faults();
-        return findings.found;
+        findings.warnings(Findings::isGap);
+        return findings.found.stream().map(Evidence::shortened).toList();
     }
 
-    private void warnings() {
-        evidence.events().stream()
-                .filter(event -> event.kind() == Kind.WARNING)
+    /** Returns true for a warning that the evidence is incomplete. */
+    static boolean isGap(TimelineEvent event) {
+        return event.kind() == Kind.WARNING
+                && (event.subject().equals(ClusterTimeline.SUBJECT)
+                        || event.subject().equals(EvidenceCollector.SUBJECT));
+    }
+
+    private void addFirstOf(Collection<String> sentences) {
+        sentences.stream().limit(MOST_OF_A_KIND).forEach(found::add);
+        if (sentences.size() > MOST_OF_A_KIND) {
+            found.add("And " + (sentences.size() - MOST_OF_A_KIND) + " more of this kind");
+        }
+    }
+
+    private List<TimelineEvent> eventsOf(Kind kind) {
+        return events.stream().filter(event -> event.kind() == kind).toList();
+    }
+
+    private void warnings(Predicate<TimelineEvent> which) {
+        addFirstOf(eventsOf(Kind.WARNING).stream()
+                .filter(which)
                 .map(event -> "The " + event.subject() + " " + event.text())
                 .distinct()
-                .forEach(found::add);
+                .toList());
     }
 
     /** Reports what clients were refused, the newest refusals first. */
     private void refusals() {
-        List<String> texts = new ArrayList<>(evidence.events().stream()
-                .filter(event -> event.kind() == Kind.REFUSAL)
-                .map(TimelineEvent::text)
-                .toList());
+        List<String> texts = new ArrayList<>(
+                eventsOf(Kind.REFUSAL).stream().map(TimelineEvent::text).toList());
         Collections.reverse(texts);
         List<String> distinct = texts.stream().distinct().toList();
         distinct.stream().limit(MOST_REFUSALS).map(text -> "Refused: " + text).forEach(found::add);
@@ -64,10 +93,14 @@ final class Findings {
     }
 
     /**
-     * Reports that no application has connected, which reveals an application that uses the address of another cluster.
+     * Reports that nobody has used the address that the test asked for, which reveals an application that uses another
+     * cluster. A client that was refused in its handshake has no id.
      */
     private void clients() {
-        if (evidence.clients().stream().allMatch(client -> client.startsWith(FIXTURE_CLIENTS))) {
+        if (eventsOf(Kind.CONNECTION).stream().anyMatch(event -> event.text().equals(FaultLog.TAKES_ADDRESS))
+                && eventsOf(Kind.REFUSAL).isEmpty()
+                && evidence.clients().size() < MOST_CLIENTS
+                && evidence.clients().stream().allMatch(FIXTURE_CLIENT.asMatchPredicate())) {
             found.add("No client of an application has ever connected to this cluster"
                     + (evidence.clients().isEmpty() ? "" : ", only those that the fixture made for the test")
                     + ". If the test has an application, it does not run or uses another address: check its"
@@ -75,28 +108,34 @@ final class Findings {
         }
     }
 
-    /**
-     * Reports which records each group still has to read, and from which offsets it continued after it had no members.
-     */
-    private void groups() {
-        Map<String, Map<String, Long>> committed = new LinkedHashMap<>();
-        Map<String, TimelineEvent> empty = new LinkedHashMap<>();
-        for (TimelineEvent event : evidence.events()) {
-            CommitEvent.of(event).ifPresent(commit -> committed
-                    .computeIfAbsent(commit.group(), group -> new TreeMap<>())
-                    .put(commit.partition(), commit.offset()));
-            if (event.kind() == Kind.GROUP) {
-                Map<String, Long> offsets = committed.getOrDefault(event.subject(), Map.of());
-                if (event.text().endsWith(" 0 members")) {
-                    empty.put(event.subject(), event);
-                } else if (empty.containsKey(event.subject()) && !offsets.isEmpty()) {
-                    found.add("Group " + event.subject() + " had no member from"
-                            + at(Objects.requireNonNull(empty.remove(event.subject())))
-                                    .substring(3) + " to"
-                            + at(event).substring(3) + "; it continued from its committed offsets: " + shown(offsets));
+    /** Reports the last time in which each group had committed offsets and no members. */
+    private void emptyGroups() {
+        Map<String, Map<String, Long>> committed = new HashMap<>();
+        Map<String, TimelineEvent> empty = new HashMap<>();
+        Map<String, String> sentences = new LinkedHashMap<>();
+        for (TimelineEvent event : events) {
+            CommitEvent.apply(event, committed);
+            String group = event.subject();
+            if (event.kind() == Kind.GROUP && event.text().endsWith(" 0 members")) {
+                empty.putIfAbsent(group, event);
+            } else if (event.kind() == Kind.GROUP) {
+                TimelineEvent since = empty.remove(group);
+                Map<String, Long> offsets = committed.getOrDefault(group, Map.of());
+                if (since != null && !offsets.isEmpty()) {
+                    sentences.put(
+                            group,
+                            "Group " + group + " had no member from " + timeOf(since) + " to " + timeOf(event)
+                                    + "; its committed offsets were then: " + shown(offsets));
                 }
             }
         }
+        addFirstOf(sentences.values());
+    }
+
+    /** Reports which records each group still has to read. */
+    private void lags() {
+        Map<String, Map<String, Long>> committed = CommitEvent.latest(events);
+        List<String> sentences = new ArrayList<>();
         evidence.lags().forEach((group, lags) -> {
             String unread = lags.entrySet().stream()
                     .filter(lag -> lag.getValue() > 0)
@@ -104,9 +143,10 @@ final class Findings {
                             + from(committed.getOrDefault(group, Map.of()).get(lag.getKey())))
                     .collect(Collectors.joining(", "));
             if (!unread.isEmpty()) {
-                found.add("Group " + group + " has not read and committed everything: it lacks " + unread);
+                sentences.add("Group " + group + " has not read and committed everything: it lacks " + unread);
             }
         });
+        addFirstOf(sentences);
     }
 
     private static String from(@Nullable Long offset) {
@@ -120,12 +160,8 @@ final class Findings {
     }
 
     private void faults() {
-        List<TimelineEvent> faults = evidence.events().stream()
-                .filter(event -> event.kind() == Kind.FAULT)
-                .toList();
-        List<TimelineEvent> triggered = evidence.events().stream()
-                .filter(event -> event.kind() == Kind.TRIGGERED)
-                .toList();
+        List<TimelineEvent> faults = eventsOf(Kind.FAULT);
+        List<TimelineEvent> triggered = eventsOf(Kind.TRIGGERED);
         if (!triggered.isEmpty()) {
             found.add("Triggered faults: " + listed(triggered));
         }
@@ -134,14 +170,15 @@ final class Findings {
         }
     }
 
-    /** Returns a text with the last four events. */
-    private String listed(List<TimelineEvent> events) {
-        return events.subList(Math.max(0, events.size() - 4), events.size()).stream()
-                .map(event -> event.subject() + " " + event.text() + at(event))
-                .collect(Collectors.joining("; "));
+    private String listed(List<TimelineEvent> all) {
+        int earlier = Math.max(0, all.size() - LAST_FAULTS);
+        return all.stream()
+                .skip(earlier)
+                .map(event -> event.subject() + " " + event.text() + " at " + timeOf(event))
+                .collect(Collectors.joining("; ", "", earlier == 0 ? "" : "; " + earlier + " more before these"));
     }
 
-    private String at(TimelineEvent event) {
-        return " at +" + (event.timestampMs() - evidence.startMs()) + " ms";
+    private String timeOf(TimelineEvent event) {
+        return "+" + (event.timestampMs() - evidence.startMs()) + " ms";
     }
 }

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,8 +22,8 @@ import java.util.stream.Stream;
  * Finds records that a group has committed without a result in another topic, which points to a bug in the consumer.
  *
  * <p>The evidence does not say where an application writes. A topic that the group does not read is taken for its output
- * if all its keys are keys of the input. An empty topic is taken for it if the failure names it or all others are empty
- * too. Nothing is said about a topic of which the evidence lacks records.
+ * if all its keys are keys of the input, and it is not older than the input. Besides, the failure must name it, or it must
+ * have records of other producers than the input's. Nothing is said about a topic of which the evidence lacks records.
  */
 final class MissingOutput {
     private static final int MOST_SHOWN = 3;
@@ -34,10 +35,15 @@ final class MissingOutput {
      */
     private static final String NO_OUTPUT_PREFIX = "_";
 
+    /** The groups of the fixture's consumers, with which a test reads and writes nothing. */
+    private static final Pattern FIXTURE_GROUP = Pattern.compile("group-[\\p{XDigit}-]{36}");
+
     private final FailureTrace failure;
     private final List<PartitionState> partitions;
     private final Map<String, List<ReplicaRecord>> recordsByPartition = new HashMap<>();
     private final SortedMap<String, Set<ByteBuffer>> keysByTopic = new TreeMap<>();
+    private final Map<String, Set<Long>> producersByTopic = new HashMap<>();
+    private final Map<String, Long> startMsByTopic = new HashMap<>();
     private final Set<String> incompleteTopics = new HashSet<>();
 
     private record Input(String partition, ReplicaRecord record) {
@@ -61,8 +67,16 @@ final class MissingOutput {
                     .toList();
             recordsByPartition.put(partition.name(), records);
             Set<ByteBuffer> keys = keysByTopic.computeIfAbsent(partition.topic(), topic -> new HashSet<>());
-            records.forEach(record -> keys.add(keyOf(record)));
-            if (partition.logStartOffset().orElse(-1) != 0 || all.size() >= Evidence.MOST_RECORDS) {
+            Set<Long> producers = producersByTopic.computeIfAbsent(partition.topic(), topic -> new HashSet<>());
+            for (ReplicaRecord record : records) {
+                keys.add(keyOf(record));
+                producers.add(record.producerId());
+                startMsByTopic.merge(partition.topic(), record.timestampMs(), Math::min);
+            }
+            long firstOffset = all.isEmpty()
+                    ? partition.highWatermark().orElse(-1)
+                    : all.get(0).offset();
+            if (partition.logStartOffset().orElse(-1) != 0 || firstOffset != 0) {
                 incompleteTopics.add(partition.topic());
             }
         }
@@ -72,10 +86,8 @@ final class MissingOutput {
         if (evidence.failure().isEmpty()) {
             return List.of();
         }
-        Map<String, Map<String, Long>> offsets = new TreeMap<>();
-        for (CommitEvent commit : CommitEvent.in(evidence.events())) {
-            offsets.computeIfAbsent(commit.group(), group -> new HashMap<>()).put(commit.partition(), commit.offset());
-        }
+        Map<String, Map<String, Long>> offsets = CommitEvent.latest(evidence.sinceReset());
+        offsets.keySet().removeIf(FIXTURE_GROUP.asMatchPredicate());
         if (offsets.isEmpty()) {
             return List.of();
         }
@@ -116,13 +128,19 @@ final class MissingOutput {
                 .toList();
         Map<String, Set<ByteBuffer>> outputs = new TreeMap<>(keysByTopic);
         outputs.keySet().removeIf(topic -> inputTopics.contains(topic) || topic.startsWith(NO_OUTPUT_PREFIX));
-        boolean hasIncomplete = outputs.keySet().removeAll(incompleteTopics);
-        boolean areAllEmpty = !hasIncomplete && outputs.values().stream().allMatch(Set::isEmpty);
-        outputs.entrySet()
-                .removeIf(topic -> topic.getValue().isEmpty()
-                        ? !areAllEmpty && !failure.names(topic.getKey())
-                        : !topic.getValue().stream().allMatch(key -> isInAny(inputKeys, key)));
+        outputs.keySet().removeAll(incompleteTopics);
+        outputs.values().removeIf(keys -> !keys.stream().allMatch(key -> isInAny(inputKeys, key)));
+        outputs.keySet().removeIf(topic -> inputTopics.stream().noneMatch(input -> mayFollow(input, topic)));
         return outputs;
+    }
+
+    private boolean mayFollow(String input, String output) {
+        boolean hasOtherProducer = !producersByTopic
+                .getOrDefault(input, Set.of())
+                .containsAll(producersByTopic.getOrDefault(output, Set.of()));
+        return (hasOtherProducer || failure.names(output))
+                && startMsByTopic.getOrDefault(output, Long.MAX_VALUE)
+                        >= startMsByTopic.getOrDefault(input, Long.MAX_VALUE);
     }
 
     private Stream<Input> recordsBelow(String partition, long endOffset) {

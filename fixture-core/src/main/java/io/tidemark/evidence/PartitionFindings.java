@@ -1,5 +1,7 @@
 package io.tidemark.evidence;
 
+import io.tidemark.broker.metadata.ConfigResource;
+import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaState;
 import io.tidemark.state.TimelineEvent;
@@ -77,14 +79,16 @@ final class PartitionFindings {
         if (who.isEmpty() || partition.leader().isEmpty()) {
             return;
         }
-        int minIsr = minIsr(partition.topic());
+        TimelineEvent setting = minIsrSetting(partition.topic());
+        int minIsr = setting == null ? 1 : Integer.parseInt(setting.text().substring(MIN_ISR.length()));
         if (partition.isr().size() < minIsr) {
             String cause = " is smaller than min.insync.replicas " + minIsr + "; out of sync: " + who;
             add(
                     partition,
                     "refuse writes with acks=all: their ISR" + cause,
                     " refuses writes with acks=all"
-                            + since(lastOf(Kind.ISR, Kind.LEADER, partition.name())) + ": its ISR " + partition.isr()
+                            + since(later(lastOf(Kind.ISR, Kind.LEADER, partition.name()), setting)) + ": its ISR "
+                            + partition.isr()
                             + cause);
         } else {
             add(
@@ -131,8 +135,10 @@ final class PartitionFindings {
                 .filter(span -> span.isOpen() && span.partitions().contains(partition.name()))
                 .map(span -> "transaction " + span.transactionalId() + ", " + span.state() + since(span.from()))
                 .collect(Collectors.joining(" and "));
-        String cause =
-                ", held up by " + (who.isEmpty() ? "records of a transaction that no coordinator has open" : who);
+        if (who.isEmpty()) {
+            who = knowsAllTransactions() ? "records of a transaction that no coordinator has open" : "a transaction";
+        }
+        String cause = ", held up by " + who;
         add(
                 partition,
                 "stop read_committed consumers" + cause,
@@ -140,26 +146,40 @@ final class PartitionFindings {
                         + cause);
     }
 
-    /** Returns {@code min.insync.replicas} of a topic according to the config events, or else that of the brokers. */
-    private int minIsr(String topic) {
-        String ofTopic = null;
-        String ofBrokers = null;
+    /** Returns false if the events may lack a transaction, because the log of a coordinator was not read. */
+    private boolean knowsAllTransactions() {
+        boolean hasEvents = evidence.events().stream().anyMatch(event -> event.kind() == Kind.TRANSACTION);
+        return evidence.events().stream().noneMatch(Findings::isGap)
+                && evidence.partitions().stream()
+                        .filter(partition -> partition.topic().equals(InternalTopics.TRANSACTION_STATE))
+                        .map(PartitionState::highWatermark)
+                        .allMatch(end -> end.isPresent() && (hasEvents || end.getAsLong() == 0));
+    }
+
+    /** Returns the event that has set {@code min.insync.replicas} of a topic, or else that of the brokers. */
+    private @Nullable TimelineEvent minIsrSetting(String topic) {
+        TimelineEvent ofTopic = null;
+        TimelineEvent ofBrokers = null;
         for (TimelineEvent event : evidence.events()) {
-            if (event.kind() == Kind.CONFIG && event.text().startsWith(MIN_ISR)) {
-                String value = event.text().substring(MIN_ISR.length());
+            if (event.kind() == Kind.TOPIC
+                    && event.subject().equals(topic)
+                    && event.text().equals("deleted")) {
+                ofTopic = null;
+            } else if (event.kind() == Kind.CONFIG && event.text().startsWith(MIN_ISR)) {
+                // A config that was removed has the value "null".
+                TimelineEvent setting = event.text().matches(MIN_ISR + "\\d{1,9}") ? event : null;
                 if (event.subject().equals("topic [" + topic + "]")) {
-                    ofTopic = value;
-                } else if (event.subject().contains("default")) {
-                    ofBrokers = value;
+                    ofTopic = setting;
+                } else if (event.subject().equals(ConfigResource.brokerDefault().toString())) {
+                    ofBrokers = setting;
                 }
             }
         }
-        // A config that was removed has the value "null".
-        return number(ofTopic, number(ofBrokers, 1));
+        return ofTopic == null ? ofBrokers : ofTopic;
     }
 
-    private static int number(@Nullable String value, int otherwise) {
-        return value != null && value.matches("\\d{1,9}") ? Integer.parseInt(value) : otherwise;
+    private static @Nullable TimelineEvent later(@Nullable TimelineEvent one, @Nullable TimelineEvent other) {
+        return one != null && other != null && other.timestampMs() > one.timestampMs() ? other : one;
     }
 
     private @Nullable TimelineEvent lastOf(Kind kind, String subject) {

@@ -10,9 +10,11 @@ import io.tidemark.broker.faults.event.NodeEvent.ReplicaChanged;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.state.ReplicaHistory;
 import io.tidemark.state.ReplicaHistory.Moment;
+import io.tidemark.state.TimelineEvent.Kind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -47,6 +49,7 @@ public final class ClusterJournal {
     private final Deque<JournalEntry> connections = new ArrayDeque<>();
     private final Deque<JournalEntry> lines = new ArrayDeque<>();
     private final Deque<JournalEntry> refusals = new ArrayDeque<>();
+    private final Map<Kind, Long> dropped = new EnumMap<>(Kind.class);
     private final SortedSet<String> clients = new TreeSet<>();
     /** The metrics that clients have pushed, by the client's id. */
     private final Map<String, SortedMap<String, Double>> metrics = new TreeMap<>();
@@ -72,18 +75,22 @@ public final class ClusterJournal {
         if (event instanceof ReplicaChanged change) {
             addReplica(nodeId, change);
         } else if (event instanceof LineLogged line) {
-            add(lines, nodeId, shortened(line.level() + " " + line.source() + ": " + line.message()));
+            add(lines, Kind.LOG, nodeId, shortened(line.level() + " " + line.source() + ": " + line.message()));
         } else if (event instanceof ClientRefused refused) {
-            add(refusals, nodeId, shortened(refused.message()));
+            add(refusals, Kind.REFUSAL, nodeId, shortened(refused.message()));
         } else if (event instanceof MetricsPushed pushed) {
             addMetrics(nodeId, pushed);
         } else if (event instanceof ClientConnected client) {
             addClient(nodeId, client.clientId());
-            add(connections, nodeId, client.clientId() + " connects");
+            add(connections, Kind.CONNECTION, nodeId, client.clientId() + " connects");
         } else if (event instanceof ClientDisconnected client) {
             removeClient(nodeId, client.clientId());
             String cause = client.cause();
-            add(connections, nodeId, client.clientId() + (cause == null ? " is gone" : " is lost: " + cause));
+            add(
+                    connections,
+                    Kind.CONNECTION,
+                    nodeId,
+                    client.clientId() + (cause == null ? " is gone" : " is lost: " + cause));
         }
     }
 
@@ -93,7 +100,11 @@ public final class ClusterJournal {
             points = MetricPoint.of(pushed.metrics());
         } catch (RuntimeException e) {
             String client = pushed.clientId();
-            add(lines, nodeId, shortened("WARN client " + client + " has pushed metrics that cannot be read: " + e));
+            add(
+                    lines,
+                    Kind.LOG,
+                    nodeId,
+                    shortened("WARN client " + client + " has pushed metrics that cannot be read: " + e));
             return;
         }
         SortedMap<String, Double> ofClient = metrics.get(pushed.clientId());
@@ -179,9 +190,10 @@ public final class ClusterJournal {
         return new TreeSet<>(clients);
     }
 
-    private synchronized void add(Deque<JournalEntry> entries, int nodeId, String text) {
+    private synchronized void add(Deque<JournalEntry> entries, Kind kind, int nodeId, String text) {
         if (entries.size() == MOST_ENTRIES) {
             entries.removeFirst();
+            dropped.merge(kind, 1L, Long::sum);
         }
         entries.addLast(new JournalEntry(clockMs.getAsLong(), nodeId, text));
     }
@@ -205,6 +217,11 @@ public final class ClusterJournal {
         tracks.forEach((replica, track) ->
                 all.add(new ReplicaHistory(replica.topic(), replica.partition(), replica.brokerId(), track.moments())));
         return all;
+    }
+
+    /** Returns how many connections, lines and refusals are no longer kept. */
+    public synchronized Map<Kind, Long> dropped() {
+        return Map.copyOf(dropped);
     }
 
     /** Returns the newest 1,000 connections and disconnections of clients. */

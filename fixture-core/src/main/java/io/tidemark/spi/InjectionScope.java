@@ -2,6 +2,7 @@ package io.tidemark.spi;
 
 import io.tidemark.Cluster;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -29,6 +30,12 @@ public interface InjectionScope {
      * first.
      */
     void closeLater(AutoCloseable resource);
+
+    /**
+     * Announces that closing a {@linkplain #shared shared} value may fail the test. If the condition holds just before the
+     * clusters end, their evidence is collected for that failure.
+     */
+    default void keepEvidenceIf(BooleanSupplier mayFail) {}
 
     /**
      * Returns the value of a type that all parameters of the scope share for this cluster. It is created on first use

@@ -39,19 +39,19 @@ public record TimelineEvent(long timestampMs, Kind kind, String subject, String 
         GROUP,
         /** A member of a consumer or share group has other partitions. */
         ASSIGNMENT,
-        /** A consumer group has committed an offset. */
+        /** A consumer group has committed an offset, has sent one to a transaction, or no longer has one. */
         OFFSET,
         /** A share group has finished records, or has released them so that they are delivered again. */
         DELIVERY,
         /** A transaction has begun, was extended to another partition, or is ending or has ended. */
         TRANSACTION,
-        /** A client has connected to a broker or disconnected from it. */
+        /** A client has connected to a broker or disconnected from it, or the test has asked for the address. */
         CONNECTION,
         /** A node has refused something to a client, for example a login or an operation without the right to it. */
         REFUSAL,
         /** A node has written a log line. */
         LOG,
-        /** The test itself probably has a mistake, for example a setting that no client knows. */
+        /** The test probably has a mistake, such as a setting that no client knows, or the history is incomplete. */
         WARNING
     }
 

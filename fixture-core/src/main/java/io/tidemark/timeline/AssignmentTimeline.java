@@ -11,9 +11,7 @@ import io.tidemark.broker.protocol.group.ShareGroupMemberMetadataValue;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TimelineEvent.Kind;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -29,21 +27,18 @@ final class AssignmentTimeline {
 
     private final TopicNames topics;
     private final Map<String, String> clientIds = new HashMap<>();
-    private final List<TimelineEvent> events = new ArrayList<>();
+    private final KeptEvents events;
 
-    private AssignmentTimeline(TopicNames topics) {
+    AssignmentTimeline(TopicNames topics, KeptEvents events) {
         this.topics = topics;
+        this.events = events;
     }
 
-    static List<TimelineEvent> of(List<ReplicaRecord> records, TopicNames topics) {
-        AssignmentTimeline timeline = new AssignmentTimeline(topics);
-        for (ReplicaRecord record : records) {
-            CoordinatorRecord coordinator = CoordinatorRecord.of(record);
-            if (coordinator != null) {
-                timeline.add(record.timestampMs(), coordinator);
-            }
+    void read(ReplicaRecord record) {
+        CoordinatorRecord coordinator = CoordinatorRecord.of(record);
+        if (coordinator != null) {
+            add(record.timestampMs(), coordinator);
         }
-        return timeline.events;
     }
 
     private void add(long timestampMs, CoordinatorRecord record) {

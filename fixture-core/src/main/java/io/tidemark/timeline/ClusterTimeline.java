@@ -7,62 +7,71 @@ import io.tidemark.journal.ClusterJournal;
 import io.tidemark.journal.JournalEntry;
 import io.tidemark.node.ClusterNodes;
 import io.tidemark.node.ClusterView;
-import io.tidemark.node.Node;
 import io.tidemark.settings.ClusterSpec;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TimelineEvent.Kind;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Merges the histories from all sources of a cluster into one timeline. */
 public final class ClusterTimeline {
-    private static final int MOST = 5_000;
+    /** The subject of the warnings about events that a timeline lacks. */
+    public static final String SUBJECT = "timeline";
 
     private ClusterTimeline() {}
 
     public static List<TimelineEvent> of(ClusterNodes nodes, FaultLog faultLog, ClusterJournal journal) {
-        List<TimelineEvent> longest = List.of();
-        for (Node node : nodes.all()) {
-            // A node that was down or cut off may lack the newest part of the metadata log.
-            List<TimelineEvent> known = MetadataTimeline.in(node.file(MetadataTimeline.METADATA_FOLDER));
-            if (known.size() > longest.size()) {
-                longest = known;
-            }
-        }
-        List<TimelineEvent> events = new ArrayList<>(longest);
-        events.addAll(faultLog.all());
+        KeptEvents events = new KeptEvents();
+        events.read("the metadata log", () -> metadataOf(nodes).forEach(events::add));
+        faultLog.addTo(events);
         add(journal.connections(), Kind.CONNECTION, events);
         add(journal.lines(), Kind.LOG, events);
         add(journal.refusals(), Kind.REFUSAL, events);
+        journal.dropped().forEach(events::lacks);
+        events.read("the coordinators", () -> addCoordinators(nodes, events));
+        return events.toList();
+    }
+
+    private static List<TimelineEvent> metadataOf(ClusterNodes nodes) {
+        // A node that was down or cut off may lack the newest part of the metadata log.
+        return nodes.all().stream()
+                .map(node -> MetadataTimeline.in(node.file(MetadataTimeline.METADATA_FOLDER)))
+                .max(Comparator.comparingInt(List::size))
+                .orElse(List.of());
+    }
+
+    private static void addCoordinators(ClusterNodes nodes, KeptEvents events) {
         ClusterView view = nodes.view();
         TopicNames topics = TopicNames.of(view.metadata());
+        Map<String, Consumer<ReplicaRecord>> readers = Map.of(
+                InternalTopics.CONSUMER_OFFSETS,
+                        reader(GroupTimeline::eventOf, events).andThen(new AssignmentTimeline(topics, events)::read),
+                InternalTopics.SHARE_GROUP_STATE, reader(record -> DeliveryTimeline.eventOf(record, topics), events),
+                InternalTopics.TRANSACTION_STATE, reader(TransactionTimeline::eventOf, events));
         for (PartitionState partition : view.partitions()) {
-            if (partition.topic().equals(InternalTopics.CONSUMER_OFFSETS)) {
-                List<ReplicaRecord> records = recordsOf(nodes, partition);
-                events.addAll(GroupTimeline.of(records));
-                events.addAll(AssignmentTimeline.of(records, topics));
-            } else if (partition.topic().equals(InternalTopics.SHARE_GROUP_STATE)) {
-                events.addAll(DeliveryTimeline.of(recordsOf(nodes, partition), topics));
-            } else if (partition.topic().equals(InternalTopics.TRANSACTION_STATE)) {
-                events.addAll(TransactionTimeline.of(recordsOf(nodes, partition)));
+            Consumer<ReplicaRecord> reader = readers.get(partition.topic());
+            int leader = partition.leader().orElse(-1);
+            if (reader != null && leader >= 0 && nodes.broker(leader).hasFiles()) {
+                PartitionInspection log =
+                        new PartitionInspection(nodes, new TopicPartition(partition.topic(), partition.partition()));
+                events.read(partition.name(), () -> log.forEachRecordOn(leader, reader));
             }
         }
-        events.sort(Comparator.comparingLong(TimelineEvent::timestampMs));
-        return List.copyOf(events.subList(Math.max(0, events.size() - MOST), events.size()));
     }
 
-    private static List<ReplicaRecord> recordsOf(ClusterNodes nodes, PartitionState partition) {
-        return partition.leader().isEmpty()
-                        || !nodes.broker(partition.leader().getAsInt()).hasFiles()
-                ? List.of()
-                : new PartitionInspection(nodes, new TopicPartition(partition.topic(), partition.partition()))
-                        .recordsOn(partition.leader().getAsInt());
+    private static Consumer<ReplicaRecord> reader(
+            Function<ReplicaRecord, @Nullable TimelineEvent> eventOf, KeptEvents events) {
+        return record -> Optional.ofNullable(eventOf.apply(record)).ifPresent(events::add);
     }
 
-    private static void add(List<JournalEntry> entries, Kind kind, List<TimelineEvent> events) {
+    private static void add(List<JournalEntry> entries, Kind kind, KeptEvents events) {
         for (JournalEntry entry : entries) {
             events.add(new TimelineEvent(entry.timestampMs(), kind, nameOf(entry.nodeId()), entry.text()));
         }

@@ -9,8 +9,8 @@ import io.tidemark.state.SharePartitionState.InFlight;
 import io.tidemark.state.SharePartitionState.RecordState;
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TimelineEvent.Kind;
-import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the deliveries to share groups from the records of {@code __share_group_state}. */
 final class DeliveryTimeline {
@@ -19,31 +19,28 @@ final class DeliveryTimeline {
 
     private DeliveryTimeline() {}
 
-    static List<TimelineEvent> of(List<ReplicaRecord> records, TopicNames topics) {
-        List<TimelineEvent> events = new ArrayList<>();
-        for (ReplicaRecord record : records) {
-            CoordinatorRecord coordinator = CoordinatorRecord.of(record);
-            if (coordinator != null && coordinator.type() == SNAPSHOT) {
-                ShareSnapshotKey key = coordinator.key(new ShareSnapshotKey());
-                ShareSnapshotValue value = coordinator.value(new ShareSnapshotValue());
-                List<InFlight> inFlight = value.stateBatches().stream()
-                        .map(batch -> inFlight(
-                                batch.firstOffset(), batch.lastOffset(), batch.deliveryState(), batch.deliveryCount()))
-                        .toList();
-                String partition = topics.partition(key.topicId(), key.partition());
-                events.add(event(record, key.groupId(), partition, value.startOffset(), inFlight));
-            } else if (coordinator != null && coordinator.type() == UPDATE) {
-                ShareUpdateKey key = coordinator.key(new ShareUpdateKey());
-                ShareUpdateValue value = coordinator.value(new ShareUpdateValue());
-                List<InFlight> inFlight = value.stateBatches().stream()
-                        .map(batch -> inFlight(
-                                batch.firstOffset(), batch.lastOffset(), batch.deliveryState(), batch.deliveryCount()))
-                        .toList();
-                String partition = topics.partition(key.topicId(), key.partition());
-                events.add(event(record, key.groupId(), partition, value.startOffset(), inFlight));
-            }
+    static @Nullable TimelineEvent eventOf(ReplicaRecord record, TopicNames topics) {
+        CoordinatorRecord coordinator = CoordinatorRecord.of(record);
+        if (coordinator != null && coordinator.type() == SNAPSHOT) {
+            ShareSnapshotKey key = coordinator.key(new ShareSnapshotKey());
+            ShareSnapshotValue value = coordinator.value(new ShareSnapshotValue());
+            List<InFlight> inFlight = value.stateBatches().stream()
+                    .map(batch -> inFlight(
+                            batch.firstOffset(), batch.lastOffset(), batch.deliveryState(), batch.deliveryCount()))
+                    .toList();
+            String partition = topics.partition(key.topicId(), key.partition());
+            return event(record, key.groupId(), partition, value.startOffset(), inFlight);
+        } else if (coordinator != null && coordinator.type() == UPDATE) {
+            ShareUpdateKey key = coordinator.key(new ShareUpdateKey());
+            ShareUpdateValue value = coordinator.value(new ShareUpdateValue());
+            List<InFlight> inFlight = value.stateBatches().stream()
+                    .map(batch -> inFlight(
+                            batch.firstOffset(), batch.lastOffset(), batch.deliveryState(), batch.deliveryCount()))
+                    .toList();
+            String partition = topics.partition(key.topicId(), key.partition());
+            return event(record, key.groupId(), partition, value.startOffset(), inFlight);
         }
-        return events;
+        return null;
     }
 
     private static InFlight inFlight(long firstOffset, long lastOffset, byte state, short deliveryCount) {

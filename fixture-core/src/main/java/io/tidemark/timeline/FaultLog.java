@@ -6,22 +6,32 @@ import io.tidemark.state.TimelineEvent.Kind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records what a test does to a cluster and when its faults are triggered. Only the newest entries are kept.
  * Thread-safe.
  */
 public final class FaultLog implements FaultListener {
-    private static final int MOST = 1_000;
+    /** The subject and the text of the event that says that the test has asked for the address of the cluster. */
+    public static final String TEST = "test";
+
+    public static final String TAKES_ADDRESS = "takes the address of the cluster";
+
+    private static final int MOST = 10_000;
     private static final int MOST_STANDING = 100;
 
     private final Deque<TimelineEvent> events = new ArrayDeque<>();
     private final Deque<StandingFault> standing = new ArrayDeque<>();
     private final TriggeredFaults triggeredFaults = new TriggeredFaults();
     private final LongSupplier clockMs;
+    private final Map<Kind, Long> dropped = new EnumMap<>(Kind.class);
+    private @Nullable TimelineEvent addressTaken;
 
     public FaultLog(LongSupplier clockMs) {
         this.clockMs = clockMs;
@@ -36,9 +46,23 @@ public final class FaultLog implements FaultListener {
         add(Kind.WARNING, subject, text);
     }
 
+    /** Records that the test has asked for the address, so it has clients of its own. Only the last time is kept. */
+    public synchronized void onAddressTaken() {
+        addressTaken = new TimelineEvent(clockMs.getAsLong(), Kind.CONNECTION, TEST, TAKES_ADDRESS);
+    }
+
+    synchronized void addTo(KeptEvents timeline) {
+        all().forEach(timeline::add);
+        if (addressTaken != null) {
+            timeline.add(addressTaken);
+        }
+        dropped.forEach(timeline::lacks);
+        timeline.lacks(Kind.TRIGGERED, triggeredFaults.dropped());
+    }
+
     private synchronized void add(Kind kind, String subject, String text) {
         if (events.size() == MOST) {
-            events.removeFirst();
+            dropped.merge(events.removeFirst().kind(), 1L, Long::sum);
         }
         events.addLast(new TimelineEvent(clockMs.getAsLong(), kind, subject, text));
     }

@@ -22,6 +22,7 @@ import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TimelineEvent.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
@@ -34,17 +35,6 @@ public final class GroupTimeline {
     private static final short STREAMS_GROUP_KEY = 17;
 
     private GroupTimeline() {}
-
-    static List<TimelineEvent> of(List<ReplicaRecord> records) {
-        List<TimelineEvent> events = new ArrayList<>();
-        for (ReplicaRecord record : records) {
-            TimelineEvent event = eventOf(record);
-            if (event != null) {
-                events.add(event);
-            }
-        }
-        return events;
-    }
 
     /** Returns the last generation committed to the log; empty if the group has none or was deleted. */
     public static OptionalInt generation(ClusterNodes nodes, String groupId) {
@@ -123,19 +113,31 @@ public final class GroupTimeline {
         return commits;
     }
 
-    private static @Nullable TimelineEvent eventOf(ReplicaRecord record) {
+    private static TimelineEvent offsetEvent(ReplicaRecord record, ByteBuf key) {
+        OffsetCommitKey offset = new OffsetCommitKey();
+        offset.read(new MessageReader(key), (short) 0);
+        String partition = " of " + offset.topic() + "-" + offset.partition();
+        CoordinatorRecord commit = CoordinatorRecord.of(record);
+        String text = "no longer has an offset" + partition;
+        if (commit != null) {
+            String position = commit.value(new OffsetCommitValue()).offset() + partition;
+            text = switch (record.transactionOutcome()) {
+                case OPEN -> "sent " + position + " to a transaction that is still open";
+                case ABORTED -> "sent " + position + " to a transaction that was aborted";
+                case PLAIN, COMMITTED -> "committed " + position;
+            };
+        }
+        return new TimelineEvent(record.timestampMs(), Kind.OFFSET, offset.group(), text);
+    }
+
+    static @Nullable TimelineEvent eventOf(ReplicaRecord record) {
+        ByteBuf key = Unpooled.wrappedBuffer(Objects.requireNonNullElse(record.key(), new byte[Short.BYTES]));
+        if (key.readShort() == OFFSET_KEY) {
+            return offsetEvent(record, key);
+        }
         CoordinatorRecord coordinator = CoordinatorRecord.of(record);
         if (coordinator == null) {
             return null;
-        }
-        if (coordinator.type() == OFFSET_KEY) {
-            OffsetCommitKey offset = coordinator.key(new OffsetCommitKey());
-            return new TimelineEvent(
-                    record.timestampMs(),
-                    Kind.OFFSET,
-                    offset.group(),
-                    "committed " + coordinator.value(new OffsetCommitValue()).offset() + " of " + offset.topic() + "-"
-                            + offset.partition());
         }
         if (coordinator.type() == GROUP_KEY) {
             GroupMetadataValue metadata = coordinator.value(new GroupMetadataValue());

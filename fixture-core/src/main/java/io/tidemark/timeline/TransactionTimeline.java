@@ -6,7 +6,6 @@ import io.tidemark.broker.transaction.TransactionState;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TimelineEvent.Kind;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -17,18 +16,7 @@ final class TransactionTimeline {
 
     private TransactionTimeline() {}
 
-    static List<TimelineEvent> of(List<ReplicaRecord> records) {
-        List<TimelineEvent> events = new ArrayList<>();
-        for (ReplicaRecord record : records) {
-            TimelineEvent event = eventOf(record);
-            if (event != null) {
-                events.add(event);
-            }
-        }
-        return events;
-    }
-
-    private static @Nullable TimelineEvent eventOf(ReplicaRecord record) {
+    static @Nullable TimelineEvent eventOf(ReplicaRecord record) {
         CoordinatorRecord coordinator = CoordinatorRecord.of(record);
         if (coordinator == null || coordinator.type() != TRANSACTION_KEY) {
             return null;

@@ -3,6 +3,7 @@ package io.tidemark.timeline;
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TimelineEvent.Kind;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ final class TriggeredFaults {
     private static final int MOST_FAULTS = 300;
 
     private final Map<Object, Occurrences> faults = new LinkedHashMap<>();
+    private long dropped;
 
     /** The occurrences of one fault. */
     private static final class Occurrences {
@@ -28,7 +30,10 @@ final class TriggeredFaults {
         Occurrences occurrences = faults.get(fault);
         if (occurrences == null) {
             if (faults.size() == MOST_FAULTS) {
-                faults.remove(faults.keySet().iterator().next());
+                Iterator<Occurrences> all = faults.values().iterator();
+                Occurrences oldest = all.next();
+                dropped += oldest.told.size() + oldest.more;
+                all.remove();
             }
             occurrences = new Occurrences();
             faults.put(fault, occurrences);
@@ -40,6 +45,11 @@ final class TriggeredFaults {
             occurrences.more++;
             occurrences.last = event;
         }
+    }
+
+    /** Returns how often the faults were triggered that are no longer kept. */
+    long dropped() {
+        return dropped;
     }
 
     List<TimelineEvent> events() {

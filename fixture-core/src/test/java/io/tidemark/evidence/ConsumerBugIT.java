@@ -70,11 +70,11 @@ class ConsumerBugIT {
     @Test
     void theTopicOfASchemaRegistryIsNoOutput() throws Exception {
         cluster.createTopic("_schemas", topic -> {});
-        write("_schemas", "a subject");
+        write("_schemas", "a");
 
-        assertThat(Evidence.of(cluster, "test", new AssertionError("no invoice"))
+        assertThat(Evidence.of(cluster, "test", new AssertionError("nothing in invoices, see _schemas"))
                         .findings())
-                .contains("There is no record in audit or invoices.");
+                .contains("There is no record in invoices.");
     }
 
     @Test

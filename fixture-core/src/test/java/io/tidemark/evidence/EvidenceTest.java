@@ -61,7 +61,7 @@ class EvidenceTest {
                   orders-0 refuses writes with acks=all since +900 ms: its ISR [2] is smaller than min.insync.replicas 2; out of sync: broker 1 (killed) and broker 3
                   orders-0: records 7 to 8 are in the leader's log and not committed
                   orders-0: read_committed consumers stop at offset 4 of 7, held up by transaction import, Ongoing since +300 ms
-                  Group billing had no member from +510 ms to +950 ms; it continued from its committed offsets: orders-0 at offset 3
+                  Group billing had no member from +510 ms to +950 ms; its committed offsets were then: orders-0 at offset 3
                   Group billing has not read and committed everything: it lacks 4 records of orders-0 from offset 3
                   Triggered faults: node 2 lose the answer: PRODUCE triggered by PRODUCE v12 of [shop] to node 2 about orders-0 at +540 ms; node 2 lose the answer: PRODUCE triggered by PRODUCE v12 of [shop] to node 2, the last of 9 more at +560 ms; link 2 -> 3 stallReplication(3) triggered by replica-fetcher at +940 ms
                   Done to the cluster: broker 1 killed at +500 ms; requests lose the answer: PRODUCE at +520 ms; requests healed lose the answer: PRODUCE at +570 ms; links stallReplication(3) still on, triggered 2 times at +1000 ms
@@ -107,6 +107,7 @@ class EvidenceTest {
     @Test
     void saysThatNoApplicationHasEverConnected() {
         clients.remove("producer-1");
+        add(0, Kind.CONNECTION, "test", "takes the address of the cluster");
 
         assertThat(evidenceOf(well()).findings())
                 .isEqualTo(
@@ -135,6 +136,49 @@ class EvidenceTest {
         add(20, Kind.REFUSAL, "broker 2", refusal);
 
         assertThat(evidenceOf(well()).findings()).isEqualTo("  Refused: " + refusal + "\n");
+    }
+
+    @Test
+    void aRefusedApplicationHasTheRightAddress() {
+        clients.clear();
+        add(0, Kind.CONNECTION, "test", "takes the address of the cluster");
+        add(1, Kind.REFUSAL, "broker 1", "the certificate has expired");
+
+        assertThat(evidenceOf(well()).findings()).doesNotContain("No client");
+    }
+
+    @Test
+    void aGroupThatGotAMemberBeforeItsFirstCommitWasNotEmptyLater() {
+        add(0, Kind.GROUP, "billing", "generation 2 with 0 members");
+        add(1, Kind.GROUP, "billing", "generation 3 with 1 member");
+        add(2, Kind.OFFSET, "billing", "committed 3 of orders-0");
+        add(3, Kind.GROUP, "billing", "generation 4 with 2 members");
+
+        assertThat(evidenceOf(well()).findings()).isEmpty();
+    }
+
+    @Test
+    void writesAreRefusedOnlySinceTheTopicItselfNeedsMoreReplicas() {
+        add(0, Kind.CONFIG, "topic [orders]", "min.insync.replicas=2");
+        add(1, Kind.TOPIC, "orders", "deleted");
+        add(2, Kind.CONFIG, "topic [defaults]", "min.insync.replicas=2");
+        add(3, Kind.ISR, "orders-0", "ISR [2]");
+        assertThat(evidenceOf(partition()).findings())
+                .contains("under-replicated")
+                .doesNotContain("refuses");
+
+        add(9, Kind.CONFIG, "the brokers' default", "min.insync.replicas=2");
+        assertThat(evidenceOf(partition()).findings()).contains("refuses writes with acks=all since +9 ms");
+    }
+
+    @Test
+    void whatHappenedBeforeAResetBelongsToAnotherTest() {
+        add(0, Kind.WARNING, "Producer of the test", "has the setting [linger.msec]");
+        add(1, Kind.REFUSAL, "broker 1", "the certificate has expired");
+        add(2, Kind.TRIGGERED, "node 2", "hold: PRODUCE");
+        add(3, Kind.FAULT, "cluster", "reset");
+
+        assertThat(evidenceOf(well()).findings()).isEmpty();
     }
 
     private static PartitionState well() {

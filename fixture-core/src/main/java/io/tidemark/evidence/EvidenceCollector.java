@@ -1,0 +1,131 @@
+package io.tidemark.evidence;
+
+import io.tidemark.Cluster;
+import io.tidemark.state.PartitionState;
+import io.tidemark.state.ReplicaRecord;
+import io.tidemark.state.TimelineEvent;
+import io.tidemark.state.TimelineEvent.Kind;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the evidence of a cluster in bounded memory. A part that cannot be read becomes a warning among the events, and
+ * does not hide the others. Not thread-safe.
+ */
+final class EvidenceCollector {
+    /** The subject of the warnings about what is missing. */
+    static final String SUBJECT = "evidence";
+
+    private static final int MOST_RECORDS = 2_000;
+    private static final long MOST_BYTES = 8L << 20;
+    private static final int OBJECT_BYTES = 100;
+
+    private final Cluster cluster;
+    private final SortedMap<String, List<ReplicaRecord>> records = new TreeMap<>();
+    private final SortedMap<String, SortedMap<String, Long>> lags = new TreeMap<>();
+    private final List<String> gaps = new ArrayList<>();
+    private long olderRecords;
+
+    EvidenceCollector(Cluster cluster) {
+        this.cluster = cluster;
+    }
+
+    Evidence collect(String title) {
+        List<PartitionState> partitions = read("the partitions", cluster::partitions, List.of());
+        List<TimelineEvent> events = new ArrayList<>(read("the timeline", cluster::timeline, List.of()));
+        String description = read(
+                "the state of the nodes",
+                cluster::describe,
+                "Cluster " + cluster.clusterId() + " (seed " + cluster.seed() + ")");
+        readRecords(partitions, CommitEvent.latest(events));
+        long endMs = events.isEmpty() ? 0 : events.get(events.size() - 1).timestampMs();
+        gaps.forEach(gap -> events.add(new TimelineEvent(endMs, Kind.WARNING, SUBJECT, "lacks " + gap)));
+        return new Evidence(
+                title,
+                description,
+                events,
+                partitions,
+                records,
+                lags,
+                cluster.replicaHistories(),
+                cluster.connectedClients(),
+                "");
+    }
+
+    private <T> T read(String part, Supplier<T> reader, T otherwise) {
+        try {
+            return reader.get();
+        } catch (RuntimeException | VirtualMachineError | LinkageError | AssertionError e) {
+            gaps.add(part + ": " + e);
+            return otherwise;
+        }
+    }
+
+    private void readRecords(List<PartitionState> partitions, Map<String, Map<String, Long>> committed) {
+        List<PartitionState> readable = partitions.stream()
+                .filter(partition ->
+                        partition.leader().isPresent() && !partition.topic().startsWith("__"))
+                .toList();
+        long written = readable.stream()
+                .filter(partition ->
+                        partition.logEndOffset(partition.leader().getAsInt()).orElse(1) > 0)
+                .count();
+        long mostBytes = MOST_BYTES / Math.max(1, written);
+        for (PartitionState partition : readable) {
+            records.put(
+                    partition.name(),
+                    read("the records of " + partition.name(), () -> scan(partition, committed, mostBytes), List.of()));
+        }
+        if (olderRecords > 0) {
+            gaps.add(olderRecords + " older records: it keeps " + MOST_RECORDS + " of a partition, and "
+                    + (MOST_BYTES >> 20) + " MiB in all");
+        }
+    }
+
+    /** Counts the lags of a partition, and returns its newest records. */
+    private List<ReplicaRecord> scan(
+            PartitionState partition, Map<String, Map<String, Long>> committed, long mostBytes) {
+        Map<String, Long> offsets = new HashMap<>();
+        committed.forEach((group, all) ->
+                Optional.ofNullable(all.get(partition.name())).ifPresent(offset -> offsets.put(group, offset)));
+        Map<String, Long> unread = new HashMap<>();
+        Deque<ReplicaRecord> newest = new ArrayDeque<>();
+        AtomicLong bytes = new AtomicLong();
+        cluster.partition(partition.topic(), partition.partition())
+                .forEachRecordOn(partition.leader().getAsInt(), record -> {
+                    offsets.forEach(
+                            (group, offset) -> unread.merge(group, partition.lag(List.of(record), offset), Long::sum));
+                    newest.addLast(record);
+                    bytes.addAndGet(bytesOf(record));
+                    while (newest.size() > MOST_RECORDS || bytes.get() > mostBytes) {
+                        bytes.addAndGet(-bytesOf(newest.removeFirst()));
+                        olderRecords++;
+                    }
+                });
+        offsets.keySet().forEach(group -> lags.computeIfAbsent(group, name -> new TreeMap<>())
+                .put(partition.name(), unread.getOrDefault(group, 0L)));
+        return List.copyOf(newest);
+    }
+
+    private static long bytesOf(ReplicaRecord record) {
+        long bytes = bytesOf(record.key()) + bytesOf(record.value());
+        for (ReplicaRecord.Header header : record.headers()) {
+            bytes += header.name().length() + bytesOf(header.value());
+        }
+        return bytes;
+    }
+
+    private static long bytesOf(byte @Nullable [] data) {
+        return OBJECT_BYTES + (data == null ? 0L : data.length);
+    }
+}
