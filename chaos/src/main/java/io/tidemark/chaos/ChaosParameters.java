@@ -24,6 +24,8 @@ public final class ChaosParameters implements ParameterProvider {
     @Override
     public Object provide(InjectionPoint point, InjectionScope scope) {
         Cluster cluster = scope.cluster();
-        return scope.shared(Chaos.class, () -> Chaos.on(cluster));
+        Chaos chaos = scope.shared(Chaos.class, () -> Chaos.on(cluster));
+        scope.keepEvidenceIf(() -> chaos.declared().stream().anyMatch(DeclaredFault::isInVain));
+        return chaos;
     }
 }

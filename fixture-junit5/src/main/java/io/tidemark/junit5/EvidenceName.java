@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.html.Html;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,26 +13,43 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  *
  * @param title the title of the page, for example {@code OrdersTest.WhenPaid.ships [2] 30 EUR}
  * @param folder the name of the folder, unique for each test and the same in every run. It ends with a hash if the
- *     test's name had to be changed or shortened: {@code com.acme.OrdersTest.WhenPaid.ships_2_30_EUR-5f1c20a4}
+ *     test is one of several invocations, or its name had to be changed or shortened:
+ *     {@code com.acme.OrdersTest.WhenPaid.ships_2_30_EUR-5f1c20a4}
  */
 record EvidenceName(String title, String folder) {
     /** The longest folder name before the hash. File systems allow 255 bytes. */
     private static final int MOST_FOLDER = 160;
 
+    private static final int LONGEST_NAME = 500;
+
     static EvidenceName of(ExtensionContext context) {
         List<Class<?>> classes = classesAround(context);
-        Method method = context.getRequiredTestMethod();
-        StringBuilder nested = new StringBuilder();
-        for (Class<?> inner : classes.subList(1, classes.size())) {
-            nested.append(inner.getSimpleName()).append('.');
+        Method method = null;
+        StringBuilder test = new StringBuilder();
+        // A dynamic test has the method of its factory, and a class has none.
+        for (ExtensionContext at = context;
+                at != null && method == null;
+                at = at.getParent().orElse(null)) {
+            method = at.getTestMethod().orElse(null);
         }
-        String display = context.getDisplayName().startsWith(method.getName()) ? "" : " " + context.getDisplayName();
-        String test = "." + nested + method.getName() + display;
+        for (Class<?> inner : classes.subList(1, classes.size())) {
+            test.append('.').append(inner.getSimpleName());
+        }
+        // Parameterized, repeated and dynamic tests have a number in their id, and may all have the same name.
+        boolean isInvocation = context.getUniqueId().contains(":#");
+        if (method != null) {
+            test.append('.').append(method.getName());
+            if (!context.getDisplayName().startsWith(method.getName() + (isInvocation ? "(" : ""))) {
+                test.append(' ').append(Html.shortened(context.getDisplayName(), LONGEST_NAME));
+            }
+        }
         // A static nested class that JUnit runs as a top-level test class has a $ in its name.
         String full = classes.get(0).getName().replace('$', '.') + test;
         String plain = full.replaceAll("[^A-Za-z0-9._=-]+", "_");
-        boolean isUnique =
-                plain.equals(full.replace(' ', '_')) && plain.length() <= MOST_FOLDER && !isOverloaded(method);
+        boolean isUnique = plain.equals(full.replace(' ', '_'))
+                && plain.length() <= MOST_FOLDER
+                && !isInvocation
+                && (method == null || !isOverloaded(method));
         String folder = isUnique
                 ? plain
                 : plain.substring(0, Math.min(plain.length(), MOST_FOLDER)) + "-"

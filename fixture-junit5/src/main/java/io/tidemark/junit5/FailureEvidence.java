@@ -2,70 +2,111 @@ package io.tidemark.junit5;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterRecording;
-import io.tidemark.errors.ClusterException;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.evidence.Evidence;
+import io.tidemark.html.Html;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes the evidence of a failed test to a folder beside the test reports, and adds it to the failure. */
+/** Writes the evidence of one test or class to a folder beside the test reports, and adds it to its first failure. */
 final class FailureEvidence {
     private static final Logger LOG = LoggerFactory.getLogger(FailureEvidence.class);
     private static final String DIRECTORY = "tidemark.evidence.directory";
     private static final String RECORDING_BYTES = "tidemark.evidence.recording.bytes";
     private static final long DEFAULT_RECORDING_BYTES = 16 * 1024 * 1024;
     private static final String OFF = "off";
+    private static final int LONGEST_DESCRIPTION = 20_000;
 
-    private FailureEvidence() {}
+    private final ExtensionContext context;
+    private final List<BooleanSupplier> lateFailures = new CopyOnWriteArrayList<>();
+    private final Map<Cluster, Evidence> beforeEnd = new ConcurrentHashMap<>();
+    private volatile boolean isKept;
 
-    /** Adds the state of each cluster to the failure. Never throws, so that the failure itself is reported. */
-    static void keep(ExtensionContext context, TestScope scope, Throwable failure) {
-        List<Cluster> clusters = scope.allInReach();
-        for (int i = 0; i < clusters.size(); i++) {
-            try {
-                failure.addSuppressed(new ClusterEvidence(tell(context, clusters.get(i), i, failure)));
-            } catch (RuntimeException e) {
-                failure.addSuppressed(e);
-            }
+    FailureEvidence(ExtensionContext context) {
+        this.context = context;
+    }
+
+    /** Adds a condition under which the test may still fail after its clusters have ended. */
+    void expectIf(BooleanSupplier mayFail) {
+        lateFailures.add(mayFail);
+    }
+
+    /** Collects the evidence of clusters that are about to end, if it may be needed afterwards. */
+    void beforeEndOf(List<Cluster> clusters) {
+        if (!isKept && lateFailures.stream().anyMatch(BooleanSupplier::getAsBoolean)) {
+            clusters.forEach(cluster -> beforeEnd.put(cluster, collect(cluster)));
         }
     }
 
-    private static String tell(ExtensionContext context, Cluster cluster, int number, Throwable failure) {
-        EvidenceName name = EvidenceName.of(context);
-        String title = name.title();
-        Evidence evidence = Evidence.of(cluster, title, failure);
+    /** Adds the state of each cluster to the failure. Never throws, so that the failure itself is reported. */
+    void keep(List<Cluster> clusters, Throwable failure) {
+        if (isKept) {
+            return;
+        }
+        isKept = true;
+        // The interrupt of a timeout would end every wait for a node.
+        boolean wasInterrupted = Thread.interrupted();
+        for (int i = 0; i < clusters.size(); i++) {
+            try {
+                failure.addSuppressed(new ClusterEvidence(tell(clusters.get(i), i, failure)));
+            } catch (RuntimeException | Error e) {
+                failure.addSuppressed(new ClusterEvidence("Its evidence cannot be collected: " + e));
+                LOG.warn("Cannot collect the evidence of a failed test", e);
+            }
+        }
+        beforeEnd.clear();
+        if (wasInterrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private Evidence collect(Cluster cluster) {
+        return Evidence.of(cluster, EvidenceName.of(context).title(), null);
+    }
+
+    private String tell(Cluster cluster, int number, Throwable failure) {
+        Evidence evidence = Objects.requireNonNullElseGet(beforeEnd.get(cluster), () -> collect(cluster))
+                .withFailure(failure);
         String findings = evidence.findings();
-        String told = (findings.isEmpty() ? "" : "What stands out:\n" + findings) + evidence.description()
-                + "\nWhat happened last:\n" + evidence.lastEvents();
+        String told = (findings.isEmpty() ? "" : "What stands out:\n" + findings)
+                + Html.shortened(evidence.description(), LONGEST_DESCRIPTION) + "\nWhat happened last:\n"
+                + evidence.lastEvents();
         String directory = context.getConfigurationParameter(DIRECTORY).orElseGet(FailureEvidence::besideTheReports);
         if (directory.equals(OFF)) {
             return told;
         }
         try {
             String fileName = number == 0 ? "cluster" : "cluster-" + (number + 1);
-            Path page = evidence.writeTo(Path.of(directory, name.folder()), fileName);
-            LOG.info("{} failed; the state of its cluster is in {}", title, page.toUri());
-            return told + "More in " + page.toUri() + record(context, cluster, page.resolveSibling(fileName + ".zip"));
-        } catch (UncheckedIOException e) {
-            LOG.warn("Cannot write the evidence of the failed test {}", title, e);
-            return told;
+            Path page =
+                    evidence.writeTo(Path.of(directory, EvidenceName.of(context).folder()), fileName);
+            LOG.info("{} failed; the state of its cluster is in {}", evidence.title(), page.toUri());
+            return told + "More in " + page.toUri() + record(cluster, page.resolveSibling(fileName + ".zip"));
+        } catch (UncheckedIOException | InvalidPathException e) {
+            LOG.warn("Cannot write the evidence of the failed test {}", evidence.title(), e);
+            return told + "No page was written, see " + DIRECTORY + ": " + e.getMessage();
         }
     }
 
     /** Saves the history of the cluster, and returns a line that says how to open it, or why there is none. */
-    private static String record(ExtensionContext context, Cluster cluster, Path file) {
+    private String record(Cluster cluster, Path file) {
         try {
             Files.deleteIfExists(file);
             long mostBytes = context.getConfigurationParameter(RECORDING_BYTES)
                     .map(Long::parseLong)
                     .orElse(DEFAULT_RECORDING_BYTES);
-            return mostBytes == 0
+            return mostBytes == 0 || cluster.isClosed()
                     ? ""
                     : ClusterRecording.saveUpTo(mostBytes, cluster, file)
                             .map(saved -> "\nOpen the cluster at any instant: java -jar tidemark.jar --open " + file
@@ -75,7 +116,7 @@ final class FailureEvidence {
             return "";
         } catch (NumberFormatException e) {
             return "\nNo recording was saved: " + RECORDING_BYTES + " must be a number of bytes. " + e.getMessage();
-        } catch (IOException | ClusterException e) {
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
             return "\nNo recording was saved: " + e.getMessage();
         }
     }

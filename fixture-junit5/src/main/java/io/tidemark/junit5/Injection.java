@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -266,6 +267,11 @@ record Injection(List<ParameterProvider> providers, List<ClusterOwner> owners) {
         @Override
         public Map<String, String> clientSettings() {
             return scope.clientSettings();
+        }
+
+        @Override
+        public void keepEvidenceIf(BooleanSupplier mayFail) {
+            scope.keepEvidenceIf(mayFail);
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.junit5.frameworks.SpringContexts;
 import io.tidemark.settings.BackendType;
 import io.tidemark.spi.InjectionPoint;
 import java.lang.reflect.Method;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.TestInstancePostProcessor;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.opentest4j.TestAbortedException;
 
@@ -80,7 +83,7 @@ final class KafkaClusterExtension extends UnsupportedTestExtension
     /** Aborts each test of the class, like {@link #beforeAll}, if the backend cannot do what the method needs. */
     @Override
     public void handleBeforeAllMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        if (!(runOf(context).reported(failure) instanceof TestAbortedException aborted)) {
+        if (!(reported(context, failure) instanceof TestAbortedException aborted)) {
             throw failure;
         }
         plainScopeOf(context).refuse(aborted);
@@ -186,13 +189,40 @@ final class KafkaClusterExtension extends UnsupportedTestExtension
 
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        Throwable reported = runOf(context).reported(failure);
+        Throwable reported = reported(context, failure);
         if (reported instanceof TestAbortedException) {
             plainScopeOf(context).onAbortedTest();
-        } else if (isInCharge(context)) {
-            FailureEvidence.keep(context, plainScopeOf(context), failure);
         }
         throw reported;
+    }
+
+    /** JUnit calls no exception handler for a dynamic test. It uses the clusters of its factory. */
+    @Override
+    public void interceptDynamicTest(
+            Invocation<@Nullable Void> invocation, DynamicTestInvocationContext test, ExtensionContext context)
+            throws Throwable {
+        try {
+            invocation.proceed();
+        } catch (Throwable failure) {
+            Throwable reported = runOf(context).reported(failure);
+            if (!(reported instanceof TestAbortedException) && isInCharge(context)) {
+                ExtensionContext factory = context;
+                while (factory.getTestMethod().isEmpty()) {
+                    factory = factory.getParent().orElseThrow();
+                }
+                new FailureEvidence(context).keep(plainScopeOf(factory).allInReach(), failure);
+            }
+            throw reported;
+        }
+    }
+
+    /** Returns the exception to report for a failure, with the evidence unless the test is aborted. */
+    static Throwable reported(ExtensionContext context, Throwable failure) {
+        Throwable reported = runOf(context).reported(failure);
+        if (!(reported instanceof TestAbortedException)) {
+            plainScopeOf(context).keepEvidence(failure);
+        }
+        return reported;
     }
 
     private static boolean isDeclaration(InjectionPoint point) {
@@ -228,8 +258,27 @@ final class KafkaClusterExtension extends UnsupportedTestExtension
             injection(context).ownedClusters(context).ifPresent(scope::takeFrom);
             Declarations.ofClass(context.getRequiredTestClass()).forEach(scope::declare);
             new TestFields(injection(context)).fillStatic(context.getRequiredTestClass(), scope);
+            endSpringWithClusters(context, scope);
         }
         return scope;
+    }
+
+    /**
+     * Without the module for Spring, the clusters end with their class, and Spring would pass an application with their
+     * addresses to the next class. A context that other classes may be using at the same time is left alone.
+     */
+    private static void endSpringWithClusters(ExtensionContext context, TestScope scope) {
+        Class<?> testClass = context.getRequiredTestClass();
+        boolean isOutermost =
+                context.getParent().flatMap(ExtensionContext::getTestClass).isEmpty();
+        if (!isOutermost || injection(context).isOwned(testClass) || !SpringContexts.isSpringTest(testClass)) {
+            return;
+        }
+        boolean runsAlone = context.getExecutionMode() == ExecutionMode.SAME_THREAD;
+        if (scope.declares(declared ->
+                !declared.shared() && (runsAlone || !declared.systemProperty().isEmpty()))) {
+            scope.closeLater(() -> SpringContexts.discard(testClass, scope.allInReach()));
+        }
     }
 
     /**
@@ -280,7 +329,10 @@ final class KafkaClusterExtension extends UnsupportedTestExtension
         TestRunState run = runOf(context);
         // The unique id is the key, because a store also finds values of its parent stores.
         return context.getStore(NAMESPACE)
-                .getOrComputeIfAbsent(context.getUniqueId(), id -> new TestScope(parent, run), TestScope.class);
+                .getOrComputeIfAbsent(
+                        context.getUniqueId(),
+                        id -> new TestScope(parent, run, new FailureEvidence(context)),
+                        TestScope.class);
     }
 
     static TestRunState runOf(ExtensionContext context) {

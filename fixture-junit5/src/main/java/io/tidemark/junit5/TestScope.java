@@ -3,6 +3,7 @@ package io.tidemark.junit5;
 import io.tidemark.Cluster;
 import io.tidemark.backend.Capability;
 import io.tidemark.errors.Closing;
+import io.tidemark.errors.ClusterException;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.junit5.ClusterDeclaration.Lease;
 import io.tidemark.settings.BackendType;
@@ -20,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
@@ -35,6 +38,7 @@ final class TestScope implements InjectionScope, StoredResource {
     private final @Nullable TestScope parent;
     private volatile Map<String, String> clientSettings = Map.of();
     private final TestRunState run;
+    private final FailureEvidence evidence;
     private final Map<String, Running> clusters = new LinkedHashMap<>();
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
@@ -50,9 +54,24 @@ final class TestScope implements InjectionScope, StoredResource {
 
     private record SharedKey(Class<?> type, Cluster cluster) {}
 
-    TestScope(@Nullable TestScope parent, TestRunState run) {
+    TestScope(@Nullable TestScope parent, TestRunState run, FailureEvidence evidence) {
         this.parent = parent;
         this.run = run;
+        this.evidence = evidence;
+    }
+
+    void keepEvidence(Throwable failure) {
+        evidence.keep(allInReach(), failure);
+    }
+
+    @Override
+    public void keepEvidenceIf(BooleanSupplier mayFail) {
+        evidence.expectIf(mayFail);
+    }
+
+    /** Returns true if this scope itself has such a cluster. */
+    boolean declares(Predicate<ClusterDeclaration> which) {
+        return running().stream().map(Running::declaration).anyMatch(which);
     }
 
     /** Remembers that a test has ended early, before what its faults were declared for. */
@@ -328,6 +347,7 @@ final class TestScope implements InjectionScope, StoredResource {
         List<AutoCloseable> order = new ArrayList<>();
         synchronized (this) {
             resources.descendingIterator().forEachRemaining(order::add);
+            order.add(() -> evidence.beforeEndOf(allInReach()));
             clusters.values().forEach(running -> order.add(running.end()));
             order.addAll(shared.values());
             order.addAll(lastOfAll);
@@ -339,8 +359,12 @@ final class TestScope implements InjectionScope, StoredResource {
         } catch (AssertionError e) {
             // For example, a fault of an aborted test was never triggered.
             if (!hasAbortedTest) {
+                keepEvidence(e);
                 throw e;
             }
+        } catch (ClusterException e) {
+            keepEvidence(e);
+            throw e;
         }
     }
 }

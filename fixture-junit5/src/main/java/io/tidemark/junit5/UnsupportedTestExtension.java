@@ -41,16 +41,16 @@ public sealed class UnsupportedTestExtension
 
     @Override
     public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw KafkaClusterExtension.runOf(context).reported(failure);
+        throw KafkaClusterExtension.reported(context, failure);
     }
 
     @Override
     public void handleAfterEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw KafkaClusterExtension.runOf(context).reported(failure);
+        throw KafkaClusterExtension.reported(context, failure);
     }
 
     @Override
     public void handleAfterAllMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw KafkaClusterExtension.runOf(context).reported(failure);
+        throw KafkaClusterExtension.reported(context, failure);
     }
 }

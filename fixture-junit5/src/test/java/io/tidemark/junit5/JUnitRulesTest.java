@@ -29,13 +29,22 @@ class JUnitRulesTest {
                 Map.of(
                         GeneralRules.NO_REFLECTION,
                         Map.of(
-                                "ClientsLoader", "loads another version of kafka-clients",
-                                "OtherClientsInvocation", "checks that a test can use another version of kafka-clients",
-                                "NestedTestRun", "finds the test engine",
-                                "Injection", "finds the providers of parameters",
-                                "KillInvocations", "finds the module that kills applications",
-                                "FieldAccess", "fills the fields of a test",
-                                "EvidenceName", "tells overloaded test methods apart")));
+                                "ClientsLoader",
+                                "loads another version of kafka-clients",
+                                "OtherClientsInvocation",
+                                "checks that a test can use another version of kafka-clients",
+                                "NestedTestRun",
+                                "finds the test engine",
+                                "Injection",
+                                "finds the providers of parameters",
+                                "KillInvocations",
+                                "finds the module that kills applications",
+                                "SpringContexts",
+                                "closes a context without a dependency on Spring",
+                                "FieldAccess",
+                                "fills the fields of a test",
+                                "EvidenceName",
+                                "tells overloaded test methods apart")));
     }
 
     @Test

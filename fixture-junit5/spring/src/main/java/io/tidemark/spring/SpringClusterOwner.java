@@ -2,10 +2,9 @@ package io.tidemark.spring;
 
 import io.tidemark.junit5.ClusterOwner;
 import io.tidemark.junit5.OwnedClusters;
+import io.tidemark.junit5.frameworks.SpringContexts;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.platform.commons.support.AnnotationSupport;
 import org.springframework.context.ApplicationContext;
 import org.springframework.test.annotation.DirtiesContext.HierarchyMode;
 import org.springframework.test.context.TestContextManager;
@@ -23,7 +22,7 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
 public final class SpringClusterOwner implements ClusterOwner {
     @Override
     public boolean owns(Class<?> testClass) {
-        return isSpringTest(testClass)
+        return SpringContexts.isSpringTest(testClass)
                 && !ClusterContextCustomizerFactory.declaredFor(testClass).isEmpty();
     }
 
@@ -39,19 +38,5 @@ public final class SpringClusterOwner implements ClusterOwner {
     @Override
     public void discard(Class<?> testClass) {
         new TestContextManager(testClass).getTestContext().markApplicationContextDirty(HierarchyMode.EXHAUSTIVE);
-    }
-
-    /** Returns true if the class or an enclosing class uses the SpringExtension; nested classes inherit extensions. */
-    private static boolean isSpringTest(Class<?> testClass) {
-        for (Class<?> type = testClass; type != null; type = type.getEnclosingClass()) {
-            for (ExtendWith extensions : AnnotationSupport.findRepeatableAnnotations(type, ExtendWith.class)) {
-                for (Class<?> extension : extensions.value()) {
-                    if (SpringExtension.class.isAssignableFrom(extension)) {
-                        return true;
-                    }
-                }
-            }
-        }
-        return false;
     }
 }

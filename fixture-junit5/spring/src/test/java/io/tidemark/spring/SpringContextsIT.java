@@ -52,7 +52,7 @@ class SpringContextsIT {
         SEEN.clear();
     }
 
-    private static void run(int tests, Class<?>... classes) {
+    static void run(int tests, Class<?>... classes) {
         EngineExecutionResults results = EngineTestKit.engine("junit-jupiter")
                 .enableImplicitConfigurationParameters(false)
                 .selectors(List.of(classes).stream()
@@ -70,7 +70,7 @@ class SpringContextsIT {
     }
 
     /** Sends an order and waits for the bill that the application writes. */
-    private static void bill(String order, Cluster cluster, Producer<String, String> producer) throws Exception {
+    static void bill(String order, Cluster cluster, Producer<String, String> producer) throws Exception {
         SEEN.put(order, cluster);
         producer.send(new ProducerRecord<>("orders", order, order)).get();
         assertThat(cluster.topic("bills")).eventually().hasValuesOfKey(order, "bill for " + order);

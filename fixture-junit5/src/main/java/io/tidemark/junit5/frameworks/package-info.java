@@ -1,0 +1,5 @@
+/** Internal: what the extension knows of frameworks whose Tidemark module is not on the class path. Stateless. */
+@NullMarked
+package io.tidemark.junit5.frameworks;
+
+import org.jspecify.annotations.NullMarked;
