@@ -160,7 +160,10 @@ final class Findings {
     }
 
     private void faults() {
-        List<TimelineEvent> faults = eventsOf(Kind.FAULT);
+        // The healing of a cluster records this for every disk, also for those without a fault.
+        List<TimelineEvent> faults = eventsOf(Kind.FAULT).stream()
+                .filter(event -> !event.text().equals("disk: healed"))
+                .toList();
         List<TimelineEvent> triggered = eventsOf(Kind.TRIGGERED);
         if (!triggered.isEmpty()) {
             found.add("Triggered faults: " + listed(triggered));
