@@ -121,6 +121,7 @@ class FalseFindingsIT {
         cluster.transactions()
                 .open("import", cluster.partition("orders", 0), "a")
                 .abort();
+        assertThat(cluster.transaction("import")).eventually().hasState("CompleteAbort");
         cluster.broker(1).kill();
         assertThat(cluster.partition("orders", 0)).eventually().hasNoLeader();
         assertThat(findings("")).contains("no leader");
