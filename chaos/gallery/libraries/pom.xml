@@ -17,6 +17,7 @@
     <!-- The libraries were built for kafka-clients 3. -->
     <kafka.clients.version>${old.kafka.clients.version}</kafka.clients.version>
     <parallel.consumer.version>0.5.3.3</parallel.consumer.version>
+    <library.test>LibrariesIT</library.test>
   </properties>
 
   <dependencies>
@@ -78,9 +79,21 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <test>${library.test}</test>
+            </configuration>
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <id>old-parallel-consumer</id>
+      <properties>
+        <parallel.consumer.version>0.5.1.0</parallel.consumer.version>
+        <!-- That version reads a private field of KafkaConsumer, which later clients do not have. -->
+        <kafka.clients.version>3.1.2</kafka.clients.version>
+        <library.test>ParallelConsumerHabitsIT</library.test>
+      </properties>
     </profile>
   </profiles>
 </project>

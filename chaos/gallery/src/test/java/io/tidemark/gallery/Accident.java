@@ -23,6 +23,7 @@ final class Accident implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private final Pair pair;
+    private final Application application;
     private final boolean hasMistake;
     private final Cluster cluster;
     private final Database database = new Database();
@@ -35,7 +36,12 @@ final class Accident implements AutoCloseable {
     }
 
     Accident(Pair pair, boolean hasMistake) throws Exception {
+        this(pair, pair.application, hasMistake);
+    }
+
+    Accident(Pair pair, Application application, boolean hasMistake) throws Exception {
         this.pair = pair;
+        this.application = application;
         this.hasMistake = hasMistake;
         cluster = pair.start(Cluster.builder().brokers(1), 1);
         producer = cluster.clients().producer(String.class, String.class);
@@ -64,6 +70,21 @@ final class Accident implements AutoCloseable {
         sendOrder();
         start();
         fault.awaitTriggered(PATIENCE);
+        processOrder();
+    }
+
+    /** The coordinator aborts the first transaction just before its commit. */
+    void fencedProducer(String transactionalId) throws Exception {
+        try (RequestFault commit = cluster.requests().on("END_TXN").hold()) {
+            sendOrder();
+            start();
+            commit.awaitTriggered(PATIENCE);
+            cluster.clients()
+                    .admin()
+                    .fenceProducers(List.of(transactionalId))
+                    .all()
+                    .get();
+        }
         processOrder();
     }
 
@@ -124,7 +145,7 @@ final class Accident implements AutoCloseable {
     }
 
     private void start() {
-        instances.add(pair.application.start(
+        instances.add(application.start(
                 new Environment(instances.size(), cluster.clientConfig(), database.url(), hasMistake)));
     }
 

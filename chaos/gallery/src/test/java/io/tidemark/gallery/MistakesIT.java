@@ -3,8 +3,10 @@ package io.tidemark.gallery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.chaos.exactlyonce.Finding.Kind;
+import io.tidemark.gallery.spring.TransactionalApplication;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows without {@code ExactlyOnce} that each wrong application is wrong, and that an ordinary test would not notice. */
 class MistakesIT {
@@ -31,6 +33,20 @@ class MistakesIT {
     @EnumSource
     void wrongApplicationWorksWithoutAnAccident(Pair pair) throws Exception {
         assertEachOrderOnce(pair, true, Accident::none);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void springLosesAnOrderUnlessItsContainerStopsWhenFenced(boolean stops) throws Exception {
+        Application application = new Application.SpringBoot(
+                TransactionalApplication.class,
+                "spring.kafka.producer.transaction-id-prefix=billing-",
+                "billing.stop-when-fenced=" + stops);
+        try (Accident accident = new Accident(Pair.SPRING_TRANSACTIONS, application, false)) {
+            accident.fencedProducer("billing-0");
+
+            assertThat(accident.processed()).isEqualTo(accident.orders().subList(stops ? 0 : 1, 2));
+        }
     }
 
     private static void assertEachOrderOnce(Pair pair, boolean hasMistake, Accident.Script script) throws Exception {

@@ -1,6 +1,7 @@
 package io.tidemark.gallery;
 
 import io.tidemark.Cluster;
+import io.tidemark.chaos.exactlyonce.ExactlyOnce;
 import io.tidemark.chaos.exactlyonce.Finding.Kind;
 import io.tidemark.gallery.plain.IdempotentLedger;
 import io.tidemark.gallery.plain.InboxLedger;
@@ -15,6 +16,7 @@ import io.tidemark.gallery.spring.ThreadPoolApplication;
 import io.tidemark.gallery.spring.TransactionalApplication;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
@@ -28,7 +30,7 @@ enum Pair {
     OFFSETS_IN_DATABASE(OffsetsLedger::new, Promise.LEDGER, Kind.DUPLICATED, Accident::zombie),
     SHARE_CONSUMER(ShareLedger::new, Promise.LEDGER_IN_ANY_ORDER, Kind.LOST, Accident::failedBooking),
     STREAMS_REPARTITION(StreamsBilling::repartitioning, Promise.BILLS, Kind.DUPLICATED, Accident::refusedCommit),
-    STREAMS_STORE(StreamsBilling::counting, Promise.COUNTS, Kind.LOST, Accident::restart),
+    STREAMS_STORE(StreamsBilling::counting, Promise.COUNTS, Kind.WRONG_VALUE, Accident::restart),
     SPRING_TRANSACTIONS(
             new Application.SpringBoot(
                     TransactionalApplication.class,
@@ -67,6 +69,20 @@ enum Pair {
         this.promise = promise;
         this.damage = damage;
         this.accident = accident;
+    }
+
+    /** Returns a test with default settings of what the application promises. */
+    ExactlyOnce test(Cluster cluster, Database database) {
+        ExactlyOnce test = ExactlyOnce.on(cluster).from("orders").group("billing");
+        return switch (promise) {
+            case BILLS -> test.to("bills");
+            case BILLS_AT_LEAST_ONCE -> test.to("bills").atLeastOnce().inAnyOrder();
+            case COUNTS ->
+                test.to("bills").finalValues(orders -> orders.stream()
+                        .collect(Collectors.groupingBy(ExactlyOnce.Input::key, Collectors.counting())));
+            case LEDGER -> test.toSink(database::ledger);
+            case LEDGER_IN_ANY_ORDER -> test.toSink(database::ledger).inAnyOrder();
+        };
     }
 
     /** Starts a cluster with the topics and the group config that the application needs. */

@@ -5,10 +5,15 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.EventListener;
 import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.config.ContainerCustomizer;
 import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.event.ConsumerStoppedEvent;
 import org.springframework.kafka.listener.AfterRollbackProcessor;
+import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.DefaultAfterRollbackProcessor;
+import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.util.backoff.FixedBackOff;
 
 /**
@@ -33,6 +38,20 @@ public class TransactionalApplication {
             kafka.executeInTransaction(own -> own.send("bills", order.key(), order.value()));
         } else {
             kafka.send("bills", order.key(), order.value());
+        }
+    }
+
+    /** By default a container whose producer is fenced goes on without seeking back, and loses the rest of its poll. */
+    @Bean
+    static ContainerCustomizer<Object, Object, ConcurrentMessageListenerContainer<Object, Object>> stopWhenFenced(
+            @Value("${billing.stop-when-fenced:true}") boolean stops) {
+        return container -> container.getContainerProperties().setStopContainerWhenFenced(stops);
+    }
+
+    @EventListener
+    void restartWhenFenced(ConsumerStoppedEvent event) {
+        if (event.getReason() == ConsumerStoppedEvent.Reason.FENCED) {
+            event.getSource(MessageListenerContainer.class).start();
         }
     }
 

@@ -1,0 +1,52 @@
+package io.tidemark.gallery.libraries;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.Cluster;
+import io.tidemark.chaos.exactlyonce.ExactlyOnce;
+import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
+import io.tidemark.chaos.exactlyonce.Finding.Kind;
+import io.tidemark.chaos.exactlyonce.Pipeline;
+import java.util.function.BiFunction;
+import org.junit.jupiter.api.Test;
+
+/** Tests the default verdicts on Parallel Consumer 0.5.3.3 and Reactor Kafka 1.3.23. */
+class LibrariesIT {
+    @Test
+    void parallelConsumerRepeatsRecordsWithTwoInstances() throws Exception {
+        ExactlyOnceVerdict verdict = verdict(2, ParallelBilling::new);
+
+        assertThat(verdict.kinds()).as("%s", verdict).contains(Kind.DUPLICATED);
+    }
+
+    @Test
+    void parallelConsumerHoldsWithOneInstance() throws Exception {
+        verdict(1, ParallelBilling::new).assertHolds();
+    }
+
+    @Test
+    void reactorKafkaWithTwoInstances() throws Exception {
+        verdict(2, ReactorBilling::new).assertHolds();
+    }
+
+    private static ExactlyOnceVerdict verdict(int instances, BiFunction<String, Integer, AutoCloseable> application)
+            throws Exception {
+        try (Cluster cluster = Cluster.builder()
+                .brokers(2)
+                .topic("orders", topic -> topic.partitions(2))
+                .topic("bills", topic -> topic.partitions(2))
+                .start()) {
+            ExactlyOnceVerdict verdict = ExactlyOnce.on(cluster)
+                    .from("orders")
+                    .to("bills")
+                    .group("billing")
+                    .pipeline(
+                            instances,
+                            instance -> Pipeline.of(
+                                    () -> application.apply(instance.bootstrapServers(), instance.number())))
+                    .verdict();
+            System.out.println(verdict);
+            return verdict;
+        }
+    }
+}

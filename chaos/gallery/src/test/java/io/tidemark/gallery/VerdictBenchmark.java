@@ -1,0 +1,40 @@
+package io.tidemark.gallery;
+
+import io.tidemark.Cluster;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Measures default verdicts on correct applications, whose clients have Kafka's default timing. */
+public final class VerdictBenchmark {
+    private VerdictBenchmark() {}
+
+    /** @param arguments the number of instances, 1 by default */
+    public static void main(String[] arguments) throws Exception {
+        int instances = arguments.length == 0 ? 1 : Integer.parseInt(arguments[0]);
+        System.out.println(
+                "| application, " + instances + " instance(s) | 200 records | 2,000 records |\n|---|---|---|");
+        for (Pair pair :
+                List.of(Pair.TRANSACTIONS, Pair.IDEMPOTENT_CONSUMER, Pair.SPRING_BATCH, Pair.STREAMS_REPARTITION)) {
+            System.out.printf(
+                    Locale.ROOT,
+                    "| %s | %.1f s | %.1f s |%n",
+                    pair,
+                    seconds(pair, instances, 200),
+                    seconds(pair, instances, 2_000));
+        }
+    }
+
+    private static double seconds(Pair pair, int instances, int records) throws Exception {
+        try (Database database = new Database();
+                Cluster cluster = pair.start(Cluster.builder().brokers(3).seed(1), 2)) {
+            long startNanos = System.nanoTime();
+            pair.test(cluster, database)
+                    .records(records)
+                    .pipeline(instances, pair.application.pipeline(database.url(), false, Map.of()))
+                    .verdict()
+                    .assertHolds();
+            return (System.nanoTime() - startNanos) / 1e9;
+        }
+    }
+}
