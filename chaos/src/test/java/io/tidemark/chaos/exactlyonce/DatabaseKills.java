@@ -1,0 +1,176 @@
+package io.tidemark.chaos.exactlyonce;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.tidemark.Cluster;
+import io.tidemark.chaos.gateway.Gateways;
+import io.tidemark.chaos.gateway.OwnRecords;
+import io.tidemark.chaos.kills.RequestLog;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests kills between a database and Kafka. A subclass provides the database. */
+@Timeout(300)
+abstract class DatabaseKills {
+    private static final String MARK = "insert into seen values (?)";
+    private static final String BOOK = "insert into ledger values (?)";
+
+    private final Cluster cluster = Cluster.builder().topic("orders").start();
+
+    /** Returns the JDBC URL, with the user and the password. */
+    abstract String url();
+
+    @BeforeEach
+    void createTables() throws SQLException {
+        directly("drop table if exists seen, ledger; create table seen(id varchar primary key); create table ledger(id varchar)");
+    }
+
+    @AfterEach
+    void closeCluster() {
+        cluster.close();
+    }
+
+    @Test
+    void findsTheForgottenTransaction() throws Exception {
+        KillVerdict verdict = verdict(false);
+
+        assertThat(verdict.findings()).as(verdict.report()).singleElement().asString()
+                .contains("killed after the 2nd request to ledger-db (" + MARK + "), before OFFSET_COMMIT", "order-0");
+    }
+
+    @Test
+    void acceptsTheTransaction() throws Exception {
+        KillVerdict verdict = verdict(true).assertHolds();
+
+        assertThat(verdict.kills()).hasSize(6).contains("killed after the 4th request to ledger-db (COMMIT), before OFFSET_COMMIT");
+    }
+
+    @Test
+    void showsStatementsWithoutValuesAndWithoutThoseOfThePool() throws Exception {
+        RequestLog log = new RequestLog("");
+        try (Gateways gateways = new Gateways(cluster, new OwnRecords()); HikariDataSource pool = new HikariDataSource()) {
+            gateways.intercept(log);
+            lifeOf(pool, gateways);
+            try (Connection connection = pool.getConnection(); PreparedStatement book = connection.prepareStatement(BOOK)) {
+                // From the fifth time on, PostgreSQL's driver sends only the name of the statement.
+                for (int i = 0; i < 8; i++) {
+                    book.setString(1, "x".repeat(i * 20_000));
+                    book.executeUpdate();
+                    assertThat(connection.isValid(60)).isTrue();
+                }
+                book.setString(1, "batch");
+                book.addBatch();
+                book.addBatch();
+                book.executeBatch();
+                run(connection, "insert into ledger values ('secret') -- " + "long".repeat(20_000));
+                run(connection, BOOK, "last");
+            }
+        }
+        assertThat(log.requests()).extracting(request -> request.kind().statement()).isEqualTo(Collections.nCopies(11, BOOK));
+        assertThat(directly("select id from ledger")).hasSize(12);
+    }
+
+    @Test
+    void killRollsBackAndEndsTheWaitForAPool() throws Exception {
+        try (Gateways gateways = new Gateways(cluster, new OwnRecords()); HikariDataSource pool = new HikariDataSource()) {
+            Life life = lifeOf(pool, gateways);
+            pool.setMaximumPoolSize(1);
+            pool.setConnectionTimeout(Duration.ofHours(1).toMillis());
+            Connection only = pool.getConnection();
+            only.setAutoCommit(false);
+            run(only, MARK, "order-0");
+            FutureTask<Connection> second = new FutureTask<>(pool::getConnection);
+            life.gateway().threads().call(() -> new Thread(second)).start();
+
+            life.cut();
+
+            assertThatThrownBy(second::get).hasCauseInstanceOf(SQLException.class);
+            assertThatThrownBy(only::commit).isInstanceOf(SQLException.class);
+            await("the rollback").ignoreExceptions().untilAsserted(() -> directly("insert into seen values ('order-0')"));
+        }
+    }
+
+    private Life lifeOf(HikariDataSource pool, Gateways gateways) {
+        return Life.open(cluster, gateways, 0, Life.Work.UNKNOWN, instance -> {
+            pool.setJdbcUrl(instance.jdbcUrl("ledger-db", url()));
+            return Pipeline.of(() -> pool);
+        });
+    }
+
+    private KillVerdict verdict(boolean isAtomic) throws Exception {
+        return KillTest.on(cluster).timeLimit(Duration.ofMinutes(5)).verdict(application -> {
+            directly("delete from seen; delete from ledger");
+            cluster.clients().producer(String.class, String.class).send(new ProducerRecord<>("orders", "order-0"));
+            // docs: database
+            application.startPipeline(instance -> {
+                String jdbcUrl = instance.jdbcUrl("ledger-db", url());
+                return ledger(instance.bootstrapServers(), jdbcUrl, isAtomic);
+            });
+            // docs: end
+            cluster.group("ledger").awaitCommitted("orders", 0, 1, Duration.ofMinutes(1));
+            assertThat(directly("select id from ledger")).containsExactly("order-0");
+        });
+    }
+
+    private static Pipeline ledger(String servers, String url, boolean isAtomic) {
+        return new Application(new Pipeline.Instance(0, servers, "orders", "", "ledger", Map.of("bootstrap.servers", servers)), life -> {
+            try (Connection database = DriverManager.getConnection(url)) {
+                database.setAutoCommit(!isAtomic);
+                Consumer<String, String> consumer = life.consumer(Map.of("session.timeout.ms", "60000", "fetch.max.wait.ms", "50"));
+                while (!life.isOver()) {
+                    for (ConsumerRecord<String, String> order : life.poll(consumer)) {
+                        if (run(database, "select id from seen where id = ?", order.value()).isEmpty()) {
+                            run(database, MARK, order.value());
+                            run(database, BOOK, order.value());
+                        }
+                        if (isAtomic) {
+                            database.commit();
+                        }
+                        consumer.commitSync();
+                    }
+                }
+            }
+        });
+    }
+
+    private List<String> directly(String sql) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url())) {
+            return run(connection, sql);
+        }
+    }
+
+    private static List<String> run(Connection connection, String sql, String... values) throws SQLException {
+        List<String> column = new ArrayList<>();
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (int i = 0; i < values.length; i++) {
+                statement.setString(i + 1, values[i]);
+            }
+            if (statement.execute()) {
+                ResultSet rows = statement.getResultSet();
+                while (rows.next()) {
+                    column.add(rows.getString(1));
+                }
+            }
+        }
+        return column;
+    }
+}
