@@ -25,6 +25,7 @@ class DocsTest {
             ROOT.resolve("chaos").resolve("connect").resolve("src"),
             Path.of("modular", "src"),
             Path.of("spring", "src"),
+            ROOT.resolve("fixture-junit5").resolve("spring").resolve("src"),
             Path.of("quarkus", "src"),
             Path.of("micronaut", "src"),
             ROOT.resolve("fixture-core").resolve("containers").resolve("src"),

@@ -3,7 +3,6 @@ package io.tidemark.connect;
 import io.tidemark.Cluster;
 import io.tidemark.chaos.gateway.Gateway;
 import io.tidemark.chaos.gateway.Gateways;
-import io.tidemark.chaos.gateway.OwnRecords;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,7 +24,7 @@ final class Deployment implements AutoCloseable {
     Deployment(Cluster cluster, Connect settings) {
         this.cluster = cluster;
         this.workers = new Workers(new WorkerSetup(cluster, settings));
-        this.gateways = new Gateways(cluster, new OwnRecords());
+        this.gateways = new Gateways(cluster);
         try {
             IntStream.range(0, settings.workers).forEach(this::launch);
             IntStream.range(0, settings.workers).forEach(workers::awaitStart);

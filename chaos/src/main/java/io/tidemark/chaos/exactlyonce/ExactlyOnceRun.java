@@ -7,7 +7,6 @@ import io.tidemark.chaos.exactlyonce.Observation.Input;
 import io.tidemark.chaos.exactlyonce.Observation.Kills;
 import io.tidemark.chaos.exactlyonce.Observation.Output;
 import io.tidemark.chaos.gateway.Gateways;
-import io.tidemark.chaos.gateway.OwnRecords;
 import io.tidemark.chaos.strike.Coverage;
 import io.tidemark.chaos.strike.Traffic;
 import io.tidemark.chaos.strike.Waits;
@@ -63,7 +62,7 @@ public final class ExactlyOnceRun implements AutoCloseable {
         this.input = new SeededInput(settings);
         this.commits = new GroupCommits(cluster, settings.group);
         this.output = new RunOutput(settings, input);
-        this.gateways = new Gateways(cluster, new OwnRecords());
+        this.gateways = new Gateways(cluster);
         List<String> firstOutputs = stages.size() > 1 ? List.of(stages.get(1).input()) : settings.outputs;
         this.traffic = new Traffic(gateways, settings.source == null ? List.of() : firstOutputs);
         gateways.intercept(traffic);

@@ -2,7 +2,6 @@ package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.chaos.gateway.Gateway;
 import io.tidemark.chaos.gateway.Gateways;
-import io.tidemark.chaos.gateway.OwnRecords;
 import io.tidemark.chaos.kills.KillPoint;
 import io.tidemark.chaos.kills.KillSwitch;
 import io.tidemark.chaos.kills.RequestLog;
@@ -42,7 +41,7 @@ final class KillRun implements TestRun {
         TestedApplication application = TestedApplication.in(arguments);
         LossWatch losses = new LossWatch(expected, application);
         KillSwitch kill = new KillSwitch(point, log, killed -> inThread(() -> restart(application, killed, losses)));
-        try (Gateways gateways = new Gateways(application.cluster(), new OwnRecords());
+        try (Gateways gateways = new Gateways(application.cluster());
                 application) {
             gateways.intercept(kill);
             application.connectThrough(gateways);

@@ -2,7 +2,6 @@ package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.gateway.Gateways;
-import io.tidemark.chaos.gateway.OwnRecords;
 import io.tidemark.chaos.kills.GroupProgress;
 import io.tidemark.chaos.kills.RequestLog;
 import io.tidemark.spi.TestRepeater.Settings;
@@ -33,7 +32,7 @@ final class RunWithoutKill implements TestRun {
         RequestLog log = new RequestLog(settings.clientId());
         boolean isProcess;
         long durationNanos;
-        try (Gateways gateways = new Gateways(cluster, new OwnRecords());
+        try (Gateways gateways = new Gateways(cluster);
                 application) {
             gateways.intercept(log);
             application.connectThrough(gateways);

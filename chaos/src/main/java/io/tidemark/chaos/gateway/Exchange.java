@@ -9,10 +9,25 @@ import io.tidemark.broker.protocol.message.RequestHeader;
 import io.tidemark.broker.protocol.message.ShareFetchRequest;
 import io.tidemark.chaos.gateway.sql.Statements;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A request of an instance to a broker or another service, and its answer. Used on the loop of {@link Gateways}. */
 public final class Exchange {
+    /** The requests that change records, offsets, topics, or who may write. */
+    private static final Set<ApiKey> CHANGES = Set.of(
+            ApiKey.PRODUCE,
+            ApiKey.OFFSET_COMMIT,
+            ApiKey.ADD_PARTITIONS_TO_TXN,
+            ApiKey.ADD_OFFSETS_TO_TXN,
+            ApiKey.TXN_OFFSET_COMMIT,
+            ApiKey.END_TXN,
+            ApiKey.INIT_PRODUCER_ID,
+            ApiKey.CREATE_TOPICS,
+            ApiKey.DELETE_TOPICS,
+            ApiKey.DELETE_RECORDS,
+            ApiKey.SHARE_ACKNOWLEDGE);
+
     private final Gateway gateway;
     private final Connection connection;
     private final RequestHeader header;
@@ -40,7 +55,7 @@ public final class Exchange {
         this.frame = frame;
         this.service = "";
         this.statement = "";
-        this.isChange = apiKey == ApiKey.SHARE_FETCH ? acknowledges() : new SentRequest(apiKey, "").isChange();
+        this.isChange = apiKey == ApiKey.SHARE_FETCH ? acknowledges() : CHANGES.contains(apiKey);
     }
 
     Exchange(Gateway gateway, Connection connection, String service, String statement) {

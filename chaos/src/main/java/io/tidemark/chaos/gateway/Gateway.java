@@ -3,12 +3,10 @@ package io.tidemark.chaos.gateway;
 import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
-import io.tidemark.broker.protocol.Records;
 import io.tidemark.broker.protocol.ResponseFrames;
 import io.tidemark.broker.protocol.message.ApiVersionsResponse;
 import io.tidemark.broker.protocol.message.ConsumerGroupHeartbeatResponse;
 import io.tidemark.broker.protocol.message.EndTxnResponse;
-import io.tidemark.broker.protocol.message.FetchResponse;
 import io.tidemark.broker.protocol.message.InitProducerIdResponse;
 import io.tidemark.broker.protocol.message.JoinGroupResponse;
 import io.tidemark.broker.protocol.message.MetadataResponse;
@@ -17,11 +15,9 @@ import io.tidemark.broker.protocol.message.ProduceRequest;
 import io.tidemark.broker.protocol.message.RequestHeader;
 import io.tidemark.broker.protocol.message.ShareGroupHeartbeatResponse;
 import io.tidemark.broker.protocol.message.StreamsGroupHeartbeatResponse;
-import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.time.Loop.Timer;
 import io.tidemark.broker.transport.Network.FrameHandler;
 import io.tidemark.broker.transport.Network.Link;
-import io.tidemark.chaos.gateway.OwnRecords.Range;
 import io.tidemark.chaos.gateway.SessionCleanup.Member;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -62,7 +58,6 @@ public final class Gateway {
     private final int instance;
     private final Map<String, Integer> ports = new TreeMap<>();
     private final Map<Link, GatewayLink> links = new LinkedHashMap<>();
-    private final Map<String, Range> fetched = new TreeMap<>();
     private final Set<Member> members = new LinkedHashSet<>();
     private final Map<String, ProducerIdentity> producers = new HashMap<>();
     private final Map<Link, Timer> idleAfterCut = new HashMap<>();
@@ -216,18 +211,6 @@ public final class Gateway {
         return ending.answered();
     }
 
-    /** Returns true if the instance has fetched records of this run. */
-    boolean hasFetchedOwn() {
-        return fetched.entrySet().stream()
-                .anyMatch(range ->
-                        !all.own.within(range.getKey(), range.getValue()).isEmpty());
-    }
-
-    /** Returns the range of offsets that the instance has fetched, by partition. */
-    public Map<String, Range> fetched() {
-        return Map.copyOf(fetched);
-    }
-
     Gateways all() {
         return all;
     }
@@ -240,9 +223,7 @@ public final class Gateway {
      * @param subject the group or the transactional id of the request; empty for other requests
      */
     void learn(String subject, short version, ApiMessage answer) {
-        if (answer instanceof FetchResponse response) {
-            learn(response);
-        } else if (answer instanceof MetadataResponse metadata) {
+        if (answer instanceof MetadataResponse metadata) {
             lastMetadata = metadata;
             for (MetadataResponseTopic topic : metadata.topics()) {
                 String name = topic.name();
@@ -277,39 +258,6 @@ public final class Gateway {
         SessionCleanup ending = endings;
         if (ending != null) {
             ending.leave(member);
-        }
-    }
-
-    private void learn(FetchResponse response) {
-        for (FetchResponse.FetchableTopicResponse topic : response.responses()) {
-            String name = topic.topic().isEmpty() ? all.topicName(topic.topicId()) : topic.topic();
-            for (FetchResponse.PartitionData partition : topic.partitions()) {
-                Records records = partition.records();
-                Range range = records == null ? null : range(records);
-                if (range != null) {
-                    fetched.merge(name + "-" + partition.partitionIndex(), range, Range::with);
-                }
-            }
-        }
-    }
-
-    /** Returns the offsets of all complete batches; null if there is none. */
-    private static @Nullable Range range(Records batches) {
-        try {
-            ByteBuf records = batches.toByteBuf();
-            Range range = null;
-            int at = records.readerIndex();
-            while (at + RecordBatch.HEADER_BYTES <= records.writerIndex()) {
-                RecordBatch batch = new RecordBatch(records, at);
-                at += batch.sizeInBytes();
-                if (at <= records.writerIndex()) {
-                    Range next = new Range(batch.baseOffset(), batch.nextOffset());
-                    range = range == null ? next : range.with(next);
-                }
-            }
-            return range;
-        } catch (IOException e) {
-            throw new UncheckedIOException("Records in memory could not be read", e);
         }
     }
 

@@ -33,15 +33,8 @@ final class GatewayLink implements Exchange.Connection {
      * A request that was forwarded to the broker.
      *
      * @param subject the group or the transactional id; empty for other requests
-     * @param last the kill that is due when the answer to this request arrives; null for none
      */
-    private record Sent(
-            ApiKey apiKey,
-            short version,
-            int correlationId,
-            String subject,
-            Exchange exchange,
-            @Nullable KillMoment last) {}
+    private record Sent(ApiKey apiKey, short version, int correlationId, String subject, Exchange exchange) {}
 
     GatewayLink(Gateway gateway, Link client, String host, int port) {
         this.gateway = gateway;
@@ -78,20 +71,6 @@ final class GatewayLink implements Exchange.Connection {
             forward(broker, frame);
             return;
         }
-        String clientId = header.clientId();
-        SentRequest request = new SentRequest(apiKey, clientId == null ? "" : clientId);
-        gateway.all().onRequest.accept(request);
-        KillMoment moment = gateway.all().moment;
-        KillMoment last = null;
-        if (moment != null && moment.isNow(gateway, request, frame)) {
-            gateway.all().moment = null;
-            if (!moment.isAfterwards()) {
-                gateway.cut();
-                moment.complete(gateway, apiKey);
-                return;
-            }
-            last = moment;
-        }
         Exchange exchange = new Exchange(gateway, this, apiKey, header, frame);
         boolean hasAnswer = !(exchange.request() instanceof ProduceRequest produce && produce.acks() == 0);
         Sent sent = new Sent(
@@ -99,8 +78,7 @@ final class GatewayLink implements Exchange.Connection {
                 header.requestApiVersion(),
                 header.correlationId(),
                 RequestParser.subject(exchange.request()),
-                exchange,
-                last);
+                exchange);
         if (!gateway.isCut()) {
             exchange.interceptRequest();
         }
@@ -146,12 +124,8 @@ final class GatewayLink implements Exchange.Connection {
         if (answer != null) {
             gateway.learn(sent.subject(), sent.version(), answer);
         }
-        KillMoment last = sent.last();
         if (isReset) {
             endIfDone();
-        } else if (last != null && !last.isWithdrawn()) {
-            gateway.cut();
-            last.complete(gateway, sent.apiKey());
         } else {
             pass(() -> {
                 if (!gateway.isCut()) {

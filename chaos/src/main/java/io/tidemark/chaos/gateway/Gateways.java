@@ -23,7 +23,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,18 +43,11 @@ public final class Gateways implements AutoCloseable {
     /** The wait for coordinators at the end. One that a test has taken down for good does not answer. */
     private static final long CLEANUP_SECONDS = 5;
 
-    final OwnRecords own;
     /** The answers to ApiVersions by version, for clients that still send requests after their gateway was cut. */
     final Map<Short, ApiVersionsResponse> apiVersions = new HashMap<>();
 
     /** The topics by name, from the latest metadata answers. */
     final Map<String, MetadataResponseTopic> topics = new HashMap<>();
-
-    @Nullable
-    KillMoment moment;
-
-    /** Is called with each request of the application. */
-    Consumer<SentRequest> onRequest = request -> {};
 
     Interceptor interceptor = exchange -> {};
 
@@ -66,9 +58,8 @@ public final class Gateways implements AutoCloseable {
     private volatile @Nullable Throwable failure;
     private volatile boolean isUsed;
 
-    public Gateways(Cluster cluster, OwnRecords own) {
+    public Gateways(Cluster cluster) {
         this.cluster = cluster;
-        this.own = own;
         this.security = GatewaySecurity.of(cluster);
         this.host = new SystemEnvironment(new SystemClock(), 0)
                 .newHost(
@@ -118,31 +109,9 @@ public final class Gateways implements AutoCloseable {
                 cluster.adminConfig().getOrDefault("bootstrap.servers", "").split(",", -1));
     }
 
-    /** Passes each request of the application to a listener, on the loop. */
-    public void listen(Consumer<SentRequest> listener) {
-        call(() -> onRequest = listener);
-    }
-
     /** Sets the one interceptor of all gateways. */
     public void intercept(Interceptor next) {
         call(() -> interceptor = next);
-    }
-
-    /** Arms a kill: the gateways cut an instance off when its moment has come. Does not wait for it. */
-    public void arm(KillMoment next) {
-        call(() -> {
-            moment = next;
-            return "";
-        });
-    }
-
-    /** Cancels a kill. On return it has happened, or it never will. */
-    public void withdraw(KillMoment awaited) {
-        call(() -> {
-            moment = null;
-            awaited.withdraw();
-            return "";
-        });
     }
 
     /** Records that a client of the application has connected. Thread-safe. */
@@ -153,14 +122,6 @@ public final class Gateways implements AutoCloseable {
     /** Returns true if a client of the application has connected to a gateway. */
     public boolean isUsed() {
         return isUsed;
-    }
-
-    /** Lets a kill happen at the next write. */
-    public void killAtNextWrite(WriteMoment awaited) {
-        call(() -> {
-            awaited.killAtNextWrite();
-            return "";
-        });
     }
 
     /** Returns the name of a topic; empty if no metadata answer has contained it yet. */

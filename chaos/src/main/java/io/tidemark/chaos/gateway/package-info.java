@@ -3,7 +3,7 @@
  * them.
  *
  * <p>Each start of an instance gets its own {@link io.tidemark.chaos.gateway.Gateway}, a proxy with one port for each
- * broker. A {@link io.tidemark.chaos.gateway.KillMoment} describes the request at which a gateway is cut. From then on,
+ * broker. An {@link io.tidemark.chaos.gateway.Interceptor} chooses the request at which a gateway is cut. From then on,
  * the clients of the instance get errors that they do not retry, so that nothing which the instance does while it closes
  * reaches a broker.
  *

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import com.zaxxer.hikari.HikariDataSource;
 import io.tidemark.Cluster;
 import io.tidemark.chaos.gateway.Gateways;
-import io.tidemark.chaos.gateway.OwnRecords;
 import io.tidemark.chaos.kills.RequestLog;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -41,7 +40,8 @@ abstract class DatabaseKills {
 
     @BeforeEach
     void createTables() throws SQLException {
-        directly("drop table if exists seen, ledger; create table seen(id varchar primary key); create table ledger(id varchar)");
+        directly(
+                "drop table if exists seen, ledger; create table seen(id varchar primary key); create table ledger(id varchar)");
     }
 
     @AfterEach
@@ -53,7 +53,10 @@ abstract class DatabaseKills {
     void findsTheForgottenTransaction() throws Exception {
         KillVerdict verdict = verdict(false);
 
-        assertThat(verdict.findings()).as(verdict.report()).singleElement().asString()
+        assertThat(verdict.findings())
+                .as(verdict.report())
+                .singleElement()
+                .asString()
                 .contains("killed after the 2nd request to ledger-db (" + MARK + "), before OFFSET_COMMIT", "order-0");
     }
 
@@ -61,16 +64,20 @@ abstract class DatabaseKills {
     void acceptsTheTransaction() throws Exception {
         KillVerdict verdict = verdict(true).assertHolds();
 
-        assertThat(verdict.kills()).hasSize(6).contains("killed after the 4th request to ledger-db (COMMIT), before OFFSET_COMMIT");
+        assertThat(verdict.kills())
+                .hasSize(6)
+                .contains("killed after the 4th request to ledger-db (COMMIT), before OFFSET_COMMIT");
     }
 
     @Test
     void showsStatementsWithoutValuesAndWithoutThoseOfThePool() throws Exception {
         RequestLog log = new RequestLog("");
-        try (Gateways gateways = new Gateways(cluster, new OwnRecords()); HikariDataSource pool = new HikariDataSource()) {
+        try (Gateways gateways = new Gateways(cluster);
+                HikariDataSource pool = new HikariDataSource()) {
             gateways.intercept(log);
             lifeOf(pool, gateways);
-            try (Connection connection = pool.getConnection(); PreparedStatement book = connection.prepareStatement(BOOK)) {
+            try (Connection connection = pool.getConnection();
+                    PreparedStatement book = connection.prepareStatement(BOOK)) {
                 // From the fifth time on, PostgreSQL's driver sends only the name of the statement.
                 for (int i = 0; i < 8; i++) {
                     book.setString(1, "x".repeat(i * 20_000));
@@ -85,13 +92,16 @@ abstract class DatabaseKills {
                 run(connection, BOOK, "last");
             }
         }
-        assertThat(log.requests()).extracting(request -> request.kind().statement()).isEqualTo(Collections.nCopies(11, BOOK));
+        assertThat(log.requests())
+                .extracting(request -> request.kind().statement())
+                .isEqualTo(Collections.nCopies(11, BOOK));
         assertThat(directly("select id from ledger")).hasSize(12);
     }
 
     @Test
     void killRollsBackAndEndsTheWaitForAPool() throws Exception {
-        try (Gateways gateways = new Gateways(cluster, new OwnRecords()); HikariDataSource pool = new HikariDataSource()) {
+        try (Gateways gateways = new Gateways(cluster);
+                HikariDataSource pool = new HikariDataSource()) {
             Life life = lifeOf(pool, gateways);
             pool.setMaximumPoolSize(1);
             pool.setConnectionTimeout(Duration.ofHours(1).toMillis());
@@ -105,7 +115,9 @@ abstract class DatabaseKills {
 
             assertThatThrownBy(second::get).hasCauseInstanceOf(SQLException.class);
             assertThatThrownBy(only::commit).isInstanceOf(SQLException.class);
-            await("the rollback").ignoreExceptions().untilAsserted(() -> directly("insert into seen values ('order-0')"));
+            await("the rollback")
+                    .ignoreExceptions()
+                    .untilAsserted(() -> directly("insert into seen values ('order-0')"));
         }
     }
 
@@ -120,36 +132,38 @@ abstract class DatabaseKills {
         return KillTest.on(cluster).timeLimit(Duration.ofMinutes(5)).verdict(application -> {
             directly("delete from seen; delete from ledger");
             cluster.clients().producer(String.class, String.class).send(new ProducerRecord<>("orders", "order-0"));
-            // docs: database
             application.startPipeline(instance -> {
                 String jdbcUrl = instance.jdbcUrl("ledger-db", url());
                 return ledger(instance.bootstrapServers(), jdbcUrl, isAtomic);
             });
-            // docs: end
             cluster.group("ledger").awaitCommitted("orders", 0, 1, Duration.ofMinutes(1));
             assertThat(directly("select id from ledger")).containsExactly("order-0");
         });
     }
 
     private static Pipeline ledger(String servers, String url, boolean isAtomic) {
-        return new Application(new Pipeline.Instance(0, servers, "orders", "", "ledger", Map.of("bootstrap.servers", servers)), life -> {
-            try (Connection database = DriverManager.getConnection(url)) {
-                database.setAutoCommit(!isAtomic);
-                Consumer<String, String> consumer = life.consumer(Map.of("session.timeout.ms", "60000", "fetch.max.wait.ms", "50"));
-                while (!life.isOver()) {
-                    for (ConsumerRecord<String, String> order : life.poll(consumer)) {
-                        if (run(database, "select id from seen where id = ?", order.value()).isEmpty()) {
-                            run(database, MARK, order.value());
-                            run(database, BOOK, order.value());
+        return new Application(
+                new Pipeline.Instance(0, servers, "orders", "", "ledger", Map.of("bootstrap.servers", servers)),
+                life -> {
+                    try (Connection database = DriverManager.getConnection(url)) {
+                        database.setAutoCommit(!isAtomic);
+                        Consumer<String, String> consumer =
+                                life.consumer(Map.of("session.timeout.ms", "60000", "fetch.max.wait.ms", "50"));
+                        while (!life.isOver()) {
+                            for (ConsumerRecord<String, String> order : life.poll(consumer)) {
+                                if (run(database, "select id from seen where id = ?", order.value())
+                                        .isEmpty()) {
+                                    run(database, MARK, order.value());
+                                    run(database, BOOK, order.value());
+                                }
+                                if (isAtomic) {
+                                    database.commit();
+                                }
+                                consumer.commitSync();
+                            }
                         }
-                        if (isAtomic) {
-                            database.commit();
-                        }
-                        consumer.commitSync();
                     }
-                }
-            }
-        });
+                });
     }
 
     private List<String> directly(String sql) throws SQLException {

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Timeout;
 @Tag("slow")
 @Timeout(240)
 class KillFindingsIT {
-    private final Cluster cluster = Cluster.builder().topic("orders").topic("bills").start();
+    private final Cluster cluster =
+            Cluster.builder().topic("orders").topic("bills").start();
     private final AtomicInteger runs = new AtomicInteger();
 
     @AfterEach
@@ -32,12 +33,23 @@ class KillFindingsIT {
         KillVerdict verdict = KillTest.on(cluster).sameRecordsIn("bills").verdict(application -> {
             int run = runs.getAndIncrement();
             cluster.createTopic("input", topic -> topic.partitions(2));
-            cluster.clients().producer(String.class, String.class).send(new ProducerRecord<>("input", run % 2, "key", "order-0"));
+            cluster.clients()
+                    .producer(String.class, String.class)
+                    .send(new ProducerRecord<>("input", run % 2, "key", "order-0"));
             application.startPipeline(instance -> new Application(
-                    new Pipeline.Instance(0, instance.bootstrapServers(), "input", "bills", "billing-" + run, instance.clientConfig()), KillTestIT::copyInTransactions));
-            try (Consumer<String, String> bills = cluster.clients().consumer(String.class, String.class, Map.of("isolation.level", "read_committed"))) {
+                    new Pipeline.Instance(
+                            0,
+                            instance.bootstrapServers(),
+                            "input",
+                            "bills",
+                            "billing-" + run,
+                            instance.clientConfig()),
+                    KillTestIT::copyInTransactions));
+            try (Consumer<String, String> bills = cluster.clients()
+                    .consumer(String.class, String.class, Map.of("isolation.level", "read_committed"))) {
                 bills.subscribe(List.of("bills"));
-                await("the bill").pollInSameThread().forever().until(() -> !bills.poll(Duration.ofMillis(50)).isEmpty());
+                await("the bill").pollInSameThread().forever().until(() -> !bills.poll(Duration.ofMillis(50))
+                        .isEmpty());
                 bills.commitSync();
             }
         });
@@ -56,11 +68,15 @@ class KillFindingsIT {
                 }
                 await("the end").forever().until(life::isOver);
             });
-            await("the bill or a restart").forever().until(() -> starts.get() > 1 || !cluster.topic("bills").readCommittedRecords().isEmpty());
+            await("the bill or a restart")
+                    .forever()
+                    .until(() -> starts.get() > 1
+                            || !cluster.topic("bills").readCommittedRecords().isEmpty());
             assertThat(starts.get()).as("the health check").isOne();
         });
 
-        assertThat(verdict.findings()).isNotEmpty()
-                .allSatisfy(finding -> assertThat(finding).hasMessageContaining("the health check").hasMessageNotContaining("lost"));
+        assertThat(verdict.findings()).isNotEmpty().allSatisfy(finding -> assertThat(finding)
+                .hasMessageContaining("the health check")
+                .hasMessageNotContaining("lost"));
     }
 }

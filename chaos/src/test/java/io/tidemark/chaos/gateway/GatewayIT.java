@@ -15,7 +15,7 @@ class GatewayIT {
         try (Cluster cluster = Cluster.builder()
                         .security(Security.OAUTHBEARER_SIGNED_TLS)
                         .start();
-                Gateways gateways = new Gateways(cluster, new OwnRecords());
+                Gateways gateways = new Gateways(cluster);
                 Admin admin = Admin.create(configFor(cluster, gateways.open(0)))) {
             assertThat(admin.describeCluster().clusterId().get()).isEqualTo(cluster.clusterId());
             assertThat(gateways.isUsed()).isTrue();

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class InterceptorIT {
     private final Cluster cluster = Cluster.builder().topic("orders").start();
-    private final Gateways gateways = new Gateways(cluster, new OwnRecords());
+    private final Gateways gateways = new Gateways(cluster);
     private final Gateway gateway = gateways.open(0);
 
     @AfterEach

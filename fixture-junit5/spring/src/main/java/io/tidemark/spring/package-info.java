@@ -3,7 +3,8 @@
  * after its beans. It is part of the key under which Spring caches contexts: test classes with equal clusters share a
  * context.
  *
- * <p>The module only needs to be on the class path; tests do not use these types. Spring finds
+ * <p>The module only needs to be on the class path; tests use no type but
+ * {@link io.tidemark.spring.SpringBootPipeline}. Spring finds
  * {@link io.tidemark.spring.ClusterContextCustomizerFactory} by {@code META-INF/spring.factories}. The JUnit extension
  * finds {@link io.tidemark.spring.SpringClusterOwner} by {@link java.util.ServiceLoader}. Tested with Spring Boot 3.5
  * and 4.2. Thread-safe.

@@ -18,7 +18,6 @@ import org.springframework.boot.SpringApplication;
 
 /** Tests that each order is billed exactly once, wherever an application with Spring or Kafka Streams is killed. */
 class BillingSurvivesKillsIT {
-    // docs: kill spring
     @KillEverywhere(sameRecords = "bills", timeLimitSeconds = 300)
     @KafkaCluster(
             shared = true,
@@ -32,7 +31,6 @@ class BillingSurvivesKillsIT {
 
         assertThat(cluster.topic("bills")).eventually().readCommitted().hasValuesOfKey("order-1", "bill for 30");
     }
-    // docs: end
 
     @KillEverywhere(sameRecords = "bills", timeLimitSeconds = 300)
     @KafkaCluster(
