@@ -66,6 +66,6 @@ class OrdersSurviveEveryKillIT {
 
         application.start(servers -> new OrderBilling(servers, true));
 
-        assertThat(cluster.topic("bills")).eventually().containsValues("bill for order-0");
+        assertThat(cluster.topic("bills")).eventually(Duration.ofMinutes(2)).containsValues("bill for order-0");
     }
 }

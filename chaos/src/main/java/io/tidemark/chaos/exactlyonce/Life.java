@@ -6,9 +6,13 @@ import io.tidemark.chaos.gateway.Gateways;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One instance of the application from its start to its end, with the gateway through which it reaches the cluster. */
 record Life(int instance, Pipeline pipeline, Gateway gateway, Gateways gateways) {
+    private static final Logger LOG = LoggerFactory.getLogger(Life.class);
+
     /** The topics and the group for {@link Pipeline.Instance}. */
     record Work(String input, String output, String group) {
         static final Work UNKNOWN = new Work("", "", "");
@@ -70,7 +74,17 @@ record Life(int instance, Pipeline pipeline, Gateway gateway, Gateways gateways)
 
     /** Calls a method that ends the application, and fails if it does not return in time. */
     void end(String how, Runnable call, Duration patience) {
-        Ending ending = new Ending(how, instance, call);
+        Ending ending = new Ending(how, instance, () -> {
+            try {
+                call.run();
+            } catch (RuntimeException e) {
+                // A killed application may rethrow the errors with which its gateway answers.
+                if (pipeline.isProcess() || !isCut()) {
+                    throw e;
+                }
+                LOG.debug("The killed instance {} failed to close", instance, e);
+            }
+        });
         if (!ending.isOverWithin(patience)) {
             throw ending.timeout(patience);
         }

@@ -7,8 +7,10 @@ import io.tidemark.Cluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +28,25 @@ class KillFindingsIT {
     @AfterEach
     void closeCluster() {
         cluster.close();
+    }
+
+    @Test
+    void ignoresThatAKilledApplicationFailsToClose() throws Exception {
+        KillVerdict verdict = KillTest.on(cluster)
+                .verdict(application -> application.start(servers -> {
+                    Producer<String, String> bills = cluster.clients()
+                            .producer(
+                                    String.class,
+                                    String.class,
+                                    Map.of("bootstrap.servers", servers, "enable.idempotence", "false"));
+                    Future<?> sent = bills.send(new ProducerRecord<>("bills", "order-0"));
+                    return () -> {
+                        bills.close();
+                        sent.get();
+                    };
+                }));
+
+        assertThat(verdict.assertHolds().kills()).hasSize(2);
     }
 
     @Test
