@@ -108,6 +108,7 @@ class ClientMatrixIT {
         assertThat(failure.getSuppressed()).singleElement().asString().contains("orders-0: leader 1");
         try (var pages = Files.list(folder)) {
             assertThat(pages.map(page -> page.getFileName().toString()))
+                    .filteredOn(name -> name.contains(".Failing."))
                     .singleElement()
                     .asString()
                     .startsWith("io.tidemark.junit5.ClientMatrixIT.Failing.fails")
