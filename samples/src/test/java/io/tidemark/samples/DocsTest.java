@@ -23,6 +23,8 @@ class DocsTest {
             Path.of("src"),
             Path.of("connect", "src"),
             ROOT.resolve("chaos").resolve("connect").resolve("src"),
+            ROOT.resolve("chaos").resolve("gallery").resolve("src"),
+            ROOT.resolve("chaos").resolve("src"),
             Path.of("modular", "src"),
             Path.of("spring", "src"),
             ROOT.resolve("fixture-junit5").resolve("spring").resolve("src"),

@@ -148,7 +148,8 @@ final class Instances implements Fleet, AutoCloseable {
             return;
         }
         note("instance " + instance + " is stopped");
-        Ending stop = new Ending("stop", instance, life.pipeline()::stop);
+        Ending stop = new Ending(
+                "stop", instance, disturbed.contains(instance) ? () -> stopDisturbed(life) : life.pipeline()::stop);
         if (stop.isOverWithin(settings.patience)) {
             return;
         }
@@ -158,6 +159,16 @@ final class Instances implements Fleet, AutoCloseable {
         note("instance " + instance + " has not stopped within " + settings.patience.toMillis() + " ms");
         // A second call could disturb the first, and with its connections cut the application can end.
         finishKill(life, "", () -> false, life.pipeline().isProcess() ? life.pipeline()::kill : stop::await);
+    }
+
+    /** Some libraries report the error of which they have died only when they are closed. */
+    private void stopDisturbed(Life life) {
+        try {
+            life.pipeline().stop();
+        } catch (RuntimeException e) {
+            note("instance " + life.instance() + " has ended with " + e);
+            life.cut();
+        }
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.tidemark.chaos.strike.Cycle.Membership;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** What one instance has done since its start. Guarded by {@link Traffic}. */
 final class Activity {
@@ -24,6 +25,12 @@ final class Activity {
 
     boolean isJoining;
     boolean mustRejoin;
+
+    /** The step whose requests are held until the instance is killed. */
+    @Nullable
+    Step slowStep;
+
+    boolean isHeld;
     int heartbeats;
     int commits;
     long stepNanos = System.nanoTime();

@@ -1,16 +1,19 @@
 package io.tidemark.chaos.strike;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** What a run has tried, what it has not, and after which strike each finding appeared. */
 public final class Coverage {
     private final List<String> suspicions = new ArrayList<>();
     private final List<String> tried = new ArrayList<>();
-    private final List<String> notTried = new ArrayList<>();
+    private final Set<String> notTried = new LinkedHashSet<>();
     private final Map<Long, String> causes = new HashMap<>();
 
     public void suspect(String what) {
@@ -48,7 +51,7 @@ public final class Coverage {
         return section("suspected", suspicions) + section("tried", tried) + section("not tried", notTried);
     }
 
-    private static String section(String title, List<String> lines) {
+    private static String section(String title, Collection<String> lines) {
         return lines.isEmpty() ? "" : "\n  " + title + ":\n    " + String.join("\n    ", lines);
     }
 }

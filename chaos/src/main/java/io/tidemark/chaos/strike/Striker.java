@@ -63,7 +63,13 @@ public final class Striker {
                 switch (action) {
                     case KILL_AFTER, KILL_BEFORE ->
                         exchange -> exchange.gateway().cut();
-                    case KILL_DURING, KILL_AT_PERIODIC_COMMIT, REBALANCE -> Exchange::hold;
+                    case KILL_DURING, KILL_AT_PERIODIC_COMMIT ->
+                        exchange -> {
+                            exchange.hold();
+                            // Otherwise another instance could do the same work, and hide that this one drops it.
+                            traffic.slowDown(strike.step());
+                        };
+                    case REBALANCE -> Exchange::hold;
                     case KILL_TIMED -> exchange -> {};
                     case LOST_ANSWER -> Exchange::disconnect;
                     case ABORTABLE_ERROR ->
@@ -141,7 +147,7 @@ public final class Striker {
             fleet.kill(victim, point, () -> true);
         }
         List<Integer> others = groups.others(stage, victim);
-        if (!others.isEmpty() && stagesKilledWhole.add(stage)) {
+        if (!others.isEmpty() && (stagesKilledWhole.add(stage) || !traffic.endSlowDown(others))) {
             others.forEach(other -> fleet.kill(other, "", () -> false));
             fleet.start(victim);
             point += ", and the other instances with it";
@@ -159,6 +165,9 @@ public final class Striker {
             waits.until(COMMIT_INTERVAL, hasCommitted);
         } else {
             Waits.pause(MOMENT.plus(latency));
+            waits.until(
+                    LONGEST_TIMED_WAIT,
+                    () -> traffic.with(victim, activity -> Waits.hasPassed(MOMENT, activity.stepNanos)));
         }
         return hasCommitted.getAsBoolean() ? " and a commit had overtaken it" : "";
     }

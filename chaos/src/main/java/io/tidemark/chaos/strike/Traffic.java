@@ -101,6 +101,20 @@ public final class Traffic implements Interceptor {
         return access.apply(Objects.requireNonNull(instances.get(instance)));
     }
 
+    /** Holds the requests of a step for all running instances, as a slow broker or database does. */
+    synchronized void slowDown(Step step) {
+        instances.values().forEach(instance -> instance.slowStep = step);
+    }
+
+    /** Holds no further requests of these instances, unless one of them is held already: then returns false. */
+    synchronized boolean endSlowDown(List<Integer> of) {
+        if (of.stream().anyMatch(instance -> with(instance, activity -> activity.isHeld))) {
+            return false;
+        }
+        of.forEach(instance -> Objects.requireNonNull(instances.get(instance)).slowStep = null);
+        return true;
+    }
+
     Gateways gateways() {
         return gateways;
     }
@@ -126,6 +140,10 @@ public final class Traffic implements Interceptor {
             return;
         }
         for (Step step : instance.reader.steps(exchange)) {
+            if (step.equals(instance.slowStep)) {
+                instance.isHeld = true;
+                exchange.hold();
+            }
             unanswered.put(exchange, step);
             onStep(instance, step, exchange);
             instance.stepNanos = System.nanoTime();
