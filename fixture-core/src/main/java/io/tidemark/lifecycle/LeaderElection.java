@@ -90,7 +90,9 @@ public final class LeaderElection {
                 ElectLeadersResponse.class,
                 "elect a leader of " + topic + "-" + partition);
         require(response.errorCode(), topic, partition, "elect a leader of");
-        response.replicaElectionResults().forEach(result -> result.partitionResult()
+        response.replicaElectionResults().forEach(result -> result.partitionResult().stream()
+                // The controller's own balancing may have elected the preferred leader first.
+                .filter(elected -> type == UNCLEAN || elected.errorCode() != ErrorCode.ELECTION_NOT_NEEDED.code())
                 .forEach(elected -> require(elected.errorCode(), topic, partition, "elect a leader of")));
     }
 

@@ -64,8 +64,7 @@ public final class NodeFaults {
         this.disk = disk;
         this.listener = listener;
         this.requests = new NodeRequestFaults(listener, topicNameOf);
-        disk.observe(
-                (how, operation, hasFailed) -> listener.onEvent(new DiskFaultTriggered(how, operation, hasFailed)));
+        disk.onTriggered((how, operation) -> listener.onEvent(new DiskFaultTriggered(how, operation)));
     }
 
     public int nodeId() {

@@ -34,7 +34,7 @@ public final class DiskFaults {
     /** The ids of the faults that were injected as {@link DiskFault}s. */
     private final Set<Long> injected = ConcurrentHashMap.newKeySet();
 
-    private volatile Observer observer = (how, what, hasFailed) -> {};
+    private volatile BiConsumer<String, String> triggerListener = (how, what) -> {};
 
     /** Waits for a number of milliseconds on the calling thread. */
     private final LongConsumer pause;
@@ -107,30 +107,29 @@ public final class DiskFaults {
     void pass(DiskOperation operation) throws IOException {
         for (Slowness slowness : slow) {
             if (slowness.operations().test(operation)) {
-                recordTrigger(DELAY + slowness.delayMs() + " ms", operation, false);
+                recordTrigger(DELAY + slowness.delayMs() + " ms", operation);
                 pause.accept(slowness.delayMs());
             }
         }
         for (Predicate<DiskOperation> operations : failing) {
             if (operations.test(operation)) {
-                recordTrigger("input/output error", operation, true);
+                recordTrigger("input/output error", operation);
                 throw new IOException("input/output error (injected)");
             }
         }
         if (isFull() && operation.kind() == DiskOperation.Kind.CREATE) {
-            recordTrigger("full", operation, true);
+            recordTrigger("full", operation);
             throw new IOException(FULL);
         }
     }
 
-    private void recordTrigger(String how, DiskOperation operation, boolean hasFailed) {
+    private void recordTrigger(String how, DiskOperation operation) {
         triggerCount.incrementAndGet();
         Path path = operation.path();
         Path folder = path.getParent();
-        observer.onTriggered(
+        triggerListener.accept(
                 how,
-                operation.kind() + " of " + (folder == null ? path : folder.getFileName() + "/" + path.getFileName()),
-                hasFailed);
+                operation.kind() + " of " + (folder == null ? path : folder.getFileName() + "/" + path.getFileName()));
     }
 
     /**
@@ -138,18 +137,7 @@ public final class DiskFaults {
      * thread that uses the disk.
      */
     public void onTriggered(BiConsumer<String, String> listener) {
-        observe((how, operation, hasFailed) -> listener.accept(how, operation));
-    }
-
-    /** Registers a listener like {@link #onTriggered}, which also learns whether the operation has failed. */
-    public void observe(Observer newObserver) {
-        observer = newObserver;
-    }
-
-    /** Receives each fault that took effect. */
-    @FunctionalInterface
-    public interface Observer {
-        void onTriggered(String how, String operation, boolean hasFailed);
+        triggerListener = listener;
     }
 
     /**
@@ -191,7 +179,7 @@ public final class DiskFaults {
         long before = free.getAndUpdate(left -> Math.max(0, left - growth));
         if (before < growth) {
             triggerCount.incrementAndGet();
-            observer.onTriggered("full", "a file that grows by " + growth + " bytes", true);
+            triggerListener.accept("full", "a file that grows by " + growth + " bytes");
         }
         return Math.min(before, growth);
     }

@@ -82,12 +82,11 @@ public sealed interface NodeEvent {
      *
      * @param how the kind of fault
      * @param operation the affected operation
-     * @param hasFailed false if the operation was only delayed
      */
-    record DiskFaultTriggered(String how, String operation, boolean hasFailed) implements NodeEvent {
-        /** Creates the event for a backend that has only the description of {@link DiskFaults}. */
-        public DiskFaultTriggered(String how, String operation) {
-            this(how, operation, !how.startsWith(DiskFaults.DELAY));
+    record DiskFaultTriggered(String how, String operation) implements NodeEvent {
+        /** Returns false if the operation was only delayed. */
+        public boolean hasFailed() {
+            return !how.startsWith(DiskFaults.DELAY);
         }
     }
 

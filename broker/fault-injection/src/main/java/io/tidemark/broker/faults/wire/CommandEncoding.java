@@ -171,10 +171,6 @@ public final class CommandEncoding {
                             (out, release) -> out.writeLong(release.holdId()),
                             in -> new ReleaseLinks(LONG.read(in))),
                     variant(
-                            DropHeldTraffic.class,
-                            (out, drop) -> INT.write(out, drop.senderId()),
-                            in -> new DropHeldTraffic(INT.read(in))),
-                    variant(
                             InjectDiskFault.class,
                             (out, inject) -> {
                                 out.writeLong(inject.faultId());
@@ -218,7 +214,11 @@ public final class CommandEncoding {
                                 out.writeLong(clock.wallOffsetMs());
                                 out.writeLong(clock.pushedMs());
                             },
-                            in -> new SetClock(LONG.read(in), LONG.read(in)))));
+                            in -> new SetClock(LONG.read(in), LONG.read(in))),
+                    variant(
+                            DropHeldTraffic.class,
+                            (out, drop) -> INT.write(out, drop.senderId()),
+                            in -> new DropHeldTraffic(INT.read(in)))));
 
     private static final Encoding<PageResidency> RESIDENCY = Encoding.of(
             (out, residency) -> {

@@ -114,9 +114,8 @@ public final class EventEncoding {
                             (out, triggered) -> {
                                 TEXT.write(out, triggered.how());
                                 TEXT.write(out, triggered.operation());
-                                out.writeBoolean(triggered.hasFailed());
                             },
-                            in -> new DiskFaultTriggered(TEXT.read(in), TEXT.read(in), in.readBoolean("hasFailed"))),
+                            in -> new DiskFaultTriggered(TEXT.read(in), TEXT.read(in))),
                     variant(
                             MessageObserved.class,
                             (out, observed) -> {
