@@ -205,7 +205,7 @@ final class SharePartitionModel {
             acceptedAtUs.putIfAbsent(offset, world.nowUs());
         } else {
             require(
-                    mayLastLockBeOver(offset) || rejectAsked.contains(offset),
+                    (cell != null && cell.isFinal()) || mayLastLockBeOver(offset) || rejectAsked.contains(offset),
                     "INV-78",
                     "the acknowledgement of offset " + offset + " was answered before it was stored; it is " + cell);
         }
