@@ -70,6 +70,9 @@ final class ApiComparison {
             Set<String> lost = librarySupertypes(name, oldClasses);
             lost.removeAll(librarySupertypes(name, newClasses));
             lost.forEach(supertype -> breaks.add(supertype + ": SUPERTYPE_REMOVED"));
+            if (newClasses.containsKey(name) && !keepsComponents(oldClasses.get(name), newClasses.get(name))) {
+                breaks.add("the type: RECORD_COMPONENTS_CHANGED");
+            }
             if (!breaks.isEmpty()) {
                 broken++;
                 System.out.println(name + " (" + api.get(name) + ")");
@@ -155,6 +158,18 @@ final class ApiComparison {
             found.addAll(librarySupertypes(each, classes));
         }
         return found;
+    }
+
+    /** A record pattern names all components in their order, even if a constructor with the former ones is kept. */
+    private static boolean keepsComponents(ClassFile before, ClassFile after) {
+        return before.getAttribute("Record") == null || instanceFields(before).equals(instanceFields(after));
+    }
+
+    private static List<String> instanceFields(ClassFile type) {
+        return type.getFields().stream()
+                .filter(field -> (field.getAccessFlags() & AccessFlag.STATIC) == 0)
+                .map(FieldInfo::getName)
+                .toList();
     }
 
     private static Set<String> breaksOf(JApiClass type) {

@@ -28,11 +28,16 @@ record Life(int instance, Pipeline pipeline, Gateway gateway, Gateways gateways)
     }
 
     static Pipeline.Instance instance(
-            Cluster cluster, String bootstrapServers, int number, Work work, Pipeline.Routes routes) {
+            Cluster cluster, String bootstrapServers, int number, Work work, RoutedConfig.Routes routes) {
         Map<String, String> clientConfig = new TreeMap<>(cluster.clientConfig());
         clientConfig.put("bootstrap.servers", bootstrapServers);
         return new Pipeline.Instance(
-                number, bootstrapServers, work.input(), work.output(), work.group(), clientConfig, routes);
+                number,
+                bootstrapServers,
+                work.input(),
+                work.output(),
+                work.group(),
+                new RoutedConfig(clientConfig, routes));
     }
 
     void start() {

@@ -2,10 +2,8 @@ package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.chaos.gateway.sql.JdbcUrl;
 import java.net.InetSocketAddress;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -111,7 +109,6 @@ public interface Pipeline {
      * @param group the consumer group; empty if the test sets none
      * @param clientConfig the settings with which the clients of the instance connect: this address and, in a cluster
      *     with security, the login of its first user
-     * @param routes gives the addresses for {@link #addressOf}
      */
     record Instance(
             int number,
@@ -119,21 +116,9 @@ public interface Pipeline {
             String input,
             String output,
             String group,
-            Map<String, String> clientConfig,
-            Routes routes) {
+            Map<String, String> clientConfig) {
         public Instance {
-            clientConfig = Collections.unmodifiableMap(new TreeMap<>(clientConfig));
-        }
-
-        /** Creates an instance that reaches other services directly. */
-        public Instance(
-                int number,
-                String bootstrapServers,
-                String input,
-                String output,
-                String group,
-                Map<String, String> clientConfig) {
-            this(number, bootstrapServers, input, output, group, clientConfig, Routes.DIRECT);
+            clientConfig = new RoutedConfig(clientConfig, RoutedConfig.routesOf(clientConfig));
         }
 
         /**
@@ -148,7 +133,7 @@ public interface Pipeline {
                         "A service needs a name, a host and a port from 1 to 65535, but got [" + name + "] at [" + host
                                 + ":" + port + "]");
             }
-            return routes.addressOf(name, host, port);
+            return RoutedConfig.routesOf(clientConfig).addressOf(name, host, port);
         }
 
         /**
@@ -169,16 +154,6 @@ public interface Pipeline {
         public String toString() {
             return "instance " + number + " of [" + group + "] at " + bootstrapServers;
         }
-    }
-
-    /** Decides at which address an instance reaches a service. */
-    @FunctionalInterface
-    interface Routes {
-        /** Returns the real addresses, for a test without kills. */
-        Routes DIRECT = (name, host, port) -> new InetSocketAddress(host, port);
-
-        /** Returns the address to use in place of the real one. */
-        InetSocketAddress addressOf(String name, String host, int port);
     }
 
     /** Creates the pipeline for each start of an instance. */

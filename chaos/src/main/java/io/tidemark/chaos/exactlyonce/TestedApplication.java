@@ -104,7 +104,7 @@ public final class TestedApplication implements AutoCloseable {
         Gateways between = gateways;
         if (between == null) {
             Pipeline pipeline = factory.create(Life.instance(
-                    cluster, cluster.bootstrapServers(), plain.size(), Life.Work.UNKNOWN, Pipeline.Routes.DIRECT));
+                    cluster, cluster.bootstrapServers(), plain.size(), Life.Work.UNKNOWN, RoutedConfig.Routes.DIRECT));
             plain.add(pipeline);
             pipeline.start();
         } else {
