@@ -92,7 +92,11 @@ class UnusedFeaturesTest {
                 "io.tidemark.ClusterHabits",
                 "io.tidemark.ClusterPage",
                 "io.tidemark.TieredStorage",
+                "io.tidemark.broker.api.share.ShareHandlers",
+                "io.tidemark.broker.api.transaction.EndTxnHandler",
                 "io.tidemark.broker.log.remote",
+                "io.tidemark.broker.protocol.message.CreateAclsRequest",
+                "io.tidemark.broker.share.deadletter",
                 "io.tidemark.broker.tiering",
                 "io.tidemark.chaos.exactlyonce",
                 "io.tidemark.chaos.gateway",
@@ -139,6 +143,6 @@ class UnusedFeaturesTest {
         assertThat(classes.stream()
                         .filter(name -> name.startsWith("io.tidemark.") && !name.contains("$$Lambda"))
                         .count())
-                .isLessThan(1_190);
+                .isLessThan(1_080);
     }
 }
