@@ -392,6 +392,7 @@ public final class LogDirectory {
                 CleanShutdownFile.write(disk, path, brokerEpoch);
             }
             closed = true;
+            health.close();
             lock.close();
         } finally {
             abandon();

@@ -145,6 +145,7 @@ public final class HostedPartitions implements MetadataListener {
             return;
         }
         isClosed = true;
+        dispatcher.close();
         fetchers.close();
         isrChanges.close();
         logs.close();

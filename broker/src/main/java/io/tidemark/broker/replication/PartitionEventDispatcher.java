@@ -29,6 +29,7 @@ final class PartitionEventDispatcher {
     private final Set<TopicPartition> unannounced = new LinkedHashSet<>();
     private ReplicaWatch watch = ReplicaWatch.NONE;
     private boolean isScheduled;
+    private boolean isClosed;
 
     /** @param partitions a live view of the replicas on this broker */
     PartitionEventDispatcher(Loop loop, Map<TopicPartition, HostedPartition> partitions) {
@@ -92,6 +93,11 @@ final class PartitionEventDispatcher {
         }
     }
 
+    /** Tells the listeners nothing more: the logs that they would read are closed before the loop ends. */
+    void close() {
+        isClosed = true;
+    }
+
     private void notice(Runnable notice) {
         notices.add(notice);
         schedule();
@@ -115,7 +121,9 @@ final class PartitionEventDispatcher {
             }
         });
         changed.clear();
-        told.forEach(Runnable::run);
+        if (!isClosed) {
+            told.forEach(Runnable::run);
+        }
         waiting.onEvents(woken);
         if (!unannounced.isEmpty()) {
             List<TopicPartition> leaders = List.copyOf(unannounced);

@@ -18,9 +18,11 @@ import io.tidemark.broker.protocol.message.ProduceResponse;
 import io.tidemark.broker.record.RecordBatchBuilder;
 import io.tidemark.broker.types.TopicPartition;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -56,6 +58,41 @@ class DiskFailureTest {
     @AfterEach
     void close() throws IOException {
         cluster.close();
+    }
+
+    @Test
+    void aDirectoryStaysOnlineIfALateTaskFindsItsFilesClosed() throws IOException {
+        FakeCluster.Node node = cluster.node(1);
+        node.close();
+
+        node.directory().health().fail("read in orders-0", new ClosedChannelException());
+
+        assertThat(node.directory().health().isOnline()).isTrue();
+    }
+
+    @Test
+    void aBrokerThatHasShutDownTellsNoCoordinatorToReadItsClosedLogs() {
+        List<String> told = new ArrayList<>();
+        PartitionListener coordinator = new PartitionListener() {
+            @Override
+            public void onLeader(HostedPartition partition, int leaderEpoch) {
+                told.add(partition.id().topic());
+            }
+
+            @Override
+            public void onNotLeader(HostedPartition partition) {}
+
+            @Override
+            public void onHighWatermark(HostedPartition partition, long highWatermark) {}
+        };
+        cluster.node(1).partitions().listen("orders", coordinator);
+        cluster.time().runDue();
+
+        cluster.node(1).partitions().listen("payments", coordinator);
+        cluster.node(1).partitions().close();
+        cluster.time().runDue();
+
+        assertThat(told).containsExactly("orders");
     }
 
     @Test

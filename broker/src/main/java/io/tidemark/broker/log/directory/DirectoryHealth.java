@@ -18,6 +18,7 @@ public final class DirectoryHealth {
     private final Path directory;
     private final List<Runnable> listeners = new ArrayList<>();
     private @Nullable String failure;
+    private boolean isClosed;
 
     public DirectoryHealth(Path directory) {
         this.directory = directory;
@@ -40,6 +41,11 @@ public final class DirectoryHealth {
         listeners.add(listener);
     }
 
+    /** Ignores later failures. The loop still runs its queued tasks after a clean shutdown, and they find closed files. */
+    public void close() {
+        isClosed = true;
+    }
+
     /**
      * Takes the directory offline. If it is already offline, the new failure is only logged at debug level.
      *
@@ -47,8 +53,8 @@ public final class DirectoryHealth {
      * @param cause the failure; its message names the file
      */
     public void fail(String attempt, IOException cause) {
-        if (failure != null) {
-            LOG.debug("In log directory {}, which is offline: could not {}", directory, attempt, cause);
+        if (failure != null || isClosed) {
+            LOG.debug("In log directory {}, which is offline or closed: could not {}", directory, attempt, cause);
             return;
         }
         failure = "could not " + attempt + ": " + cause.getMessage();
