@@ -176,6 +176,11 @@ public final class PowerLossDisk implements Disk {
         Closeable lock = under.lock(file);
         if (lock != null) {
             trackedOrNew(file);
+            // A node locks its folder when it starts. Before that, a test may have deleted or added files.
+            Path directory = file.getParent();
+            if (directory != null && isTracked(directory)) {
+                adopt(directory, tree.folder(directory));
+            }
         }
         return lock;
     }
@@ -205,20 +210,27 @@ public final class PowerLossDisk implements Disk {
         roots.add(directory);
     }
 
-    /** Adds the existing content of a folder; it counts as durable. */
+    /** Takes over the names in a folder that were added or deleted without this disk; they count as durable. */
     private void adopt(Path directory, Folder folder) throws IOException {
-        for (Path entry : under.list(directory)) {
-            DiskNode node;
-            if (under.isDirectory(entry)) {
-                Folder inner = new Folder();
-                adopt(entry, inner);
-                node = inner;
-            } else {
-                node = new TrackedFile(under, Math.toIntExact(under.size(entry)));
+        Set<String> names = new LinkedHashSet<>();
+        under.list(directory).forEach(entry -> names.add(entry.getFileName().toString()));
+        if (!names.equals(folder.live.keySet())) {
+            tree.force(folder);
+            folder.live.keySet().retainAll(names);
+            folder.durable.keySet().retainAll(names);
+        }
+        for (String name : names) {
+            Path entry = directory.resolve(name);
+            if (!folder.live.containsKey(name)) {
+                DiskNode node = under.isDirectory(entry)
+                        ? new Folder()
+                        : new TrackedFile(under, Math.toIntExact(under.size(entry)));
+                folder.live.put(name, node);
+                folder.durable.put(name, node);
             }
-            String name = entry.getFileName().toString();
-            folder.live.put(name, node);
-            folder.durable.put(name, node);
+            if (folder.live.get(name) instanceof Folder inner) {
+                adopt(entry, inner);
+            }
         }
     }
 

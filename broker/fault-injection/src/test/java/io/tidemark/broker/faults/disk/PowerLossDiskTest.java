@@ -92,6 +92,23 @@ class PowerLossDiskTest extends DiskContract {
     }
 
     @Test
+    void aNodeStartsWithTheFilesThatATestHasDeletedAndAddedMeanwhile() throws IOException {
+        disk.createDirectories(folder.resolve("orders-0"));
+        Path deleted = write("orders-0/index", 10, 1);
+        Files.delete(deleted);
+        Path added = Files.writeString(
+                Files.createDirectory(folder.resolve("orders-1")).resolve("log"), "copied");
+
+        disk.lock(folder.resolve(".lock")).close();
+        disk.delete(deleted);
+        disk.open(added).close();
+        disk.losePower(1);
+
+        assertThat(deleted).doesNotExist();
+        assertThat(added).hasContent("copied");
+    }
+
+    @Test
     void whatWasForcedOutlastsEveryPowerLoss() throws IOException {
         force(write("f", 2000, 1));
         disk.forceDirectory(folder);
