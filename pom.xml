@@ -1145,6 +1145,16 @@
       </build>
     </profile>
     <profile>
+      <!-- mvn -Pconformance -pl broker/conformance -am verify: builds the harness of .ci/conformance, and runs no other test. -->
+      <id>conformance</id>
+      <modules>
+        <module>broker/conformance</module>
+      </modules>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+    </profile>
+    <profile>
       <!-- For the inner loop: no format check, no Error Prone. Never for CI. -->
       <id>quick</id>
       <modules>

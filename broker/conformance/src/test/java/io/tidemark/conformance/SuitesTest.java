@@ -1,0 +1,45 @@
+package io.tidemark.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SuitesTest {
+    private final SuiteCase passing = SuiteCase.parse("tools.ATest#passes[1]\tpassed");
+    private final SuiteCase exception = SuiteCase.parse("tools.ATest#fails\texception\t\tcompares a message");
+    private final List<SuiteCase> cases = List.of(passing, exception);
+
+    @Test
+    void aCaseThatDidNotRunFailsTheRun() {
+        assertThat(Suites.notAsListed(cases, Map.of())).isEqualTo(cases);
+    }
+
+    @Test
+    void theLastOutcomeOfEachCaseMustBeTheListedOne(@TempDir Path path) throws IOException {
+        RunFolder folder = new RunFolder(path);
+        folder.add(new Outcome(passing.name(), 1, "timed\nout"));
+        folder.add(new Outcome(exception.name(), 1, ""));
+        assertThat(Suites.notAsListed(cases, folder.outcomes())).isEqualTo(cases);
+
+        folder.add(new Outcome(passing.name(), 1, ""));
+        folder.add(new Outcome(exception.name(), 1, "another message"));
+        assertThat(Suites.notAsListed(cases, folder.outcomes())).isEmpty();
+    }
+
+    @Test
+    void aPatternThatMatchesNoCaseIsAnError() {
+        assertThatThrownBy(() -> Suites.select(cases, "BTest")).hasMessageContaining("[BTest]");
+    }
+
+    @Test
+    void aDefaultThatIsTurnedOffNeedsAReason() {
+        assertThatThrownBy(() -> SuiteCase.parse("tools.ATest#passes\tpassed\tbroker.session.timeout.ms"))
+                .hasMessageContaining("reason");
+    }
+}
