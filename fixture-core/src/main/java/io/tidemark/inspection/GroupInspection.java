@@ -141,10 +141,12 @@ public final class GroupInspection {
     }
 
     private static List<Member> membersOf(DescribedGroup group) {
+        // During a rebalance, a broker describes the assignments of the last generation.
+        boolean isAssigned =
+                group.protocolType().equals(CONSUMER) && group.groupState().equals("Stable");
         return group.members().stream()
                 .map(member -> {
-                    List<String> assigned =
-                            group.protocolType().equals(CONSUMER) ? assigned(member.memberAssignment()) : List.of();
+                    List<String> assigned = isAssigned ? assigned(member.memberAssignment()) : List.of();
                     return new Member(member.memberId(), member.clientId(), -1, assigned, assigned);
                 })
                 .toList();

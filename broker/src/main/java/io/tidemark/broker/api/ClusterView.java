@@ -62,7 +62,8 @@ public record ClusterView(MetadataImage image, String listener) {
     public List<Integer> offlineReplicas(PartitionRegistration partition) {
         List<Integer> offline = new ArrayList<>();
         for (int replica : partition.replicas()) {
-            if (!isOnline(replica)) {
+            BrokerRegistration broker = image.cluster().broker(replica);
+            if (broker == null || !isOnline(replica) || !broker.hasOnlineDirectory(partition.directory(replica))) {
                 offline.add(replica);
             }
         }

@@ -3,7 +3,7 @@ package io.tidemark.broker.config;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Checks the configs of a node whose valid values depend on each other, by the rules of Apache Kafka 4.4. */
+/** Checks the configs whose valid values depend on each other, by the rules of Apache Kafka 4.4. */
 public final class RelatedConfigs {
     /** The least memory of a cleaner thread for the keys of a log. */
     private static final long CLEANER_THREAD_BYTES = 1024 * 1024;
@@ -26,6 +26,13 @@ public final class RelatedConfigs {
         checkCleaners(node);
         checkConnections(node);
         checkEarlyListeners(node);
+    }
+
+    /** @throws InvalidConfigException if two values of a topic do not fit together */
+    public static void checkTopic(ConfigValues topic) {
+        if (topic.longValue(TopicConfigs.MIN_COMPACTION_LAG_MS) > topic.longValue(TopicConfigs.MAX_COMPACTION_LAG_MS)) {
+            throw problem(topic, TopicConfigs.MIN_COMPACTION_LAG_MS, TopicConfigs.MAX_COMPACTION_LAG_MS, "at most");
+        }
     }
 
     private static void checkCleaners(ConfigValues node) {

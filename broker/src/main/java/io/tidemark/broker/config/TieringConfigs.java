@@ -53,6 +53,11 @@ public final class TieringConfigs {
                 topic,
                 CLEANUP_POLICY,
                 "but a tiered topic cannot be compacted; set it to delete");
+        checkRetention(topic);
+    }
+
+    /** @throws InvalidConfigException if the local retention exceeds the total one, or the lag of copies the local one */
+    public static void checkRetention(ConfigValues topic) {
         checkLimits(topic, REMOTE_COPY_LAG_MS, LOCAL_RETENTION_MS, RETENTION_MS);
         checkLimits(topic, REMOTE_COPY_LAG_BYTES, LOCAL_RETENTION_BYTES, RETENTION_BYTES);
     }

@@ -6,6 +6,7 @@ import io.tidemark.broker.metadata.BrokerRegistration;
 import io.tidemark.broker.metadata.FeatureRange;
 import io.tidemark.broker.metadata.MetadataImage;
 import io.tidemark.broker.metadata.PartitionRegistration;
+import io.tidemark.broker.metadata.RecordFormat;
 import io.tidemark.broker.metadata.TopicImage;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.ErrorCode;
@@ -16,6 +17,7 @@ import io.tidemark.broker.protocol.message.BrokerRegistrationResponse;
 import io.tidemark.broker.protocol.metadata.BrokerRegistrationChangeRecord;
 import io.tidemark.broker.protocol.metadata.RegisterBrokerRecord;
 import io.tidemark.broker.types.SecurityProtocol;
+import io.tidemark.broker.types.Uuid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,9 +61,7 @@ final class BrokerControl {
         if (!settings.clusterId().equals(request.clusterId())) {
             return CommandResult.of(response.setErrorCode(ErrorCode.INCONSISTENT_CLUSTER_ID.code()));
         }
-        if (!supportsFinalizedFeatures(request, image)) {
-            return CommandResult.of(response.setErrorCode(ErrorCode.UNSUPPORTED_VERSION.code()));
-        }
+
         int brokerId = request.brokerId();
         BrokerRegistration before = image.cluster().broker(brokerId);
         boolean sameProcess = before != null && before.incarnationId().equals(request.incarnationId());
@@ -70,6 +70,10 @@ final class BrokerControl {
                 && !before.inControlledShutdown()
                 && sessions.isValid(brokerId, before.epoch(), nowMs)) {
             return CommandResult.of(response.setErrorCode(ErrorCode.DUPLICATE_BROKER_REGISTRATION.code()));
+        }
+        ErrorCode refusal = refusal(request, image);
+        if (refusal != ErrorCode.NONE) {
+            return CommandResult.of(response.setErrorCode(refusal.code()));
         }
         List<ApiMessage> records = new ArrayList<>();
         RegisterBrokerRecord record = record(request);
@@ -92,6 +96,27 @@ final class BrokerControl {
         records.add(record);
         sessions.touch(brokerId, record.brokerEpoch(), nowMs);
         return new CommandResult<>(records, response.setBrokerEpoch(record.brokerEpoch()));
+    }
+
+    private static ErrorCode refusal(BrokerRegistrationRequest request, MetadataImage image) {
+        if (request.isMigratingZkBroker()) {
+            return ErrorCode.BROKER_ID_NOT_REGISTERED;
+        }
+        if (image.featureLevel(ControllerFeatures.METADATA_VERSION) >= RecordFormat.WITH_DIRECTORIES
+                && (request.logDirs().isEmpty() || request.logDirs().contains(Uuid.ZERO))) {
+            LOG.warn(
+                    "Broker {} cannot register with the log directories {}; expected at least one, each with a directory.id",
+                    request.brokerId(),
+                    request.logDirs());
+            return ErrorCode.INVALID_REGISTRATION;
+        }
+        if (supportsFinalizedFeatures(request, image)) {
+            return ErrorCode.NONE;
+        }
+        return request.features().stream()
+                        .anyMatch(feature -> feature.name().equals(ControllerFeatures.METADATA_VERSION))
+                ? ErrorCode.UNSUPPORTED_VERSION
+                : ErrorCode.INVALID_REGISTRATION;
     }
 
     /**

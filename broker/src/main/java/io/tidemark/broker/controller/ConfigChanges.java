@@ -5,9 +5,11 @@ import io.tidemark.broker.config.ClientMetricsConfigs;
 import io.tidemark.broker.config.ConfigDefinition;
 import io.tidemark.broker.config.ConfigKey;
 import io.tidemark.broker.config.ConfigType;
+import io.tidemark.broker.config.ConfigValues;
 import io.tidemark.broker.config.GroupConfigs;
 import io.tidemark.broker.config.InvalidConfigException;
 import io.tidemark.broker.config.RelatedConfigs;
+import io.tidemark.broker.config.TieringConfigs;
 import io.tidemark.broker.config.TopicConfigs;
 import io.tidemark.broker.coordinator.CommandResult;
 import io.tidemark.broker.metadata.ConfigResource;
@@ -66,14 +68,17 @@ final class ConfigChanges {
                             .setResourceName(resource.name());
             response.responses().add(result);
             try {
-                ConfigResources.requireKnown(resource, image);
+                ConfigResources.requireChangeable(resource, image);
                 requireOnce(repeated, resource);
                 Set<String> names = new LinkedHashSet<>();
                 SortedMap<String, String> wanted = new TreeMap<>(image.configsOf(resource));
                 asked.configs().forEach(config -> {
                     requireFirst(names, config.name(), resource);
-                    apply(config, resource, wanted, image);
+                    if (config.configOperation() != DELETE) {
+                        requireValue(resource, config.name(), config.value());
+                    }
                 });
+                asked.configs().forEach(config -> apply(config, resource, wanted, image));
                 records.addAll(change(resource, wanted, names, image));
                 asked.configs().stream()
                         .filter(config -> isReload(config, resource, image))
@@ -112,7 +117,7 @@ final class ConfigChanges {
                             .setResourceName(resource.name());
             response.responses().add(result);
             try {
-                ConfigResources.requireKnown(resource, image);
+                ConfigResources.requireChangeable(resource, image);
                 requireOnce(repeated, resource);
                 Set<String> names = new LinkedHashSet<>();
                 SortedMap<String, String> wanted = new TreeMap<>();
@@ -228,12 +233,14 @@ final class ConfigChanges {
     /** @param named the configs that the request names */
     private List<ApiMessage> change(
             ConfigResource resource, SortedMap<String, String> wanted, Set<String> named, MetadataImage image) {
+        ConfigResources.requireValidName(resource);
         requireValid(resource, definition(resource), wanted);
         if (resource.type() == ConfigResource.GROUP) {
             requireWithinLimits(resource, wanted, image);
         }
         if (resource.type() == ConfigResource.TOPIC) {
-            configs.requireValidTiering(resource.name(), wanted, image);
+            configs.requireConsistent(resource.name(), wanted, image);
+            ConfigResources.requireTopic(resource, image);
         }
         SortedMap<String, String> before = image.configsOf(resource);
         if (resource.type() == ConfigResource.BROKER) {
@@ -278,7 +285,7 @@ final class ConfigChanges {
     private void requireWithinLimits(ConfigResource group, SortedMap<String, String> wanted, MetadataImage image) {
         GroupLimits limits = new GroupLimits(configs.nodeValues(image));
         wanted.forEach((name, value) -> {
-            String problem = limits.problem(name, value);
+            String problem = limits.problem(name, value, wanted);
             if (problem != null) {
                 throw new Rejection(
                         ErrorCode.INVALID_CONFIG,
@@ -315,7 +322,9 @@ final class ConfigChanges {
     /** Rejects values that do not fit the other configs of the broker. */
     private void requireFitting(ConfigResource resource, SortedMap<String, String> wanted, MetadataImage image) {
         try {
-            RelatedConfigs.check(configs.nodeValuesWith(resource, wanted, image));
+            ConfigValues node = configs.nodeValuesWith(resource, wanted, image);
+            RelatedConfigs.check(node);
+            TieringConfigs.checkRetention(EffectiveConfigs.topicDefaults(node));
         } catch (InvalidConfigException e) {
             throw new Rejection(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage()));
         }

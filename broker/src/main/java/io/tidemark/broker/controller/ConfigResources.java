@@ -8,22 +8,9 @@ import io.tidemark.broker.protocol.ErrorCode;
 final class ConfigResources {
     private ConfigResources() {}
 
-    static void requireKnown(ConfigResource resource, MetadataImage image) {
+    static void requireChangeable(ConfigResource resource, MetadataImage image) {
         switch (resource.type()) {
-            case ConfigResource.TOPIC -> {
-                if (resource.name().isEmpty()) {
-                    throw new Rejection(
-                            ErrorCode.INVALID_REQUEST,
-                            "The topic has no name; to set defaults for all topics, change the configs of the brokers");
-                }
-                String problem = TopicNames.problem(resource.name());
-                if (problem != null) {
-                    throw new Rejection(ErrorCode.INVALID_TOPIC_EXCEPTION, problem);
-                }
-                if (image.topics().topic(resource.name()) == null) {
-                    throw new Rejection(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "The " + resource + " does not exist");
-                }
-            }
+            case ConfigResource.TOPIC, ConfigResource.GROUP, ConfigResource.CLIENT_METRICS -> {}
             case ConfigResource.BROKER -> {
                 if (!resource.name().isEmpty() && !isNumber(resource.name())) {
                     throw new Rejection(
@@ -37,25 +24,30 @@ final class ConfigResources {
                                     + image.cluster().brokers().keySet());
                 }
             }
-            case ConfigResource.GROUP -> {
-                // The group does not have to exist yet.
-                if (resource.name().isEmpty()) {
-                    throw new Rejection(
-                            ErrorCode.INVALID_REQUEST, "The group has no name; there are no defaults for all groups");
-                }
-            }
-            case ConfigResource.CLIENT_METRICS -> {
-                if (resource.name().isEmpty()) {
-                    throw new Rejection(
-                            ErrorCode.INVALID_REQUEST,
-                            "The client metrics subscription has no name; there are no defaults for all subscriptions");
-                }
-            }
             default ->
                 throw new Rejection(
                         ErrorCode.INVALID_REQUEST,
                         "Configs of a " + resource + " cannot be changed here; expected a topic (2), a broker (4), a"
                                 + " client metrics subscription (16) or a group (32)");
+        }
+    }
+
+    static void requireValidName(ConfigResource resource) {
+        if (resource.name().isEmpty() && resource.type() != ConfigResource.BROKER) {
+            throw new Rejection(
+                    ErrorCode.INVALID_REQUEST,
+                    "The " + resource + " has no name; to set defaults, change the configs of the brokers");
+        }
+        String problem = resource.type() == ConfigResource.TOPIC ? TopicNames.problem(resource.name()) : null;
+        if (problem != null) {
+            throw new Rejection(ErrorCode.INVALID_TOPIC_EXCEPTION, problem);
+        }
+    }
+
+    /** Unlike a group or a subscription, a topic has to exist before it gets configs. */
+    static void requireTopic(ConfigResource topic, MetadataImage image) {
+        if (image.topics().topic(topic.name()) == null) {
+            throw new Rejection(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "The " + topic + " does not exist");
         }
     }
 

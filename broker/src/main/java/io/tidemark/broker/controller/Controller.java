@@ -200,6 +200,12 @@ public final class Controller {
     /** Registers a standby controller with its endpoints and features (KIP-919). */
     public CommandResult<ApiMessage, ControllerRegistrationResponse> registerController(
             ControllerRegistrationRequest request) {
+        if (recordFormat() < MetadataVersions.WITH_CONTROLLER_REGISTRATIONS) {
+            return CommandResult.of(new ControllerRegistrationResponse()
+                    .setErrorCode(ErrorCode.UNSUPPORTED_VERSION.code())
+                    .setErrorMessage("Controllers register from metadata.version "
+                            + MetadataVersions.nameOf(MetadataVersions.WITH_CONTROLLER_REGISTRATIONS) + " on"));
+        }
         RegisterControllerRecord record = new RegisterControllerRecord()
                 .setControllerId(request.controllerId())
                 .setIncarnationId(request.incarnationId())
@@ -369,7 +375,7 @@ public final class Controller {
     public CommandResult<ApiMessage, AllocateProducerIdsResponse> allocateProducerIds(
             AllocateProducerIdsRequest request) {
         AllocateProducerIdsResponse response = new AllocateProducerIdsResponse();
-        if (image.cluster().brokerEpoch(request.brokerId()) != request.brokerEpoch()) {
+        if (request.brokerEpoch() < 0 || image.cluster().brokerEpoch(request.brokerId()) != request.brokerEpoch()) {
             return CommandResult.of(response.setErrorCode(ErrorCode.STALE_BROKER_EPOCH.code()));
         }
         long start = image.nextProducerId();

@@ -104,7 +104,11 @@ final class DynamicBrokerConfigs {
             "num.io.threads",
             "num.network.threads",
             "num.recovery.threads.per.data.dir",
-            "num.replica.fetchers");
+            "num.replica.fetchers",
+            "remote.log.manager.copier.thread.pool.size",
+            "remote.log.manager.expiration.thread.pool.size",
+            "remote.log.manager.follower.thread.pool.size",
+            "remote.log.reader.threads");
 
     private static final SortedSet<String> NAMES = names();
 

@@ -6,6 +6,7 @@ import io.tidemark.broker.config.ConfigKey;
 import io.tidemark.broker.config.ConfigValues;
 import io.tidemark.broker.config.GroupConfigs;
 import io.tidemark.broker.config.InvalidConfigException;
+import io.tidemark.broker.config.RelatedConfigs;
 import io.tidemark.broker.config.TieringConfigs;
 import io.tidemark.broker.config.TopicConfigs;
 import io.tidemark.broker.controller.ConfigEntry.Source;
@@ -13,6 +14,7 @@ import io.tidemark.broker.metadata.ConfigResource;
 import io.tidemark.broker.metadata.MetadataImage;
 import io.tidemark.broker.protocol.ErrorCode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -60,22 +62,37 @@ public final class EffectiveConfigs {
         return topicValues(image, image.configsOf(ConfigResource.topic(topic)));
     }
 
-    /** Rejects new configs of a topic that break the rules of tiered storage. Each value is valid on its own. */
-    void requireValidTiering(String topic, Map<String, String> wanted, MetadataImage image) {
+    /** Rejects new configs of a topic that do not fit together. Each value is valid on its own. */
+    void requireConsistent(String topic, Map<String, String> wanted, MetadataImage image) {
         boolean isAsked = Boolean.parseBoolean(
                 wanted.getOrDefault(TopicConfigs.REMOTE_STORAGE_ENABLE, "").trim());
-        if (isAsked || (Boolean) topicValue(image, topic, TopicConfigs.REMOTE_STORAGE_ENABLE)) {
-            try {
-                TieringConfigs.check(topicValues(image, wanted), nodeValues);
-            } catch (InvalidConfigException e) {
-                throw new Rejection(ErrorCode.INVALID_CONFIG, "For topic " + topic + ": " + e.getMessage());
+        try {
+            if (wanted.containsKey(TopicConfigs.MIN_COMPACTION_LAG_MS)
+                    || wanted.containsKey(TopicConfigs.MAX_COMPACTION_LAG_MS)) {
+                RelatedConfigs.checkTopic(topicValues(image, wanted));
             }
+            if (isAsked || (Boolean) topicValue(image, topic, TopicConfigs.REMOTE_STORAGE_ENABLE)) {
+                TieringConfigs.check(topicValues(image, wanted), nodeValues);
+            }
+        } catch (InvalidConfigException e) {
+            throw new Rejection(ErrorCode.INVALID_CONFIG, "For topic " + topic + ": " + e.getMessage());
         }
     }
 
+    /** Returns the configs that a topic without its own would have on a node. */
+    static ConfigValues topicDefaults(ConfigValues node) {
+        Map<String, String> given = new TreeMap<>(node.given());
+        // A node takes any negative time for "no limit", and a topic only -1.
+        given.computeIfPresent("log.retention.ms", (name, text) -> node.longValue(name) < 0 ? "-1" : text);
+        return topicValues(List.of(new Layer(Source.STATIC_BROKER, given)), Collections.emptyMap());
+    }
+
     private ConfigValues topicValues(MetadataImage image, Map<String, String> overrides) {
+        return topicValues(layers(image), overrides);
+    }
+
+    private static ConfigValues topicValues(List<Layer> layers, Map<String, String> overrides) {
         Map<String, String> merged = new TreeMap<>();
-        List<Layer> layers = layers(image);
         for (ConfigKey key : TopicConfigs.DEFINITION.keys()) {
             String text = setText(key, overrides, layers);
             if (text != null && isValid(key, text)) {
@@ -138,7 +155,7 @@ public final class EffectiveConfigs {
      */
     private static ConfigEntry topicEntry(ConfigKey key, Map<String, String> overrides, List<Layer> layers) {
         List<ConfigEntry.Synonym> synonyms = new ArrayList<>();
-        String override = overrides.get(key.name());
+        String override = shown(key, overrides.get(key.name()));
         if (override != null) {
             synonyms.add(new ConfigEntry.Synonym(key.name(), override, Source.TOPIC));
         }
@@ -146,7 +163,7 @@ public final class EffectiveConfigs {
             addSynonyms(key.synonyms().get(0).name(), layers, synonyms);
         }
         Source source = synonyms.isEmpty() ? Source.DEFAULT : synonyms.get(0).source();
-        String set = setText(key, overrides, layers);
+        String set = shown(key, setText(key, overrides, layers));
         return new ConfigEntry(key, set == null ? key.defaultText() : set, source, false, synonyms);
     }
 
@@ -282,7 +299,7 @@ public final class EffectiveConfigs {
         List<ConfigEntry> entries = new ArrayList<>();
         for (ConfigKey key : GroupConfigs.DEFINITION.keys()) {
             List<ConfigEntry.Synonym> synonyms = new ArrayList<>();
-            String text = own.get(key.name());
+            String text = shown(key, own.get(key.name()));
             if (text != null) {
                 synonyms.add(new ConfigEntry.Synonym(key.name(), text, Source.GROUP));
             }
@@ -300,7 +317,7 @@ public final class EffectiveConfigs {
             }
             ConfigEntry.Synonym first =
                     synonyms.isEmpty() ? new ConfigEntry.Synonym(key.name(), null, Source.DEFAULT) : synonyms.get(0);
-            if (text != null || !key.isInternal()) {
+            if (first.source() != Source.DEFAULT || !key.isInternal()) {
                 entries.add(new ConfigEntry(key, first.value(), first.source(), false, synonyms));
             }
         }
@@ -312,7 +329,7 @@ public final class EffectiveConfigs {
         Map<String, String> own = image.configsOf(new ConfigResource(ConfigResource.CLIENT_METRICS, subscription));
         List<ConfigEntry> entries = new ArrayList<>();
         for (ConfigKey key : ClientMetricsConfigs.DEFINITION.keys()) {
-            String text = own.get(key.name());
+            String text = shown(key, own.get(key.name()));
             // Kafka does not list the default here.
             entries.add(
                     text == null
@@ -365,5 +382,16 @@ public final class EffectiveConfigs {
         } catch (InvalidConfigException e) {
             return false;
         }
+    }
+
+    /** Returns a value as Kafka describes it: parsed and written again, so that {@code TRUE} becomes {@code true}. */
+    private static @Nullable String shown(ConfigKey key, @Nullable String text) {
+        if (text == null || !isValid(key, text)) {
+            return text;
+        }
+        Object value = key.parse(text);
+        return value instanceof List<?> items
+                ? String.join(",", items.stream().map(String::valueOf).toList())
+                : value.toString();
     }
 }

@@ -145,7 +145,7 @@ final class FeatureUpdates {
 
     private String whoDoesNotSupport(String feature, short level, MetadataImage image) {
         FeatureRange own = ControllerFeatures.supported(settings.values()).getOrDefault(feature, FeatureRange.NONE);
-        if (!own.contains(level)) {
+        if (own.max() == 0 || !own.contains(level)) {
             return supports("Controller " + settings.nodeId(), own);
         }
         for (BrokerRegistration broker : image.cluster().brokers().values()) {

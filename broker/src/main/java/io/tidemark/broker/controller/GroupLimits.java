@@ -1,6 +1,7 @@
 package io.tidemark.broker.controller;
 
 import io.tidemark.broker.config.ConfigValues;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,10 +10,12 @@ import org.jspecify.annotations.Nullable;
  */
 record GroupLimits(ConfigValues node) {
     private static final String COUNT = "num.";
+    private static final String SESSION = "session.timeout.ms";
+    private static final String HEARTBEAT = "heartbeat.interval.ms";
 
     /** Returns why a valid value of a group's config is refused, or null if it is within its range. */
     @Nullable
-    String problem(String name, String value) {
+    String problem(String name, String value, Map<String, String> group) {
         int dot = name.indexOf('.');
         String prefix = "group." + name.substring(0, dot + 1);
         String limited = name.substring(dot + 1);
@@ -27,7 +30,21 @@ record GroupLimits(ConfigValues node) {
         if (isLimit(most) && Integer.parseInt(value.trim()) > node.intValue(most)) {
             return "expected at most " + node.intValue(most) + ", the value of " + most;
         }
+        if (limited.equals(SESSION) || limited.equals(HEARTBEAT)) {
+            String protocol = name.substring(0, dot + 1);
+            int heartbeatMs = effective(protocol + HEARTBEAT, group);
+            int sessionMs = effective(protocol + SESSION, group);
+            if (heartbeatMs >= sessionMs) {
+                return "expected " + protocol + HEARTBEAT + " [" + heartbeatMs + "] to be less than " + protocol
+                        + SESSION + " [" + sessionMs + "]";
+            }
+        }
         return null;
+    }
+
+    private int effective(String name, Map<String, String> group) {
+        String own = group.get(name);
+        return own == null ? node.intValue("group." + name) : Integer.parseInt(own.trim());
     }
 
     private boolean isLimit(String name) {

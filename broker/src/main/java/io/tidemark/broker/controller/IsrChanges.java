@@ -30,7 +30,7 @@ final class IsrChanges {
 
     CommandResult<ApiMessage, AlterPartitionResponse> alter(AlterPartitionRequest request, MetadataImage image) {
         AlterPartitionResponse response = new AlterPartitionResponse();
-        if (image.cluster().brokerEpoch(request.brokerId()) != request.brokerEpoch()) {
+        if (request.brokerEpoch() < 0 || image.cluster().brokerEpoch(request.brokerId()) != request.brokerEpoch()) {
             return CommandResult.of(response.setErrorCode(ErrorCode.STALE_BROKER_EPOCH.code()));
         }
         List<ApiMessage> records = new ArrayList<>();

@@ -37,7 +37,8 @@ final class PartitionReassignments {
             AlterPartitionReassignmentsRequest request, MetadataImage image) {
         AlterPartitionReassignmentsResponse response = new AlterPartitionReassignmentsResponse()
                 .setErrorMessage(null)
-                .setAllowReplicationFactorChange(request.allowReplicationFactorChange());
+                .setAllowReplicationFactorChange(request.allowReplicationFactorChange()
+                        || request.topics().isEmpty());
         List<ApiMessage> records = new ArrayList<>();
         for (ReassignableTopic topic : request.topics()) {
             ReassignableTopicResponse answered = new ReassignableTopicResponse().setName(topic.name());

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Decides on AlterUserScramCredentials (KIP-554). A request changes each user at most once, whatever the mechanism. The
@@ -26,47 +27,49 @@ final class ScramCredentials {
 
     static CommandResult<ApiMessage, AlterUserScramCredentialsResponse> alter(
             AlterUserScramCredentialsRequest request, MetadataImage image) {
-        SortedMap<String, Integer> changes = new TreeMap<>();
-        request.deletions().forEach(deletion -> changes.merge(deletion.name(), 1, Integer::sum));
-        request.upsertions().forEach(upsertion -> changes.merge(upsertion.name(), 1, Integer::sum));
         SortedMap<String, AlterUserScramCredentialsResult> results = new TreeMap<>();
-        List<ApiMessage> records = new ArrayList<>();
+        SortedMap<String, ApiMessage> records = new TreeMap<>();
         for (ScramCredentialDeletion deletion : request.deletions()) {
-            String user = deletion.name();
-            results.put(user, result(user, () -> {
-                check(user, deletion.mechanism(), changes, image);
-                records.add(removal(deletion, image));
-            }));
+            change(deletion.name(), results, records, () -> {
+                check(deletion.name(), deletion.mechanism(), image);
+                return removal(deletion, image);
+            });
         }
         for (ScramCredentialUpsertion upsertion : request.upsertions()) {
-            String user = upsertion.name();
-            results.put(user, result(user, () -> {
-                ScramHash hash = check(user, upsertion.mechanism(), changes, image);
-                records.add(credential(upsertion, hash));
-            }));
+            change(
+                    upsertion.name(),
+                    results,
+                    records,
+                    () -> credential(upsertion, check(upsertion.name(), upsertion.mechanism(), image)));
         }
         return new CommandResult<>(
-                records, new AlterUserScramCredentialsResponse().setResults(new ArrayList<>(results.values())));
+                List.copyOf(records.values()),
+                new AlterUserScramCredentialsResponse().setResults(new ArrayList<>(results.values())));
     }
 
-    private static AlterUserScramCredentialsResult result(String user, Runnable change) {
-        AlterUserScramCredentialsResult result =
-                new AlterUserScramCredentialsResult().setUser(user).setErrorMessage(null);
-        try {
-            change.run();
-            return result;
-        } catch (Rejection e) {
-            return result.setErrorCode(e.error().code()).setErrorMessage(e.reason());
+    /** A user gets the first error among its changes, and a second change is an error. */
+    private static void change(
+            String user,
+            SortedMap<String, AlterUserScramCredentialsResult> results,
+            SortedMap<String, ApiMessage> records,
+            Supplier<ApiMessage> record) {
+        AlterUserScramCredentialsResult result = results.computeIfAbsent(
+                user,
+                name -> new AlterUserScramCredentialsResult().setUser(name).setErrorMessage(null));
+        if (records.remove(user) != null) {
+            result.setErrorCode(ErrorCode.DUPLICATE_RESOURCE.code())
+                    .setErrorMessage(
+                            "The request changes user [" + user + "] more than once; send one request for each change");
+        } else if (result.errorCode() == ErrorCode.NONE.code()) {
+            try {
+                records.put(user, record.get());
+            } catch (Rejection e) {
+                result.setErrorCode(e.error().code()).setErrorMessage(e.reason());
+            }
         }
     }
 
-    private static ScramHash check(
-            String user, byte mechanism, SortedMap<String, Integer> changes, MetadataImage image) {
-        if (changes.getOrDefault(user, 0) > 1) {
-            throw new Rejection(
-                    ErrorCode.DUPLICATE_RESOURCE,
-                    "The request changes user [" + user + "] more than once; send one request for each change");
-        }
+    private static ScramHash check(String user, byte mechanism, MetadataImage image) {
         if (image.featureLevel(ControllerFeatures.METADATA_VERSION) < MetadataVersions.WITH_SCRAM) {
             throw new Rejection(
                     ErrorCode.UNSUPPORTED_VERSION,

@@ -116,7 +116,7 @@ final class TopicCreation {
         TopicNames.requireCreatable(topic.name(), image.topics());
         requireFolderFor(topic.name(), image.topics().byName().keySet());
         SortedMap<String, String> overrides = overrides(topic);
-        configs.requireValidTiering(topic.name(), overrides, image);
+        configs.requireConsistent(topic.name(), overrides, image);
         List<List<Integer>> assignments =
                 topic.assignments().isEmpty() ? placed(topic, image) : Assignments.explicit(topic, image.cluster());
         settings.policies()

@@ -19,7 +19,7 @@ final class FetchItems {
                         topicId,
                         name,
                         partition.partition(),
-                        partition.currentLeaderEpoch(),
+                        Math.max(-1, partition.currentLeaderEpoch()),
                         partition.fetchOffset(),
                         partition.lastFetchedEpoch(),
                         partition.logStartOffset(),

@@ -91,7 +91,7 @@ public final class FetchSessions {
         session.resolve(names);
         if (session.isEmpty()) {
             sessions.remove(session.id());
-            return new Sessionless(List.of());
+            return new Sessionless(distinct(FetchItems.of(request, usesTopicIds, names)));
         }
         session.advance(nowMs);
         return new Incremental(session);
@@ -120,7 +120,7 @@ public final class FetchSessions {
     }
 
     private @Nullable FetchSession create(boolean isFollower, boolean usesTopicIds, int size, long nowMs) {
-        if (size == 0 || (sessions.size() >= maxSlots && !evictFor(isFollower, size, nowMs))) {
+        if (sessions.size() >= maxSlots && !evictFor(isFollower, size, nowMs)) {
             return null;
         }
         int id;

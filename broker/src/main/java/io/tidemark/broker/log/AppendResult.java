@@ -1,7 +1,6 @@
 package io.tidemark.broker.log;
 
 import io.tidemark.broker.log.producer.ProducerState;
-import io.tidemark.broker.record.RecordBatch;
 
 /**
  * The result of an append.
@@ -23,12 +22,12 @@ public record AppendResult(
         long maxTimestamp,
         int sizeInBytes,
         boolean duplicate) {
-    /** Reports no log append time, not even for a topic with {@code LogAppendTime}, as Kafka does. */
+    /** As Kafka does, reports the timestamp of the original as log append time, also with {@code CreateTime}. */
     static AppendResult ofDuplicate(ProducerState.Batch original, long logStartOffset) {
         return new AppendResult(
                 original.baseOffset(),
                 original.lastOffset(),
-                RecordBatch.NO_TIMESTAMP,
+                original.timestamp(),
                 logStartOffset,
                 original.timestamp(),
                 0,

@@ -72,6 +72,8 @@ public record BrokerRegistration(
     public boolean hasOnlineDirectory(Uuid directory) {
         return logDirectories.isEmpty()
                 || directory.equals(PartitionRegistration.UNASSIGNED_DIRECTORY)
+                // Kafka has this id for a replica that is older than directory ids.
+                || directory.isZero()
                 || logDirectories.contains(directory);
     }
 

@@ -18,7 +18,7 @@ public final class RecordFormat {
     public static final short NEWEST = Short.MAX_VALUE;
 
     private static final short WITH_ZK_MIGRATION = 8;
-    private static final short WITH_DIRECTORIES = 17;
+    public static final short WITH_DIRECTORIES = 17;
     private static final short WITH_ELIGIBLE_LEADERS = 23;
     private static final short WITH_CORDONED_DIRECTORIES = 30;
 

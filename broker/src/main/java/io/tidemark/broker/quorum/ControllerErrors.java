@@ -9,6 +9,7 @@ import io.tidemark.broker.protocol.message.AlterConfigsResponse;
 import io.tidemark.broker.protocol.message.AlterPartitionReassignmentsResponse;
 import io.tidemark.broker.protocol.message.AlterPartitionResponse;
 import io.tidemark.broker.protocol.message.AlterUserScramCredentialsResponse;
+import io.tidemark.broker.protocol.message.AssignReplicasToDirsResponse;
 import io.tidemark.broker.protocol.message.BrokerHeartbeatResponse;
 import io.tidemark.broker.protocol.message.BrokerRegistrationResponse;
 import io.tidemark.broker.protocol.message.ControllerRegistrationResponse;
@@ -27,6 +28,7 @@ import io.tidemark.broker.protocol.message.ListPartitionReassignmentsResponse;
 import io.tidemark.broker.protocol.message.RemoveRaftVoterResponse;
 import io.tidemark.broker.protocol.message.RenewDelegationTokenResponse;
 import io.tidemark.broker.protocol.message.UnregisterBrokerResponse;
+import io.tidemark.broker.protocol.message.UnregisterControllerResponse;
 import io.tidemark.broker.protocol.message.UpdateFeaturesResponse;
 
 /** Detects responses which say that the answering node is not the active controller. */
@@ -86,6 +88,12 @@ public final class ControllerErrors {
         }
         if (response instanceof UnregisterBrokerResponse unregistration) {
             return unregistration.errorCode() == NOT_CONTROLLER;
+        }
+        if (response instanceof UnregisterControllerResponse unregistration) {
+            return unregistration.errorCode() == NOT_CONTROLLER;
+        }
+        if (response instanceof AssignReplicasToDirsResponse assignment) {
+            return assignment.errorCode() == NOT_CONTROLLER;
         }
         if (response instanceof IncrementalAlterConfigsResponse configs) {
             return configs.responses().stream().anyMatch(resource -> resource.errorCode() == NOT_CONTROLLER);

@@ -143,8 +143,8 @@ final class MetadataFetches {
             return null;
         }
         FetchRequest.FetchTopic topic = request.topics().get(0);
-        boolean isMetadata =
-                topic.topicId().equals(Uuid.METADATA_TOPIC_ID) || InternalTopics.CLUSTER_METADATA.equals(topic.topic());
+        // As in Kafka, this refuses the versions without topic ids, although controllers advertise them.
+        boolean isMetadata = topic.topicId().equals(Uuid.METADATA_TOPIC_ID);
         if (!isMetadata
                 || topic.partitions().size() != 1
                 || topic.partitions().get(0).partition() != 0) {
@@ -270,7 +270,7 @@ final class MetadataFetches {
         FetchResponse.PartitionData partition = new FetchResponse.PartitionData()
                 .setPartitionIndex(0)
                 .setErrorCode(error.code())
-                .setHighWatermark(highWatermark)
+                .setHighWatermark(error == ErrorCode.NONE ? highWatermark : -1)
                 .setLogStartOffset(log.startOffset())
                 .setCurrentLeader(new FetchResponse.LeaderIdAndEpoch()
                         .setLeaderId(raft.leaderId())

@@ -164,6 +164,10 @@ public final class LeaderLog {
         FollowerProgress progress = new FollowerProgress(
                 reader.brokerId(), reader.brokerEpoch(), item.fetchOffset(), item.logStartOffset());
         ErrorCode stale = leader.checkFollower(progress);
+        if (stale == ErrorCode.UNKNOWN_LEADER_EPOCH && item.currentLeaderEpoch() == EpochFence.NO_LEADER_EPOCH) {
+            // The fetch names no epoch that could be unknown.
+            return ErrorCode.NOT_LEADER_OR_FOLLOWER;
+        }
         if (stale != ErrorCode.NONE) {
             return stale;
         }

@@ -10,6 +10,7 @@ import io.tidemark.broker.protocol.message.BrokerHeartbeatRequest;
 import io.tidemark.broker.protocol.message.BrokerHeartbeatResponse;
 import io.tidemark.broker.protocol.message.BrokerRegistrationRequest;
 import io.tidemark.broker.protocol.message.ControllerRegistrationRequest;
+import io.tidemark.broker.protocol.metadata.FeatureLevelRecord;
 import io.tidemark.broker.protocol.metadata.RegisterBrokerRecord;
 import io.tidemark.broker.types.Uuid;
 import java.util.List;
@@ -196,6 +197,17 @@ class BrokerControlTest {
         assertThat(fixture.commit(fixture.controller.registerBroker(request, fixture.nowMs))
                         .errorCode())
                 .isEqualTo(ErrorCode.INCONSISTENT_CLUSTER_ID.code());
+    }
+
+    @Test
+    void refusesAControllerAtAMetadataVersionWithoutRegistrations() {
+        fixture.append(List.of(new FeatureLevelRecord()
+                .setName(ControllerFeatures.METADATA_VERSION)
+                .setFeatureLevel((short) (MetadataVersions.WITH_CONTROLLER_REGISTRATIONS - 1))));
+
+        assertThat(fixture.commit(fixture.controller.registerController(new ControllerRegistrationRequest()))
+                        .errorCode())
+                .isEqualTo(ErrorCode.UNSUPPORTED_VERSION.code());
     }
 
     @Test

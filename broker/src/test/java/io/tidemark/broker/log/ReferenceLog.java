@@ -88,6 +88,11 @@ final class ReferenceLog implements AutoCloseable {
     }
 
     private byte[] read(long offset) throws IOException {
+        if (offset == log.logEndOffset()) {
+            // A duplicate is not stored.
+            return new byte[0];
+        }
+
         FileRecords records = (FileRecords) log.read(offset, 1, FetchIsolation.LOG_END, true).records;
         ByteBuffer bytes = ByteBuffer.allocate(records.sizeInBytes());
         records.readInto(bytes, 0);

@@ -46,10 +46,9 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
         for (OffsetCommitRequestTopic topic : request.topics()) {
             keepKnown(topic, version, known);
         }
-        ErrorCode unknown =
-                version >= TOPIC_ID_VERSION ? ErrorCode.UNKNOWN_TOPIC_ID : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+
         if (known.topics().isEmpty()) {
-            context.respond(errorResponse(request, version, unknown));
+            context.respond(merge(request, version, new OffsetCommitResponse()));
             return;
         }
         groups.write(

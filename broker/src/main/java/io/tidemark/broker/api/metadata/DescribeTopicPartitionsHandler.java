@@ -127,7 +127,6 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler<Describe
         boolean hasLeader = view.leaderEndpoint(partition) != null;
         return new DescribeTopicPartitionsResponsePartition()
                 .setPartitionIndex(number)
-                .setErrorCode((hasLeader ? ErrorCode.NONE : view.leaderProblem(partition, true)).code())
                 .setLeaderId(hasLeader ? partition.leader() : PartitionRegistration.NO_LEADER)
                 .setLeaderEpoch(partition.leaderEpoch())
                 .setReplicaNodes(partition.replicas())

@@ -37,7 +37,7 @@ public final class LoggerConfigsHandler implements ApiHandler<IncrementalAlterCo
         List<AlterConfigsResource> remaining = new ArrayList<>();
         List<AlterConfigsResourceResponse> results = new ArrayList<>();
         for (AlterConfigsResource resource : request.resources()) {
-            if (resource.resourceType() == ConfigResource.BROKER_LOGGER) {
+            if (resource.resourceType() == ConfigResource.BROKER_LOGGER && !isRepeated(resource, request)) {
                 results.add(loggers.alter(resource, request.validateOnly()));
             } else {
                 remaining.add(resource);
@@ -55,6 +55,15 @@ public final class LoggerConfigsHandler implements ApiHandler<IncrementalAlterCo
                     }),
                     request.setResources(remaining));
         }
+    }
+
+    /** The controller refuses a repeated resource of any type. */
+    private static boolean isRepeated(AlterConfigsResource resource, IncrementalAlterConfigsRequest request) {
+        return request.resources().stream()
+                        .filter(other -> other.resourceType() == resource.resourceType()
+                                && other.resourceName().equals(resource.resourceName()))
+                        .count()
+                > 1;
     }
 
     @Override

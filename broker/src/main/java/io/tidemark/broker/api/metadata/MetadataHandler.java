@@ -83,7 +83,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
         }
         if (request.includeTopicAuthorizedOperations()) {
             for (MetadataResponseTopic topic : response.topics()) {
-                if (topic.errorCode() == ErrorCode.NONE.code()) {
+                if (topic.name() != null) {
                     topic.setTopicAuthorizedOperations(AuthorizedOperations.TOPIC);
                 }
             }

@@ -114,8 +114,8 @@ public final class NodeLoggers {
                             ErrorCode.INVALID_REQUEST,
                             "Logger " + config.name() + " is more than once in the request; name it once");
                 }
-                check(config);
             }
+            resource.configs().forEach(NodeLoggers::check);
         } catch (Refusal refusal) {
             return response.setErrorCode(refusal.error.code()).setErrorMessage(refusal.getMessage());
         }
@@ -133,6 +133,11 @@ public final class NodeLoggers {
                     "Operation [" + config.configOperation() + "] on logger " + name
                             + " is not supported; expected 0 (set) or 1 (delete)");
         }
+        if (config.configOperation() == SET && config.value() == null) {
+            throw new Refusal(
+                    ErrorCode.INVALID_REQUEST,
+                    "The level of logger " + name + " is null; expected one of " + Arrays.toString(LogLevel.values()));
+        }
         if (!NAMES.contains(name)) {
             throw new Refusal(
                     ErrorCode.INVALID_CONFIG, "Logger [" + name + "] does not exist; the loggers are " + NAMES);
@@ -142,10 +147,6 @@ public final class NodeLoggers {
                 throw new Refusal(
                         ErrorCode.INVALID_REQUEST, "The level of the root logger cannot be deleted; set another one");
             }
-        } else if (config.value() == null) {
-            throw new Refusal(
-                    ErrorCode.INVALID_REQUEST,
-                    "The level of logger " + name + " is null; expected one of " + Arrays.toString(LogLevel.values()));
         } else if (Arrays.stream(LogLevel.values())
                 .noneMatch(level -> level.name().equals(config.value()))) {
             throw new Refusal(

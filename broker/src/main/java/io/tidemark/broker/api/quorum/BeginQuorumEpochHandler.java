@@ -8,6 +8,7 @@ import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.BeginQuorumEpochRequest;
 import io.tidemark.broker.protocol.message.BeginQuorumEpochResponse;
 import io.tidemark.broker.quorum.QuorumController;
+import java.util.List;
 
 /** Handles BeginQuorumEpoch requests on a controller's listener: another voter has become leader. */
 final class BeginQuorumEpochHandler implements ApiHandler<BeginQuorumEpochRequest> {
@@ -24,7 +25,11 @@ final class BeginQuorumEpochHandler implements ApiHandler<BeginQuorumEpochReques
 
     @Override
     public void handle(RequestContext context, BeginQuorumEpochRequest request) {
-        node.quorumRequests().begin(request, context::respond);
+        node.quorumRequests()
+                .begin(
+                        request,
+                        response -> context.respond(
+                                context.apiVersion() == 0 ? response.setNodeEndpoints(List.of()) : response));
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.EndQuorumEpochRequest;
 import io.tidemark.broker.protocol.message.EndQuorumEpochResponse;
 import io.tidemark.broker.quorum.QuorumController;
+import java.util.List;
 
 /** Handles EndQuorumEpoch requests on a controller's listener: another voter has resigned as leader. */
 final class EndQuorumEpochHandler implements ApiHandler<EndQuorumEpochRequest> {
@@ -24,7 +25,12 @@ final class EndQuorumEpochHandler implements ApiHandler<EndQuorumEpochRequest> {
 
     @Override
     public void handle(RequestContext context, EndQuorumEpochRequest request) {
-        node.quorumRequests().end(request, context.apiVersion(), context::respond);
+        node.quorumRequests()
+                .end(
+                        request,
+                        context.apiVersion(),
+                        response -> context.respond(
+                                context.apiVersion() == 0 ? response.setNodeEndpoints(List.of()) : response));
     }
 
     @Override

@@ -11,8 +11,6 @@ import io.tidemark.broker.quorum.QuorumController;
 
 /** Handles Fetch requests on a controller's listener: voters and brokers fetch the metadata log. */
 final class MetadataFetchHandler implements ApiHandler<FetchRequest> {
-    /** The first version with the epoch of the last fetched record, which is needed to detect diverging logs. */
-    private static final short LEAST_VERSION = 12;
 
     private final QuorumController node;
 
@@ -27,12 +25,7 @@ final class MetadataFetchHandler implements ApiHandler<FetchRequest> {
 
     @Override
     public void handle(RequestContext context, FetchRequest request) {
-        if (context.apiVersion() < LEAST_VERSION) {
-            // Kafka's controllers advertise these versions too, although no replica can use them.
-            context.respond(errorResponse(request, context.apiVersion(), ErrorCode.INVALID_REQUEST));
-        } else {
-            node.fetch(request, context.apiVersion(), context::respond);
-        }
+        node.fetch(request, context.apiVersion(), context::respond);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.VoteRequest;
 import io.tidemark.broker.protocol.message.VoteResponse;
 import io.tidemark.broker.quorum.QuorumController;
+import java.util.List;
 
 /** Handles Vote requests on a controller's listener: another voter requests a vote or a pre-vote. */
 final class VoteHandler implements ApiHandler<VoteRequest> {
@@ -24,7 +25,11 @@ final class VoteHandler implements ApiHandler<VoteRequest> {
 
     @Override
     public void handle(RequestContext context, VoteRequest request) {
-        node.quorumRequests().vote(request, context::respond);
+        node.quorumRequests()
+                .vote(
+                        request,
+                        response -> context.respond(
+                                context.apiVersion() == 0 ? response.setNodeEndpoints(List.of()) : response));
     }
 
     @Override

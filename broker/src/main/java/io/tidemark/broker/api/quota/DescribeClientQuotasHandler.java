@@ -90,6 +90,10 @@ public final class DescribeClientQuotasHandler implements ApiHandler<DescribeCli
             if (type.isEmpty() || !types.add(type)) {
                 return "Entity type is [" + type + "]; expected each type once";
             }
+            if (!TYPES.contains(type)) {
+                // This has another error, which comes first.
+                return null;
+            }
             boolean isValid = component.matchType() == EXACT
                     ? component.match() != null
                     : component.match() == null && (component.matchType() == DEFAULT || component.matchType() == ANY);

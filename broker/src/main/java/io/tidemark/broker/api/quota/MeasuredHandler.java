@@ -28,7 +28,7 @@ final class MeasuredHandler<Q extends ApiMessage> extends ForwardingHandler<Q> {
         MeasuredRequest measured = control.measure(context);
         if (request instanceof ProduceRequest produce) {
             measured.setProducedBytes(bytes(produce));
-        } else if (request instanceof FetchRequest fetch) {
+        } else if (request instanceof FetchRequest fetch && measured.hasFetchQuota()) {
             // A delayed client gets an empty response, after which a session would miss what was left out.
             if (!FetchSessions.leaveSession(fetch)) {
                 // The session began before the client had a quota. The client starts again without one.

@@ -40,6 +40,10 @@ final class MeasuredRequest extends WrappedRequest {
         return limit == null ? Integer.MAX_VALUE : usage.mostBytes(limit);
     }
 
+    boolean hasFetchQuota() {
+        return limit(QuotaKey.CONSUMER_BYTE_RATE) != null || limit(QuotaKey.REQUEST_PERCENTAGE) != null;
+    }
+
     private @Nullable Limit limit(QuotaKey key) {
         String clientId = clientId();
         return quotas.limit(key, principal().name(), clientId == null ? "" : clientId);

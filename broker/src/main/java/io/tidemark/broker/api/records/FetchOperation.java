@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** A fetch request in progress: reads records, waits until there are enough of them, and reads again. */
 final class FetchOperation implements DelayedOperation {
     private static final short FIRST_VERSION_WITH_LEADER_HINTS = 16;
+    private static final short FIRST_VERSION_WITH_DIVERGENCE = 12;
 
     private final HostedPartitions partitions;
     private final Clock clock;
@@ -247,6 +248,13 @@ final class FetchOperation implements DelayedOperation {
                 .setPartitionIndex(partition)
                 .setErrorCode(error.code())
                 .setHighWatermark(-1)
+                // Kafka has an empty list here if it has not looked for the partition's log.
+                .setAbortedTransactions(
+                        switch (error) {
+                            case UNKNOWN_TOPIC_ID, UNKNOWN_TOPIC_OR_PARTITION, TOPIC_AUTHORIZATION_FAILED ->
+                                new ArrayList<>();
+                            default -> null;
+                        })
                 .setRecords(BufferRecords.EMPTY);
     }
 
@@ -258,9 +266,9 @@ final class FetchOperation implements DelayedOperation {
                 .setLogStartOffset(read.logStartOffset())
                 .setRecords(read.records() == null ? BufferRecords.EMPTY : read.records());
         boolean isReadCommitted = reader instanceof Reader.Consumer consumer && consumer.isReadCommitted();
-        data.setAbortedTransactions(isReadCommitted ? aborted(read) : null);
+        data.setAbortedTransactions(isReadCommitted && read.divergingEpoch() == null ? aborted(read) : null);
         LeaderEpochEnd diverging = read.divergingEpoch();
-        if (diverging != null) {
+        if (diverging != null && context.apiVersion() >= FIRST_VERSION_WITH_DIVERGENCE) {
             data.setDivergingEpoch(new FetchResponse.EpochEndOffset()
                     .setEpoch(diverging.leaderEpoch())
                     .setEndOffset(diverging.endOffset()));

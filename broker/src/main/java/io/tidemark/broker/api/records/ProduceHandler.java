@@ -267,11 +267,24 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
             } else if (outcome instanceof LocalAppend.Refused refused) {
                 operation.fail(answer, name, refused.error(), refused.message());
                 answer.setRecordErrors(recordErrors(refused.recordErrors()));
-                answer.setLogStartOffset(partition.logStartOffset());
+                if (tellsLogStartOffset(refused.error())) {
+                    answer.setLogStartOffset(partition.logStartOffset());
+                }
             }
         } catch (IOException e) {
             operation.fail(answer, name, ErrorCode.KAFKA_STORAGE_ERROR, e.getMessage());
         }
+    }
+
+    private static boolean tellsLogStartOffset(ErrorCode error) {
+        return switch (error) {
+            case CORRUPT_MESSAGE,
+                    MESSAGE_TOO_LARGE,
+                    RECORD_LIST_TOO_LARGE,
+                    NOT_LEADER_OR_FOLLOWER,
+                    KAFKA_STORAGE_ERROR -> false;
+            default -> true;
+        };
     }
 
     private static List<ProduceResponse.BatchIndexAndErrorMessage> recordErrors(List<RecordError> errors) {

@@ -66,7 +66,7 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequest> {
             context.onDisconnect(() -> onDisconnect(session));
         }
         partitions.dropFailed(groupId);
-        update(session, request);
+        update(session, request, opened.isNew());
         Acknowledgement.Renewal renewal = Acknowledgement.Renewal.of(
                 request.isRenewAck(), with.configs().of(groupId).allowsRenewal());
         new Acknowledgements(partitions, context).process(member, acknowledgements, renewal, outcomes -> {
@@ -88,11 +88,14 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequest> {
                 && request.maxWaitMs() == 0;
     }
 
-    private static void update(ShareSession session, ShareFetchRequest request) {
+    private static void update(ShareSession session, ShareFetchRequest request, boolean isNew) {
         for (ShareFetchRequest.FetchTopic topic : request.topics()) {
             topic.partitions()
                     .forEach(partition ->
                             session.add(new ShareSession.Item(topic.topicId(), partition.partitionIndex())));
+        }
+        if (isNew) {
+            return;
         }
         for (ShareFetchRequest.ForgottenTopic topic : request.forgottenTopicsData()) {
             topic.partitions().forEach(partition -> session.forget(new ShareSession.Item(topic.topicId(), partition)));

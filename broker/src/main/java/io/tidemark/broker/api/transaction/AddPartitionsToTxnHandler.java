@@ -63,7 +63,7 @@ public final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitions
         for (int i = 0; i < request.transactions().size(); i++) {
             int place = i;
             AddPartitionsToTxnTransaction transaction = request.transactions().get(i);
-            if (transaction.verifyOnly()) {
+            if (transaction.verifyOnly() && unknown(partitions(transaction)).isEmpty()) {
                 verify(transaction, result -> results.put(place, result));
             } else {
                 add(transaction, version, result -> results.put(place, result));

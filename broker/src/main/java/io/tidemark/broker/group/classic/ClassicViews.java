@@ -30,19 +30,19 @@ final class ClassicViews {
                 .setProtocolType(protocolType == null ? "" : protocolType)
                 .setProtocolData(isStable && protocolName != null ? protocolName : "");
         for (Member member : group.members()) {
-            described.members().add(describe(member, isStable ? protocolName : null, isStable));
+            described.members().add(describe(member, isStable ? protocolName : null));
         }
         return described;
     }
 
-    /** Describes a member. Only a stable group has metadata and assignments of the current generation. */
-    private static DescribedGroupMember describe(Member member, @Nullable String protocolName, boolean isStable) {
+    /** Describes a member. During a rebalance it has no metadata, and the assignment of the last generation. */
+    private static DescribedGroupMember describe(Member member, @Nullable String protocolName) {
         return new DescribedGroupMember()
                 .setMemberId(member.id())
                 .setGroupInstanceId(member.instanceId())
                 .setClientId(member.clientId())
                 .setClientHost(member.clientHost())
                 .setMemberMetadata(member.metadata(protocolName))
-                .setMemberAssignment(isStable ? member.assignment() : Member.NO_BYTES);
+                .setMemberAssignment(member.assignment());
     }
 }

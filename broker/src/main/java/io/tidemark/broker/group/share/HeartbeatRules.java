@@ -11,6 +11,8 @@ final class HeartbeatRules {
     /** The member epoch in the request of a member that leaves. */
     static final int LEAVE_EPOCH = -1;
 
+    private static final int MAX_MEMBER_ID_LENGTH = 36;
+
     private HeartbeatRules() {}
 
     /** Checks a request by itself. */
@@ -19,6 +21,7 @@ final class HeartbeatRules {
         List<String> topics = request.subscribedTopicNames();
         boolean isValid = !request.groupId().isBlank()
                 && !request.memberId().isBlank()
+                && request.memberId().length() <= MAX_MEMBER_ID_LENGTH
                 && (rackId == null || !rackId.isBlank())
                 && request.memberEpoch() >= LEAVE_EPOCH
                 && (request.memberEpoch() != JOIN_EPOCH || (topics != null && !topics.isEmpty()));

@@ -62,7 +62,9 @@ final class Heartbeat {
 
         Topology topology = agree(draft, request.topology());
         TopicPlan plan = draft.group().live().plan(topology, topics);
-        checkTasks(owned, plan);
+        checkTasks(request.activeTasks(), plan);
+        checkTasks(request.standbyTasks(), plan);
+        checkTasks(request.warmupTasks(), plan);
         LiveState live = draft.group().live();
         live.onOffsets(sent.id(), live.offsetsOf(sent.id()).updated(request.taskOffsets(), request.taskEndOffsets()));
 
@@ -117,17 +119,18 @@ final class Heartbeat {
         return known;
     }
 
-    private static void checkTasks(@Nullable Tasks owned, TopicPlan plan) {
+    private static void checkTasks(@Nullable List<TaskIds> owned, TopicPlan plan) {
         if (owned == null || !plan.isReady()) {
             return;
         }
-        for (TaskId task : owned.all()) {
-            Integer count = plan.taskCounts().get(task.subtopologyId());
-            if (count == null || task.partition() < 0 || task.partition() >= count) {
+        for (TaskIds tasks : owned) {
+            Integer count = plan.taskCounts().get(tasks.subtopologyId());
+            if (count == null
+                    || tasks.partitions().stream().anyMatch(partition -> partition < 0 || partition >= count)) {
                 throw new Rejection(
                         ErrorCode.INVALID_REQUEST,
-                        "The member reports task " + task + ", but the topology has only " + plan.taskCounts()
-                                + " tasks by subtopology");
+                        "The member reports tasks " + tasks.partitions() + " of subtopology " + tasks.subtopologyId()
+                                + ", but the topology has only " + plan.taskCounts() + " tasks by subtopology");
             }
         }
     }

@@ -71,14 +71,15 @@ public final class StreamsGroups {
             group.live().onStopRequest(request.memberId());
         }
         // A new group forgets its live state when its first records are replayed, as in Apache Kafka.
-        boolean isNew = groups.find(group.id()) != group;
-        if (outcome.hasNewEndpoint() && !isNew) {
+        boolean isNew = groups.find(group.id()) == null;
+        if (outcome.hasNewEndpoint()) {
             group.live().onEndpointsChanged();
         }
         timers.onHeartbeat(
                 group.id(), outcome.before().progress(), outcome.after(), caller.connection(), builder.nowMs());
+        StreamsGroupHeartbeatResponse response = responses.of(draft.group(), request, outcome, caller.apiVersion());
         return new StreamsHeartbeat(
-                responses.of(draft.group(), request, outcome, caller.apiVersion()),
+                isNew ? response.setEndpointInformationEpoch(0) : response,
                 outcome.plan().missing());
     }
 
@@ -100,10 +101,11 @@ public final class StreamsGroups {
     }
 
     private StreamsGroupHeartbeatResponse leave(GroupDraft draft, StreamsGroupHeartbeatRequest request) {
-        StreamsMember member = MemberFence.require(draft.group().members(), request.memberId(), request.instanceId());
+        // A member that has just been fenced can still stop the application.
         if (request.shutdownApplication()) {
-            draft.group().live().onStopRequest(member.id());
+            draft.group().live().onStopRequest(request.memberId());
         }
+        StreamsMember member = MemberFence.require(draft.group().members(), request.memberId(), request.instanceId());
         if (request.memberEpoch() == AssignedMember.AWAY) {
             memberships.suspend(draft, member);
         } else {

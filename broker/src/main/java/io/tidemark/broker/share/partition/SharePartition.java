@@ -193,7 +193,10 @@ public final class SharePartition {
             return ErrorCode.NONE;
         }
         if (acknowledgement.lastOffset() >= endOffset) {
-            return ErrorCode.INVALID_REQUEST;
+            // A record limit may have left the rest of a batch unacquired.
+            return firstDeliveries.contains(acknowledgement.lastOffset())
+                    ? ErrorCode.INVALID_RECORD_STATE
+                    : ErrorCode.INVALID_REQUEST;
         }
         long first = Math.max(acknowledgement.firstOffset(), startOffset);
         boolean isOwner = deliveries.within(first, acknowledgement.lastOffset()).stream()

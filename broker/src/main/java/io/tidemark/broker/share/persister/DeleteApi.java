@@ -49,14 +49,15 @@ public final class DeleteApi
     public DeleteShareGroupStateResponse response(List<Answered> answers) {
         DeleteShareGroupStateResponse response = new DeleteShareGroupStateResponse();
         for (Answered each : answers) {
-            DeleteStateResult topic =
-                    new DeleteStateResult().setTopicId(each.key().topicId());
+            DeleteStateResult topic = StateApi.entry(
+                    response.results(),
+                    DeleteStateResult::topicId,
+                    new DeleteStateResult().setTopicId(each.key().topicId()));
             topic.partitions()
                     .add(new DeleteShareGroupStateResponse.PartitionResult()
                             .setPartition(each.key().partition())
                             .setErrorCode(each.answer().error().code())
                             .setErrorMessage(each.answer().message()));
-            response.results().add(topic);
         }
         return response;
     }

@@ -54,14 +54,15 @@ public final class InitializeApi
     public InitializeShareGroupStateResponse response(List<Answered> answers) {
         InitializeShareGroupStateResponse response = new InitializeShareGroupStateResponse();
         for (Answered each : answers) {
-            InitializeStateResult topic =
-                    new InitializeStateResult().setTopicId(each.key().topicId());
+            InitializeStateResult topic = StateApi.entry(
+                    response.results(),
+                    InitializeStateResult::topicId,
+                    new InitializeStateResult().setTopicId(each.key().topicId()));
             topic.partitions()
                     .add(new InitializeShareGroupStateResponse.PartitionResult()
                             .setPartition(each.key().partition())
                             .setErrorCode(each.answer().error().code())
                             .setErrorMessage(each.answer().message()));
-            response.results().add(topic);
         }
         return response;
     }

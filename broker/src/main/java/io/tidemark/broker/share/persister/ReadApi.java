@@ -68,9 +68,11 @@ public final class ReadApi
                                 .setDeliveryState(batch.deliveryState())
                                 .setDeliveryCount(batch.deliveryCount())));
             }
-            ReadStateResult topic = new ReadStateResult().setTopicId(each.key().topicId());
+            ReadStateResult topic = StateApi.entry(
+                    response.results(),
+                    ReadStateResult::topicId,
+                    new ReadStateResult().setTopicId(each.key().topicId()));
             topic.partitions().add(partition);
-            response.results().add(topic);
         }
         return response;
     }

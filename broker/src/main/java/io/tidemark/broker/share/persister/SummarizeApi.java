@@ -59,7 +59,7 @@ public final class SummarizeApi
                             .setPartition(each.key().partition())
                             .setErrorCode(each.answer().error().code())
                             .setErrorMessage(each.answer().message())
-                            .setStartOffset(ShareState.NO_START_OFFSET);
+                            .setStartOffset(each.answer().error() == ErrorCode.NONE ? ShareState.NO_START_OFFSET : 0);
             ShareState state = each.answer().state();
             if (state != null) {
                 partition
@@ -68,10 +68,11 @@ public final class SummarizeApi
                         .setStartOffset(state.startOffset())
                         .setDeliveryCompleteCount(state.deliveryCompleteCount());
             }
-            ReadStateSummaryResult topic =
-                    new ReadStateSummaryResult().setTopicId(each.key().topicId());
+            ReadStateSummaryResult topic = StateApi.entry(
+                    response.results(),
+                    ReadStateSummaryResult::topicId,
+                    new ReadStateSummaryResult().setTopicId(each.key().topicId()));
             topic.partitions().add(partition);
-            response.results().add(topic);
         }
         return response;
     }

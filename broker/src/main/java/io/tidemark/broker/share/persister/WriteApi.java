@@ -77,14 +77,15 @@ public final class WriteApi
     public WriteShareGroupStateResponse response(List<Answered> answers) {
         WriteShareGroupStateResponse response = new WriteShareGroupStateResponse();
         for (Answered each : answers) {
-            WriteStateResult topic =
-                    new WriteStateResult().setTopicId(each.key().topicId());
+            WriteStateResult topic = StateApi.entry(
+                    response.results(),
+                    WriteStateResult::topicId,
+                    new WriteStateResult().setTopicId(each.key().topicId()));
             topic.partitions()
                     .add(new WriteShareGroupStateResponse.PartitionResult()
                             .setPartition(each.key().partition())
                             .setErrorCode(each.answer().error().code())
                             .setErrorMessage(each.answer().message()));
-            response.results().add(topic);
         }
         return response;
     }

@@ -201,7 +201,7 @@ class DescribeHandlersTest {
         assertThat(second.topics()).singleElement().satisfies(topic -> {
             assertThat(topic.partitions()).singleElement().satisfies(partition -> {
                 assertThat(partition.leaderId()).isEqualTo(-1);
-                assertThat(partition.errorCode()).isEqualTo(ErrorCode.LEADER_NOT_AVAILABLE.code());
+                assertThat(partition.errorCode()).isZero();
                 assertThat(partition.eligibleLeaderReplicas()).containsExactly(3);
             });
         });

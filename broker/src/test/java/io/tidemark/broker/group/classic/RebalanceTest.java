@@ -477,7 +477,7 @@ class RebalanceTest {
     }
 
     @Test
-    void describedGroupShowsItsAssignmentsOnceItIsStable() {
+    void describedGroupShowsItsLastAssignmentsAlsoDuringARebalance() {
         List<String> members = driver.stableGroupOfTwo();
 
         var group = driver.coordinator.describe(GROUP, (short) 6);
@@ -491,7 +491,8 @@ class RebalanceTest {
         assertThat(group.members().get(0).clientHost()).isEqualTo("/127.0.0.1");
         driver.join(members.get(0));
         assertThat(driver.coordinator.describe(GROUP, (short) 6).members())
-                .allSatisfy(member -> assertThat(member.memberAssignment()).isEmpty());
+                .extracting(member -> text(member.memberAssignment()))
+                .containsExactly("left", "right");
     }
 
     @Test
