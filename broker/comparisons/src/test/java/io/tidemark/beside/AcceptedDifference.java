@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /**
  * Requests to which Tidemark deliberately gives another answer than Apache Kafka. Some requests are not even in the files,
  * because Kafka never answers them or its controller resigns: an unknown operation in IncrementalAlterConfigs, the same
- * resource twice in AlterConfigs, DescribeUserScramCredentials on a controller's listener, and DescribeShareGroupOffsets
+ * resource twice in AlterConfigs, DescribeUserScramCredentials for all users on a controller's listener, and DescribeShareGroupOffsets
  * for a partition that does not exist.
  *
  * @param request matches the end of a line that contains such a request

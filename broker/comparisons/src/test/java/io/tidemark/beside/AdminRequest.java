@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
  * @param version the newest stable one if the line does not name one
  * @param fields the request as JSON, see {@link MessageJson}
  */
-record AdminRequest(String step, String sender, ApiKey api, int version, String fields) {
+public record AdminRequest(String step, String sender, ApiKey api, int version, String fields) {
     private static final Pattern LINE = Pattern.compile("(?:(\\w+): )?(\\w+)(?: v(\\d+))? (\\{.*})");
     private static final Pattern REPETITION = Pattern.compile("<(\\w) x (\\d+)>");
     private static final Pattern WORD_END = Pattern.compile("(?<=[a-z])(?=[A-Z])");
@@ -57,15 +57,23 @@ record AdminRequest(String step, String sender, ApiKey api, int version, String 
             throw new IllegalArgumentException(
                     "Line [" + step + "] is no request; expected [sender: ]Api[ vN] {field: value}");
         }
-        ApiKey api =
-                ApiKey.valueOf(WORD_END.matcher(parts.group(2)).replaceAll("_").toUpperCase(Locale.ROOT));
+        ApiKey api = api(parts.group(2));
         return new AdminRequest(
                 step,
                 parts.group(1) == null ? "" : parts.group(1),
                 api,
                 parts.group(3) == null ? api.maxStableVersion() : Integer.parseInt(parts.group(3)),
-                REPETITION.matcher(parts.group(4)).replaceAll(found -> found.group(1)
-                        .repeat(Integer.parseInt(found.group(2)))));
+                expand(parts.group(4)));
+    }
+
+    /** Returns the API with a name such as {@code CreateTopics}. */
+    public static ApiKey api(String name) {
+        return ApiKey.valueOf(WORD_END.matcher(name).replaceAll("_").toUpperCase(Locale.ROOT));
+    }
+
+    /** Writes out the repetitions in a text. */
+    public static String expand(String text) {
+        return REPETITION.matcher(text).replaceAll(found -> found.group(1).repeat(Integer.parseInt(found.group(2))));
     }
 
     /** Returns whether the request may change the metadata, which a broker applies later than its controller. */

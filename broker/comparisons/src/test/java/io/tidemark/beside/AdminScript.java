@@ -20,22 +20,34 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.awaitility.pollinterval.PollInterval;
 
 /** Sends the requests of files to one broker, and records its answers. */
-final class AdminScript implements AutoCloseable {
+public final class AdminScript implements AutoCloseable {
     /** Has five records, the first of which is at this time, and each other one a second after the one before. */
     static final String TOPIC_WITH_RECORDS = "records";
 
     static final long FIRST_TIMESTAMP_MS = 1_790_000_000_000L;
+
+    /** Polls soon, but does not keep a busy machine busy. */
+    public static final PollInterval BACKOFF = (count, previous) -> Duration.ofMillis(Math.min(50, 2L * count * count));
+
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final int CLIENT_METRICS = 16;
+    private static final int GROUP = 32;
 
     private final DataFolder folder;
+    private final String markerGroup;
     private final Map<String, RawConnection> connections = new HashMap<>();
     private boolean isBehind;
     private int marker = 1_000;
 
     AdminScript(DataFolder folder) {
+        this(folder, "marker");
+    }
+
+    /** @param markerGroup a name that no other script for the same broker has */
+    public AdminScript(DataFolder folder, String markerGroup) {
+        this.markerGroup = markerGroup;
         this.folder = folder;
     }
 
@@ -83,31 +95,40 @@ final class AdminScript implements AutoCloseable {
     /** Sends the requests of a file one after the other. */
     Answers run(List<AdminRequest> requests) throws Exception {
         Answers recorded = new Answers();
-        ComparableAnswers answers = new ComparableAnswers(folder.path().toString());
+        ComparableAnswers answers = answers();
         for (AdminRequest request : requests) {
             if (isBehind && !request.changesMetadata()) {
                 awaitChanges();
             }
             isBehind |= request.changesMetadata();
-            recorded.add(request.step(), () -> answers.text(send(request, answers.withIds(request.fields()))));
+            recorded.add(
+                    request.step(),
+                    () -> answers.text(
+                            request.api(),
+                            send(
+                                    request.sender(),
+                                    request.api(),
+                                    request.version(),
+                                    answers.withIds(request.fields()))));
         }
         return recorded;
     }
 
-    private ApiMessage send(AdminRequest request, String fields) throws IOException {
-        ApiMessage message = MessageJson.read(fields, request.api().newRequest());
-        RawConnection connection = connection(request.sender());
+    /** Sends a request. {@link AdminRequest} explains the parameters. */
+    public ApiMessage send(String sender, ApiKey api, int version, String fields) throws IOException {
+        ApiMessage message = MessageJson.read(fields, api.newRequest());
+        RawConnection connection = connection(sender);
         try {
-            return connection.ask(request.api(), request.version(), message);
+            return connection.ask(api, version, message);
         } catch (IOException e) {
-            connections.remove(request.sender());
+            connections.remove(sender);
             connection.close();
             throw e;
         }
     }
 
     /** Sends a request of the newest version. */
-    ApiMessage ask(ApiKey api, String fields) throws IOException {
+    public ApiMessage ask(ApiKey api, String fields) throws IOException {
         return connection("").ask(api, api.maxStableVersion(), MessageJson.read(fields, api.newRequest()));
     }
 
@@ -116,17 +137,18 @@ final class AdminScript implements AutoCloseable {
      * applied it, but it applies one change after the other. So this method changes something, waits until the broker
      * shows it, and does the same again.
      */
-    void awaitChanges() throws IOException {
+    public void awaitChanges() throws IOException {
         for (int i = 0; i < 2; i++) {
             String value = String.valueOf(++marker);
             ask(
                     ApiKey.INCREMENTAL_ALTER_CONFIGS,
-                    "{resources: [{resourceType: " + CLIENT_METRICS
-                            + ", resourceName: 'marker', configs: [{name: 'interval.ms', value: '" + value + "'}]}]}");
+                    "{resources: [{resourceType: " + GROUP + ", resourceName: '" + markerGroup
+                            + "', configs: [{name: 'streams.initial.rebalance.delay.ms', value: '" + value + "'}]}]}");
             await("a change of the metadata")
                     .atMost(LIMIT)
                     .pollDelay(Duration.ZERO)
-                    .pollInterval(Duration.ofMillis(2))
+                    .pollInSameThread()
+                    .pollInterval(BACKOFF)
                     .until(() -> shownMarker().equals(value));
         }
         isBehind = false;
@@ -135,8 +157,8 @@ final class AdminScript implements AutoCloseable {
     private String shownMarker() throws IOException {
         ApiMessage answer = ask(
                 ApiKey.DESCRIBE_CONFIGS,
-                "{resources: [{resourceType: " + CLIENT_METRICS
-                        + ", resourceName: 'marker', configurationKeys: ['interval.ms']}]}");
+                "{resources: [{resourceType: " + GROUP + ", resourceName: '" + markerGroup
+                        + "', configurationKeys: ['streams.initial.rebalance.delay.ms']}]}");
         return String.valueOf(((DescribeConfigsResponse) answer)
                 .results()
                 .get(0)
@@ -179,5 +201,10 @@ final class AdminScript implements AutoCloseable {
         for (RawConnection connection : connections.values()) {
             connection.close();
         }
+    }
+
+    /** Returns a new, empty set of names for the ids of this broker. */
+    public ComparableAnswers answers() {
+        return new ComparableAnswers(folder.path().toString());
     }
 }

@@ -4,9 +4,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** A node of Tidemark or Apache Kafka that is ready for admin requests: it has an authorizer and all coordinators. */
-record AdminServer(DataFolder folder, ServerProcess process, AdminScript script) implements AutoCloseable {
+public record AdminServer(DataFolder folder, ServerProcess process, AdminScript script) implements AutoCloseable {
     /** A listener whose clients log in by SASL/PLAIN. */
     static final String SASL = "SASL";
 
@@ -30,10 +31,15 @@ record AdminServer(DataFolder folder, ServerProcess process, AdminScript script)
 
     /** @param parent where the folder of the server is created */
     static AdminServer start(Path parent, boolean isKafka) throws Exception {
+        return start(parent, isKafka, List.of());
+    }
+
+    /** @param settings more lines for the file of settings */
+    public static AdminServer start(Path parent, boolean isKafka, List<String> settings) throws Exception {
         DataFolder folder = new DataFolder(
                 Files.createDirectory(parent.resolve(isKafka ? "kafka" : "ours")),
                 true,
-                SETTINGS,
+                Stream.concat(SETTINGS.stream(), settings.stream()).toList(),
                 Map.of(SASL, "SASL_PLAINTEXT"));
         if (isKafka) {
             folder.formatByKafka();

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * The data folder of one combined broker and controller, with settings for Tidemark and for Apache Kafka, which serve
  * it one after the other at the same address.
  */
-final class DataFolder implements AutoCloseable {
+public final class DataFolder implements AutoCloseable {
     private static final String CLUSTER_ID = "9f3JdCGVRsm0JsRSe-s-jQ";
     private static final String HOST = "127.0.0.1";
 

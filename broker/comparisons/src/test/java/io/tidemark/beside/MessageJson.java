@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.tidemark.broker.protocol.ApiMessage;
+import io.tidemark.broker.protocol.Records;
 import io.tidemark.broker.types.Uuid;
 import java.io.IOException;
 
@@ -20,16 +21,19 @@ import java.io.IOException;
  * Reads and writes messages of Kafka's protocol as JSON with the field names of their specifications. Names need no
  * quotes, texts may have single ones, and a field that is left out has its default.
  */
-final class MessageJson {
+public final class MessageJson {
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .enable(
                     JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES,
                     JsonReadFeature.ALLOW_SINGLE_QUOTES,
+                    JsonReadFeature.ALLOW_JAVA_COMMENTS,
                     JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
             .disable(JsonWriteFeature.QUOTE_FIELD_NAMES)
             .visibility(PropertyAccessor.ALL, Visibility.NONE)
             .visibility(PropertyAccessor.FIELD, Visibility.ANY)
             .addModule(new SimpleModule()
+                    .addSerializer(Records.class, new RecordsJson.Writer())
+                    .addDeserializer(Records.class, new RecordsJson.Reader())
                     .addSerializer(Uuid.class, ToStringSerializer.instance)
                     .addDeserializer(Uuid.class, new UuidReader()))
             .build();
@@ -54,11 +58,19 @@ final class MessageJson {
         return MAPPER.readerForUpdating(message).readValue(json);
     }
 
-    static JsonNode tree(ApiMessage message) {
+    public static JsonNode tree(String json) {
+        try {
+            return MAPPER.readTree(json);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException("[" + json + "] is no JSON", e);
+        }
+    }
+
+    public static JsonNode tree(ApiMessage message) {
         return MAPPER.valueToTree(message);
     }
 
-    static String text(JsonNode tree) throws JsonProcessingException {
+    public static String text(JsonNode tree) throws JsonProcessingException {
         return MAPPER.writeValueAsString(tree);
     }
 }

@@ -7,6 +7,7 @@ import io.tidemark.broker.protocol.MessageReader;
 import io.tidemark.broker.protocol.OutboundFrame;
 import io.tidemark.broker.protocol.RequestFrames;
 import io.tidemark.broker.protocol.ResponseFrames;
+import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -14,7 +15,7 @@ import java.net.Socket;
 
 /** Sends requests in any version to one broker, without a Kafka client that would retry or choose another broker. */
 final class RawConnection implements AutoCloseable {
-    private static final int LIMIT_MS = 30_000;
+    private static final int LIMIT_MS = Integer.getInteger("tidemark.answer.ms", 30_000);
 
     private final Socket socket;
     private final DataInputStream in;
@@ -28,7 +29,7 @@ final class RawConnection implements AutoCloseable {
         socket.setSoTimeout(LIMIT_MS);
         socket.setTcpNoDelay(true);
         in = new DataInputStream(socket.getInputStream());
-        out = new DataOutputStream(socket.getOutputStream());
+        out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
     }
 
     ApiMessage ask(ApiKey apiKey, int version, ApiMessage request) throws IOException {
