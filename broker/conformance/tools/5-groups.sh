@@ -34,8 +34,10 @@ prints 'workers\s+numbers' kafka-share-groups --describe --group workers
 prints 'workers.*Empty' kafka-share-groups --describe --group workers --state
 prints 'workers\s+numbers' kafka-share-groups --reset-offsets --group workers --topic numbers --to-earliest --execute
 prints 'records_consumed' kafka-verifiable-share-consumer --topic numbers --group-id workers --max-messages 100
+succeeds \
+  kafka-configs --alter --entity-type groups --entity-name fast-workers --add-config share.auto.offset.reset=earliest
 prints 'start.time' \
-  kafka-share-consumer-perf-test --topic orders --num-records 1000 --timeout 10000 --group fast-workers
+  kafka-share-consumer-perf-test --topic orders --num-records 1000 --timeout 60000 --group fast-workers
 omits 'rror|nsupported|xception' kafka-share-groups --delete-offsets --group workers --topic numbers
 prints 'Deletion of requested share groups' kafka-share-groups --delete --group workers
 

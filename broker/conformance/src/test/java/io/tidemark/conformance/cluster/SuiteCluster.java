@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
 import kafka.server.SharedServer;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +85,17 @@ public final class SuiteCluster {
             }
             nodes.values().forEach(node -> closing.run(node::close));
             closing.run(backend::releaseCluster);
+            closing.run(SuiteCluster::awaitIdleThreads);
             closing.rethrow("close cluster " + id);
+        }
+    }
+
+    /** These threads of the fixture end a second after their last task. The kit would report them as leaked. */
+    private static void awaitIdleThreads() throws InterruptedException {
+        for (Thread thread : Thread.getAllStackTraces().keySet()) {
+            if (Set.of("tidemark-observer", "tidemark-kafka-request").contains(thread.getName())) {
+                thread.join(TimeUnit.SECONDS.toMillis(10));
+            }
         }
     }
 }

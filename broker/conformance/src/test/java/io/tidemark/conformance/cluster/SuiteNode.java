@@ -9,8 +9,11 @@ import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.NodeCommand;
 import io.tidemark.broker.faults.control.NodeReport;
 import io.tidemark.broker.faults.event.NodeListener;
+import io.tidemark.settings.BackendType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -106,6 +109,10 @@ public final class SuiteNode {
     private void writeFeatures() {
         try {
             new BootstrapDirectory(config.metadataLogDir()).writeBinaryFile(features);
+            if (BackendType.DEFAULT.resolved() == BackendType.APACHE_KAFKA) {
+                // Without this folder, the backend would write its own levels.
+                Files.createDirectories(Path.of(config.metadataLogDir(), "__cluster_metadata-0"));
+            }
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot write the feature levels of node " + id(), e);
         }
