@@ -30,6 +30,8 @@ final class SpringCopier implements AutoCloseable {
         KafkaTemplate<String, String> template = new KafkaTemplate<>(producers);
         ContainerProperties properties = new ContainerProperties(instance.input());
         properties.setGroupId(instance.group());
+        // By default a container whose producer is fenced goes on without seeking back, and loses records.
+        properties.setStopContainerWhenFenced(true);
         properties.setKafkaAwareTransactionManager(new KafkaTransactionManager<>(producers));
         properties.setMessageListener((MessageListener<String, String>)
                 record -> template.send(instance.output(), record.key(), record.value()));
