@@ -248,7 +248,7 @@ public final class TransactionCoordinator implements CoordinatorShard {
      * @param ended the partitions that already have the marker of the current transaction
      */
     public DescribeTransactionsResponse.TransactionState describe(String transactionalId, Set<TopicPartition> ended) {
-        return TransactionViews.describe(transactionalId, transactions.find(transactionalId), ended);
+        return TransactionViews.describe(transactionalId, transactions.described(transactionalId), ended);
     }
 
     /**
@@ -258,7 +258,7 @@ public final class TransactionCoordinator implements CoordinatorShard {
      */
     public List<ListTransactionsResponse.TransactionState> list(
             ListTransactionsRequest request, @Nullable Pattern idPattern, long nowMs) {
-        return TransactionViews.list(transactions.all(), request, idPattern, nowMs);
+        return TransactionViews.list(transactions.allDescribed(), request, idPattern, nowMs);
     }
 
     // ---- the shard
@@ -286,6 +286,7 @@ public final class TransactionCoordinator implements CoordinatorShard {
     @Override
     public void onLoaded(long nowMs) {
         isLoaded = true;
+        transactions.onLoaded();
         for (TransactionMetadata metadata : transactions.all()) {
             // An id in transition is skipped: its uncommitted record can only be the one that completes the
             // transaction.

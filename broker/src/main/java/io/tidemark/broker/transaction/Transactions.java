@@ -2,6 +2,7 @@ package io.tidemark.broker.transaction;
 
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,8 +24,13 @@ final class Transactions {
     private static final class Entry {
         private @Nullable TransactionMetadata committed;
         private @Nullable TransactionMetadata proposed;
+        private @Nullable TransactionMetadata loaded;
         private long lastOffset = -1;
         private boolean inTransition;
+
+        private @Nullable TransactionMetadata described() {
+            return loaded == null ? committed : loaded;
+        }
     }
 
     /** Returns the committed metadata of an id, or null. */
@@ -53,6 +59,25 @@ final class Transactions {
         return byId.values().stream()
                 .map(entry -> entry.committed)
                 .filter(committed -> committed != null)
+                .toList();
+    }
+
+    /** Keeps the loaded records above the high watermark for descriptions: the former coordinator may have answered them. */
+    void onLoaded() {
+        logged.forEach(record -> Objects.requireNonNull(byId.get(record.transactionalId())).loaded = record.metadata());
+    }
+
+    /** Returns the metadata that clients are shown, which is not for decisions, or null. */
+    @Nullable
+    TransactionMetadata described(String transactionalId) {
+        Entry entry = byId.get(transactionalId);
+        return entry == null ? null : entry.described();
+    }
+
+    Collection<TransactionMetadata> allDescribed() {
+        return byId.values().stream()
+                .map(Entry::described)
+                .filter(Objects::nonNull)
                 .toList();
     }
 
@@ -106,6 +131,7 @@ final class Transactions {
             return;
         }
         entry.inTransition = false;
+        entry.loaded = null;
         if (metadata == null) {
             byId.remove(record.transactionalId());
         } else {

@@ -9,6 +9,7 @@ import io.tidemark.broker.protocol.message.ListTransactionsRequest;
 import io.tidemark.broker.protocol.message.ListTransactionsResponse;
 import io.tidemark.broker.types.TopicPartition;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -105,6 +106,20 @@ class TransactionCoordinatorTest {
                 .containsEntry(ORDERS, ErrorCode.TRANSACTION_ABORTABLE);
         driver.commit();
         assertThat(verify(producer.producerId(), producer.producerEpoch())).containsEntry(ORDERS, ErrorCode.NONE);
+    }
+
+    @Test
+    void newCoordinatorDescribesWhatItHasLoadedAboveItsHighWatermark() {
+        driver.add(driver.init(), ORDERS);
+
+        driver.failOver(0);
+
+        assertThat(driver.shard.describe(ID, Set.of()).transactionState()).isEqualTo("Ongoing");
+        assertThat(driver.shard.list(new ListTransactionsRequest(), null, driver.nowMs))
+                .hasSize(1);
+        driver.commit();
+        driver.init();
+        assertThat(driver.shard.describe(ID, Set.of()).transactionState()).endsWith("Abort");
     }
 
     private SortedMap<TopicPartition, ErrorCode> verify(long producerId, int epoch) {
