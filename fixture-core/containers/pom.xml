@@ -113,6 +113,7 @@
             <testInclude>io/tidemark/chaos/RefusedByName.java</testInclude>
             <testInclude>io/tidemark/chaos/ThreeBrokers.java</testInclude>
             <testInclude>io/tidemark/chaos/*Containers*.java</testInclude>
+            <testInclude>io/tidemark/chaos/schedule/*Fault*.java</testInclude>
             <testInclude>io/tidemark/containers/*.java</testInclude>
             <testInclude>io/tidemark/standalone/ClientWork.java</testInclude>
           </testIncludes>

@@ -1,0 +1,15 @@
+package io.tidemark.chaos;
+
+import io.tidemark.chaos.schedule.AnyFault;
+import io.tidemark.containers.RequiresEngine;
+import io.tidemark.settings.BackendType;
+import org.junit.jupiter.api.Tag;
+
+@Tag("backends")
+@RequiresEngine
+class ContainersFaultsBackendIT extends AnyFault {
+    @Override
+    protected BackendType backend() {
+        return BackendType.CONTAINERS;
+    }
+}
