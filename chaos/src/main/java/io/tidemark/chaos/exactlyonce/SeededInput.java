@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class SeededInput implements AutoCloseable {
     private static final int MOST_IN_TRANSACTION = 8;
     private static final int ONE_IN_ABORTED = 6;
+    private static final int LEAST_TRANSACTIONS = 25;
     private static final int MOST_TRANSACTIONS = 100;
     /** Existing records with greater numbers are ignored when this run chooses its first number. */
     private static final long FAR = 1_000_000_000;
@@ -170,8 +171,10 @@ final class SeededInput implements AutoCloseable {
     }
 
     private void sendUpTo(int end) {
+        // Each transaction waits for the markers of the last one, so much input gets larger ones.
+        int most = Math.max(MOST_IN_TRANSACTION, (end - sent.size()) / LEAST_TRANSACTIONS);
         while (sent.size() < end) {
-            int size = Math.min(end - sent.size(), 1 + random.nextInt(MOST_IN_TRANSACTION));
+            int size = Math.min(end - sent.size(), 1 + random.nextInt(most));
             boolean isAborted = random.nextInt(ONE_IN_ABORTED) == 0 && settings.hasAbortedInput;
             send(
                     IntStream.range(0, size)

@@ -164,7 +164,10 @@ public final class Plan {
     private List<Strike> disturbances(int stage, BiConsumer<String, String> leftOut) {
         Cycle cycle = cycles.apply(stage);
         List<Strike> all = new ArrayList<>();
-        if (!add(all, Action.ABORTABLE_ERROR, cycle.with(Role.PRODUCE).filter(Step::isInTransaction))) {
+        if (!add(
+                all,
+                Action.ABORTABLE_ERROR,
+                cycle.with(Role.PRODUCE).filter(Step::isInTransaction).limit(1))) {
             leftOut.accept("an aborted transaction", "it writes in no Kafka transaction");
         }
         if (!add(
