@@ -202,7 +202,10 @@ final class ConfigChanges {
     private List<String> items(
             ConfigResource resource, String name, SortedMap<String, String> wanted, MetadataImage image) {
         ConfigKey key = definition(resource).key(name);
-        if (key == null || key.type() != ConfigType.LIST || resource.type() == ConfigResource.CLIENT_METRICS) {
+        if (key == null
+                || key.type() != ConfigType.LIST
+                || resource.type() == ConfigResource.CLIENT_METRICS
+                || resource.type() == ConfigResource.GROUP) {
             throw new Rejection(
                     ErrorCode.INVALID_CONFIG,
                     "Config " + name + " of " + resource + " cannot be changed by its items; set it instead");
