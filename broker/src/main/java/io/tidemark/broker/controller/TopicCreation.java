@@ -223,7 +223,10 @@ final class TopicCreation {
         for (ConfigEntry entry : configs.topic(overrides, image)) {
             described.add(new CreatableTopicConfigs()
                     .setName(entry.key().name())
-                    .setValue(entry.key().isSensitive() ? null : entry.value())
+                    .setValue(
+                            entry.key().isSensitive()
+                                    ? null
+                                    : overrides.getOrDefault(entry.key().name(), entry.value()))
                     .setReadOnly(entry.isReadOnly())
                     .setConfigSource(
                             configs.sourceOfNew(entry.key(), overrides, image).id())
