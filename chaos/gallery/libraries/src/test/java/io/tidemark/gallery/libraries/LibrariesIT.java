@@ -7,6 +7,7 @@ import io.tidemark.chaos.exactlyonce.ExactlyOnce;
 import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
 import io.tidemark.chaos.exactlyonce.Finding.Kind;
 import io.tidemark.chaos.exactlyonce.Pipeline;
+import java.time.Duration;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +26,7 @@ class LibrariesIT {
     }
 
     @Test
-    void reactorKafkaWithTwoInstances() throws Exception {
+    void reactorKafkaHoldsWithTwoInstances() throws Exception {
         verdict(2, ReactorBilling::new).assertHolds();
     }
 
@@ -33,6 +34,7 @@ class LibrariesIT {
             throws Exception {
         try (Cluster cluster = Cluster.builder()
                 .brokers(2)
+                .startTimeout(Duration.ofMinutes(3))
                 .topic("orders", topic -> topic.partitions(2))
                 .topic("bills", topic -> topic.partitions(2))
                 .start()) {
