@@ -164,10 +164,7 @@ public final class Plan {
     private List<Strike> disturbances(int stage, BiConsumer<String, String> leftOut) {
         Cycle cycle = cycles.apply(stage);
         List<Strike> all = new ArrayList<>();
-        if (!add(
-                all,
-                Action.ABORTABLE_ERROR,
-                cycle.with(Role.PRODUCE).filter(Step::isInTransaction).limit(1))) {
+        if (!add(all, Action.ABORTABLE_ERROR, cycle.with(Role.PRODUCE).filter(Step::isInTransaction))) {
             leftOut.accept("an aborted transaction", "it writes in no Kafka transaction");
         }
         if (!add(
