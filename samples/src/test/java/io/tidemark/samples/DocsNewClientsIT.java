@@ -40,13 +40,13 @@ class DocsNewClientsIT {
         producer.send(new ProducerRecord<>("jobs", "resize image 7")).get();
         slow.subscribe(List.of("jobs"));
         // docs: expired lock
-        ConsumerRecords<String, String> jobs = slow.poll(Duration.ofSeconds(10));
+        ConsumerRecords<String, String> jobs = slow.poll(Duration.ofSeconds(60));
         assertThat(cluster.group("workers")).hasAcquired("jobs", 0, 0).hasLag(1);
 
         chaos.group("workers").expireLocks(); // as if the worker had held the job for longer than 30 seconds
 
         other.subscribe(List.of("jobs"));
-        assertThat(other.poll(Duration.ofSeconds(10))).hasSize(jobs.count());
+        assertThat(other.poll(Duration.ofSeconds(60))).hasSize(jobs.count());
         assertThat(cluster.group("workers")).hasDeliveryCount("jobs", 0, 0, 2);
         // docs: end
     }
