@@ -12,6 +12,7 @@ import io.tidemark.broker.faults.control.ControlledNode;
 import io.tidemark.broker.faults.control.NodeCommand;
 import io.tidemark.broker.faults.control.NodeFaults;
 import io.tidemark.broker.faults.control.NodeReport;
+import io.tidemark.broker.faults.event.NodeEvent.FailureExplained;
 import io.tidemark.broker.faults.event.NodeEvent.NodeFailed;
 import io.tidemark.broker.faults.event.NodeListener;
 import io.tidemark.broker.faults.time.NodeStalls;
@@ -50,7 +51,8 @@ final class InProcessNode implements BackendNode, ControlledNode {
         this.broker = Broker.create(config, new FaultyEnvironment(system, faults, disk.faulty(), stalls, listener));
         broker.termination().whenComplete((ended, fault) -> {
             if (fault != null) {
-                listener.onEvent(new NodeFailed(String.valueOf(broker.fault())));
+                listener.onEvent(new FailureExplained(String.valueOf(broker.fault())));
+                listener.onEvent(new NodeFailed());
             }
         });
     }

@@ -12,6 +12,7 @@ import io.tidemark.broker.faults.control.NodeCommand;
 import io.tidemark.broker.faults.control.NodeFaults;
 import io.tidemark.broker.faults.disk.DiskFaults;
 import io.tidemark.broker.faults.event.NodeEvent;
+import io.tidemark.broker.faults.event.NodeEvent.FailureExplained;
 import io.tidemark.broker.faults.event.NodeEvent.NodeFailed;
 import io.tidemark.broker.faults.event.NodeListener;
 import io.tidemark.broker.time.SystemClock;
@@ -149,7 +150,8 @@ final class ApacheKafkaNode implements BackendNode {
     private void onExit(JvmProcess exited) {
         if (!isEnding) {
             fault = fault == null ? new IllegalStateException(exited.describeExit()) : fault;
-            listener.onEvent(new NodeFailed(String.valueOf(fault)));
+            listener.onEvent(new FailureExplained(String.valueOf(fault)));
+            listener.onEvent(new NodeFailed());
         }
         end();
     }

@@ -6,6 +6,7 @@ import io.tidemark.broker.faults.control.BrokerCommand;
 import io.tidemark.broker.faults.control.NodeCommand;
 import io.tidemark.broker.faults.event.NodeEvent;
 import io.tidemark.broker.faults.event.NodeEvent.ClientRefused;
+import io.tidemark.broker.faults.event.NodeEvent.FailureExplained;
 import io.tidemark.broker.faults.event.NodeEvent.LineLogged;
 import io.tidemark.broker.faults.event.NodeEvent.NodeFailed;
 import io.tidemark.broker.faults.event.NodeListener;
@@ -96,7 +97,8 @@ public final class ProcessNode implements BackendNode {
             if (!isEnding && fault == null) {
                 fault = new IllegalStateException(reason);
                 control.end(reason);
-                listener.onEvent(new NodeFailed(reason));
+                listener.onEvent(new FailureExplained(reason));
+                listener.onEvent(new NodeFailed());
             } else {
                 control.end(reason);
             }
@@ -216,7 +218,7 @@ public final class ProcessNode implements BackendNode {
     private final class Reports implements NodeListener {
         @Override
         public void onEvent(NodeEvent event) {
-            if (event instanceof NodeFailed failed) {
+            if (event instanceof FailureExplained failed) {
                 fault = new IllegalStateException(name + " was stopped by an error: " + failed.reason());
             } else if (event instanceof LineLogged line) {
                 NodeLines.log(name, line);

@@ -22,9 +22,9 @@ public record NodeErrors(int nodeId) implements NodeListener {
 
     @Override
     public void onEvent(NodeEvent event) {
-        if (event instanceof NodeEvent.NodeFailed) {
+        if (event instanceof NodeEvent.FailureExplained failure) {
             synchronized (ERRORS) {
-                ERRORS.add(" Node " + nodeId + " has stopped: " + event);
+                ERRORS.add(" Node " + nodeId + " has stopped: " + failure.reason());
             }
         }
     }

@@ -99,11 +99,10 @@ public sealed interface NodeEvent {
     record MetricsPushed(String clientId, ByteBuffer metrics) implements Journaled {}
 
     /** The node was stopped by an error, as a process that crashes. */
-    record NodeFailed(String reason) implements NodeEvent {
-        public NodeFailed() {
-            this("its backend gives no reason");
-        }
-    }
+    record NodeFailed() implements NodeEvent {}
+
+    /** Comes directly before {@link NodeFailed}, for a listener in another process, which cannot ask the node for its fault. */
+    record FailureExplained(String reason) implements NodeEvent {}
 
     /**
      * The node has received a request that the fixture observes, or is about to answer it.

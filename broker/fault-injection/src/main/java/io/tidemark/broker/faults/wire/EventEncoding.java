@@ -13,6 +13,7 @@ import io.tidemark.broker.faults.event.NodeEvent.ClientConnected;
 import io.tidemark.broker.faults.event.NodeEvent.ClientDisconnected;
 import io.tidemark.broker.faults.event.NodeEvent.ClientRefused;
 import io.tidemark.broker.faults.event.NodeEvent.DiskFaultTriggered;
+import io.tidemark.broker.faults.event.NodeEvent.FailureExplained;
 import io.tidemark.broker.faults.event.NodeEvent.LineLogged;
 import io.tidemark.broker.faults.event.NodeEvent.LinkFaultTriggered;
 import io.tidemark.broker.faults.event.NodeEvent.MessageObserved;
@@ -135,10 +136,11 @@ public final class EventEncoding {
                                     in.readShort("version"),
                                     BOOLEAN.read(in),
                                     BYTES.read(in))),
+                    variant(NodeFailed.class, (out, failed) -> {}, in -> new NodeFailed()),
                     variant(
-                            NodeFailed.class,
+                            FailureExplained.class,
                             (out, failed) -> TEXT.write(out, failed.reason()),
-                            in -> new NodeFailed(TEXT.read(in)))));
+                            in -> new FailureExplained(TEXT.read(in)))));
 
     private EventEncoding() {}
 }

@@ -160,7 +160,8 @@ class WireEncodingTest {
                 new NodeEvent.LinkFaultTriggered(4, 1, -1, "fetch"),
                 new NodeEvent.RemoteFaultTriggered(3),
                 new NodeEvent.DiskFaultTriggered("full", "WRITE of orders-0/0.log"),
-                new NodeEvent.NodeFailed("its disk is full"));
+                new NodeEvent.NodeFailed(),
+                new NodeEvent.FailureExplained("its disk is full"));
     }
 
     @ParameterizedTest
