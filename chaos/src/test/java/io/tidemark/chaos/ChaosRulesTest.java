@@ -34,9 +34,7 @@ class ChaosRulesTest {
                         Map.of(
                                 "RecordingProxy", RECORDED,
                                 "RecordedConsumer", RECORDED,
-                                "RecordedProducer", RECORDED),
-                        GeneralRules.MOST_FILE_LENGTHS,
-                        Map.of("module", "the verdicts on exactly-once and the schedules are long")));
+                                "RecordedProducer", RECORDED)));
     }
 
     @Test

@@ -68,21 +68,12 @@ public final class GeneralRules {
             "Use " + REFLECTION.instead() + " instead: " + REFLECTION.reason(),
             REFLECTION::violationsIn);
 
-    public static final CodeRule FILE_LENGTH = Sizes.files(500);
-    public static final CodeRule MOST_FILE_LENGTHS = Sizes.mostFiles(220);
     public static final CodeRule CONSTRUCTOR_PARAMETERS = Sizes.constructors(8);
     public static final CodeRule PACKAGE_SIZE = Sizes.packages(40);
     public static final CodeRule NO_PACKAGE_CYCLES = PackageCycles.rule();
 
     static final List<CodeRule> ALL = List.of(
-            NULL_MARKED,
-            NO_STATIC_STATE,
-            NO_REFLECTION,
-            FILE_LENGTH,
-            MOST_FILE_LENGTHS,
-            CONSTRUCTOR_PARAMETERS,
-            PACKAGE_SIZE,
-            NO_PACKAGE_CYCLES);
+            NULL_MARKED, NO_STATIC_STATE, NO_REFLECTION, CONSTRUCTOR_PARAMETERS, PACKAGE_SIZE, NO_PACKAGE_CYCLES);
 
     private GeneralRules() {}
 

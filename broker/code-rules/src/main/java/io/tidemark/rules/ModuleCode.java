@@ -29,7 +29,7 @@ public record ModuleCode(List<SourceFile> files, JavaClasses classes) {
      * @param packageName the full name of its package
      * @param name its name without {@code .java}
      */
-    public record SourceFile(String packageName, String name, int lineCount) {
+    public record SourceFile(String packageName, String name) {
         String path() {
             return packageName.replace('.', '/') + "/" + name;
         }
@@ -64,14 +64,10 @@ public record ModuleCode(List<SourceFile> files, JavaClasses classes) {
     }
 
     private static SourceFile file(Path folder, Path path) {
-        try (Stream<String> lines = Files.lines(path)) {
-            String packageName =
-                    folder.relativize(path.resolveSibling("")).toString().replaceAll("[/\\\\]", ".");
-            String name = path.getFileName().toString().replace(".java", "");
-            return new SourceFile(packageName, name, (int) lines.count());
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read " + path.toAbsolutePath(), e);
-        }
+        String packageName =
+                folder.relativize(path.resolveSibling("")).toString().replaceAll("[/\\\\]", ".");
+        String name = path.getFileName().toString().replace(".java", "");
+        return new SourceFile(packageName, name);
     }
 
     /** Returns the path of the source file of a class, from its root package on and without the extension. */

@@ -36,8 +36,6 @@ class GeneralRulesTest {
                 Arguments.of(GeneralRules.NO_STATIC_STATE, "KeepsStaticState.NEXT_ID is static, and its type"),
                 Arguments.of(GeneralRules.NO_STATIC_STATE, "KeepsStaticState.CACHE is static, and its type"),
                 Arguments.of(GeneralRules.NO_REFLECTION, "LooksUpByName.find"),
-                Arguments.of(Sizes.files(20), "TakesManyArguments has 24 lines"),
-                Arguments.of(Sizes.mostFiles(4), "files have more than 4 lines, and 1 may: "),
                 Arguments.of(GeneralRules.CONSTRUCTOR_PARAMETERS, "TakesManyArguments.<init>"),
                 Arguments.of(Sizes.packages(2), "package " + PACKAGE + ".program has 5 files"),
                 Arguments.of(GeneralRules.NO_PACKAGE_CYCLES, "Cycle detected"),
@@ -57,7 +55,6 @@ class GeneralRulesTest {
                 Arguments.of(GeneralRules.NULL_MARKED, PACKAGE + ".unmarked"),
                 Arguments.of(GeneralRules.NO_STATIC_STATE, "KeepsStaticState"),
                 Arguments.of(GeneralRules.NO_REFLECTION, "LooksUpByName"),
-                Arguments.of(Sizes.mostFiles(4), "module"),
                 Arguments.of(GeneralRules.CONSTRUCTOR_PARAMETERS, "TakesManyArguments"),
                 Arguments.of(
                         GeneralRules.NO_PACKAGE_CYCLES, PACKAGE + ".cycle.order -> " + PACKAGE + ".cycle.invoice"));
