@@ -112,13 +112,6 @@ class ClusterBuilderTest {
     }
 
     @Test
-    void refusesAConfigThatIsTheFixturesOwn() {
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> builder.config("node.id", "7"))
-                .withMessageStartingWith("Config [node.id] is set by the fixture");
-    }
-
-    @Test
     void refusesATopicConfigThatKafkaDoesNotKnow() {
         builder.topic("orders", topic -> topic.config("retention", "1000"));
 

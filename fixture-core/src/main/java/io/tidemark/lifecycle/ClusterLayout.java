@@ -2,20 +2,15 @@ package io.tidemark.lifecycle;
 
 import io.tidemark.backend.NodeSpec;
 import io.tidemark.broker.config.BrokerConfigs;
-import io.tidemark.broker.network.PortReservation;
 import io.tidemark.control.ClusterControl;
-import io.tidemark.errors.Closing;
-import io.tidemark.errors.ClusterException;
 import io.tidemark.files.ClusterFiles;
 import io.tidemark.files.ClusterFolder;
+import io.tidemark.layout.DeclaredLayout;
 import io.tidemark.node.ClusterListeners;
 import io.tidemark.node.Node;
 import io.tidemark.security.ClusterSecurity;
-import io.tidemark.security.Security;
-import io.tidemark.settings.AdvertisedAddress;
 import io.tidemark.settings.ClusterSpec;
 import io.tidemark.settings.ListenerNames;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -35,24 +30,31 @@ final class ClusterLayout implements AutoCloseable {
     private static final String HOST = ClusterListeners.HOST;
 
     private final ClusterSpec spec;
+    private final int firstId;
+    private final BrokerAddresses addresses;
     private final String clusterId;
     private final ClusterFiles files;
     private final ClusterSecurity security;
     private final SortedSet<Integer> firstBrokerIds;
     private final SortedSet<Integer> firstVoterIds;
-    private final List<PortReservation> reservations = new ArrayList<>();
+    private final ClusterPorts ports = new ClusterPorts();
     private final SortedMap<Integer, ClusterListeners> brokers = new TreeMap<>();
     private final SortedMap<Integer, Integer> controllerPorts = new TreeMap<>();
     private final SortedSet<Integer> voterIds = new TreeSet<>();
 
-    ClusterLayout(ClusterSpec spec, String clusterId, ClusterFiles files, ClusterSecurity security) {
+    ClusterLayout(
+            ClusterSpec spec, DeclaredLayout declared, String clusterId, ClusterFiles files, ClusterSecurity security) {
         this.spec = spec;
+        this.firstId = declared.firstBrokerId();
         this.clusterId = clusterId;
         this.files = files;
         this.security = security;
         this.firstBrokerIds = idsOf(
                 ClusterFolder.BROKER,
-                IntStream.rangeClosed(1, spec.brokers()).boxed().toList());
+                IntStream.range(0, spec.brokers())
+                        .mapToObj(position -> declared.firstBrokerId() + position)
+                        .toList());
+        this.addresses = new BrokerAddresses(spec, declared, firstBrokerIds.first(), ports);
         this.firstVoterIds = spec.combined()
                 ? firstBrokerIds.stream().limit(spec.controllers()).collect(Collectors.toCollection(TreeSet::new))
                 : idsOf(ClusterFolder.CONTROLLER, spec.controllerIds());
@@ -95,6 +97,7 @@ final class ClusterLayout implements AutoCloseable {
      */
     synchronized List<Node> createNodes(ClusterControl control) {
         voterIds.addAll(firstVoterIds);
+        firstBrokerIds.forEach(addresses::reserveFixedPorts);
         firstVoterIds.forEach(this::controllerPort);
         firstBrokerIds.forEach(this::reserveBroker);
         List<Node> nodes = new ArrayList<>();
@@ -126,31 +129,12 @@ final class ClusterLayout implements AutoCloseable {
     }
 
     private ClusterListeners reserveBroker(int id) {
-        return brokers.computeIfAbsent(
-                id, added -> ClusterListeners.ofBroker(id, clientListener(), listeners(), this::reserve));
-    }
-
-    private String clientListener() {
-        return security.security().protocol();
-    }
-
-    /** Returns the listeners of each broker besides the one for clients. */
-    private SortedMap<String, AdvertisedAddress> listeners() {
-        SortedMap<String, AdvertisedAddress> listeners = new TreeMap<>(spec.listeners());
-        if (hasReplicationListener()) {
-            // Links between brokers have no login. On a listener of their own, they need no rights.
-            listeners.put(ListenerNames.REPLICATION, (brokerId, address) -> address);
-        }
-        return listeners;
-    }
-
-    private boolean hasReplicationListener() {
-        return spec.hasAuthorizer() || security.security() != Security.NONE;
+        return brokers.computeIfAbsent(id, addresses::reserve);
     }
 
     /** Returns the port at which other nodes reach a controller. */
     synchronized int controllerPort(int id) {
-        return controllerPorts.computeIfAbsent(id, added -> reserve());
+        return controllerPorts.computeIfAbsent(id, added -> ports.reserve(0));
     }
 
     /** Returns the ids of the controllers that are voters of the metadata quorum. */
@@ -191,19 +175,19 @@ final class ClusterLayout implements AutoCloseable {
         ClusterListeners listeners = brokers.get(id);
         Integer controllerPort = controllerPorts.get(id);
         List<String> roles = new ArrayList<>();
-        List<String> addresses = new ArrayList<>();
-        SortedMap<String, String> properties = new TreeMap<>(spec.config());
+        List<String> bound = new ArrayList<>();
+        SortedMap<String, String> properties = DeclaredLayout.commonPart(spec.config());
         if (listeners != null) {
             roles.add("broker");
-            addresses.add(ClusterListeners.text(listeners.bound()));
+            bound.add(ClusterListeners.text(addresses.toBind(listeners)));
             addBrokerConfigs(id, listeners, properties);
         }
         if (controllerPort != null) {
             roles.add("controller");
-            addresses.add(ClusterListeners.controller(controllerPort));
+            bound.add(ClusterListeners.controller(controllerPort));
         }
         properties.put(BrokerConfigs.PROCESS_ROLES, String.join(",", roles));
-        properties.put(BrokerConfigs.LISTENERS, String.join(",", addresses));
+        properties.put(BrokerConfigs.LISTENERS, String.join(",", bound));
         properties.put(BrokerConfigs.NODE_ID, Integer.toString(id));
         properties.put(BrokerConfigs.CLUSTER_ID, clusterId);
         properties.put(
@@ -215,7 +199,7 @@ final class ClusterLayout implements AutoCloseable {
         String ofControllers = spec.hasAuthorizer()
                 ? security.addControllerLogin(properties, ListenerNames.CONTROLLER)
                 : ListenerNames.DEFAULT;
-        ClusterListeners.addProtocols(clientListeners(), security.security().protocol(), ofControllers, properties);
+        properties.put(BrokerConfigs.LISTENER_SECURITY_PROTOCOL_MAP, addresses.protocolMap(ofControllers));
         if (controllerPort != null && !voterIds.contains(id)) {
             // The controller is an observer of the quorum until it becomes a voter (KIP-853).
             properties.put(BrokerConfigs.CONTROLLER_QUORUM_BOOTSTRAP_SERVERS, voters(""));
@@ -227,22 +211,18 @@ final class ClusterLayout implements AutoCloseable {
 
     private void addBrokerConfigs(int id, ClusterListeners listeners, SortedMap<String, String> properties) {
         properties.put(BrokerConfigs.ADVERTISED_LISTENERS, ClusterListeners.text(listeners.advertised()));
-        properties.put(
-                BrokerConfigs.INTER_BROKER_LISTENER_NAME,
-                hasReplicationListener() ? ListenerNames.REPLICATION : ListenerNames.DEFAULT);
+        properties.put(BrokerConfigs.INTER_BROKER_LISTENER_NAME, addresses.betweenBrokers());
         if (!spec.racks().isEmpty()) {
             properties.put(
                     BrokerConfigs.BROKER_RACK,
-                    spec.racks().get((id - 1) % spec.racks().size()));
+                    spec.racks().get(Math.floorMod(id - firstId, spec.racks().size())));
         }
         security.addTo(properties, clientListeners(), listeners.advertisedHosts());
     }
 
     /** Returns the names of the listeners that clients connect to. */
     List<String> clientListeners() {
-        List<String> names = new ArrayList<>(spec.listeners().keySet());
-        names.add(clientListener());
-        return names;
+        return List.copyOf(addresses.clientProtocols().keySet());
     }
 
     /** Returns the addresses of the voters, each preceded by its id and {@code afterId} unless that is empty. */
@@ -252,26 +232,9 @@ final class ClusterLayout implements AutoCloseable {
                 .collect(Collectors.joining(","));
     }
 
-    private int reserve() {
-        try {
-            PortReservation reservation = PortReservation.reserve(HOST, 0);
-            reservations.add(reservation);
-            return reservation.port();
-        } catch (IOException e) {
-            throw new ClusterException(
-                    "Could not reserve a port on " + HOST + ": " + e + "; are all ports or file descriptors in use?",
-                    e);
-        }
-    }
-
     /** Releases the ports. */
     @Override
     public synchronized void close() {
-        Closing closing = new Closing();
-        for (PortReservation reservation : reservations) {
-            closing.run(reservation);
-        }
-        reservations.clear();
-        closing.rethrow("give a port back");
+        ports.close();
     }
 }

@@ -43,9 +43,9 @@ public final class ClusterMembership {
     }
 
     public synchronized Node addBroker(int id) {
-        if (id < 1 || id >= ClusterSpec.CONTROLLER_ID || nodes.has(id)) {
+        if (id < 0 || id >= ClusterSpec.CONTROLLER_ID || nodes.has(id)) {
             throw new IllegalArgumentException("Broker [" + id + "] cannot be added: the cluster has " + nodes.all()
-                    + "; take an id of 1 to " + (ClusterSpec.CONTROLLER_ID - 1) + " that none of them has");
+                    + "; take an id of 0 to " + (ClusterSpec.CONTROLLER_ID - 1) + " that none of them has");
         }
         Node broker = layout.createBroker(control, id);
         start(broker);

@@ -14,6 +14,7 @@ import io.tidemark.errors.Closing;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.files.ClusterFiles;
 import io.tidemark.files.ClusterFolder;
+import io.tidemark.layout.DeclaredLayout;
 import io.tidemark.metrics.MetricReader;
 import io.tidemark.metrics.PrometheusEndpoint;
 import io.tidemark.node.ClusterNodes;
@@ -71,12 +72,14 @@ public final class RunningCluster {
         this.spec = spec;
         this.control = new ClusterControl(backend);
         SplittableRandom random = new SplittableRandom(spec.seed());
+        DeclaredLayout declaredLayout = DeclaredLayout.of(
+                spec.config(), spec.brokers(), spec.security().security().protocol());
         this.existing = backend.existing().orElse(null);
-        this.clusterId = existing == null ? newClusterId(spec, random) : existing.clusterId();
+        this.clusterId = existing == null ? newClusterId(spec, declaredLayout, random) : existing.clusterId();
         this.files = ClusterFiles.create(spec.parentDirectory(), spec.keepFiles());
         control.keepReachable(files);
         this.security = new ClusterSecurity(spec.security());
-        this.layout = new ClusterLayout(spec, clusterId, files, security);
+        this.layout = new ClusterLayout(spec, declaredLayout, clusterId, files, security);
         this.nodes = new ClusterNodes(
                 existing == null ? layout::voterIds : existing::voterIds,
                 this::view,
@@ -92,8 +95,17 @@ public final class RunningCluster {
         this.metricsEndpoint = new PrometheusEndpoint(metrics::all);
     }
 
-    private static String newClusterId(ClusterSpec spec, SplittableRandom random) {
-        return spec.source() == null ? Uuid.random(random).toString() : new ClusterFolder(spec.source()).clusterId();
+    private static String newClusterId(ClusterSpec spec, DeclaredLayout layout, SplittableRandom random) {
+        String asked = layout.clusterId();
+        if (spec.source() == null) {
+            return asked == null ? Uuid.random(random).toString() : asked;
+        }
+        String saved = new ClusterFolder(spec.source()).clusterId();
+        if (asked != null && !asked.equals(saved)) {
+            throw new IllegalArgumentException("Config cluster.id is [" + asked + "], but the data in [" + spec.source()
+                    + "] belongs to cluster [" + saved + "]; remove the config");
+        }
+        return saved;
     }
 
     /** Starts a cluster. If that fails, nothing of it is left. */

@@ -1,7 +1,6 @@
 package io.tidemark.node;
 
-import io.tidemark.broker.config.BrokerConfigs;
-import io.tidemark.settings.AdvertisedAddress;
+import io.tidemark.layout.DeclaredListener;
 import io.tidemark.settings.ListenerNames;
 import java.util.Collection;
 import java.util.Map;
@@ -9,7 +8,6 @@ import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.IntSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -22,37 +20,19 @@ import java.util.stream.Collectors;
  * @param advertised the {@code host:port} that the node advertises to clients and other brokers, by the same names
  */
 public record ClusterListeners(String main, SortedMap<String, String> bound, SortedMap<String, String> advertised) {
-    public static final String HOST = "127.0.0.1";
+    public static final String HOST = DeclaredListener.LOOPBACK;
 
     private static final int MAX_PORT = 65_535;
     /** A host name or an IPv6 address in brackets, and a port. */
     private static final Pattern ADDRESS = Pattern.compile("([^\\s:/,]+|\\[[0-9A-Fa-f:.]+]):[1-9][0-9]{0,4}");
-
-    /**
-     * Returns the listeners of a broker, each with its own port.
-     *
-     * @param main the name of the listener for clients
-     * @param named the other listeners, with their advertised addresses
-     */
-    public static ClusterListeners ofBroker(
-            int id, String main, SortedMap<String, AdvertisedAddress> named, IntSupplier ports) {
-        SortedMap<String, String> bound = new TreeMap<>();
-        bound.put(main, HOST + ":" + ports.getAsInt());
-        SortedMap<String, String> advertised = new TreeMap<>(bound);
-        named.forEach((name, address) -> {
-            String own = HOST + ":" + ports.getAsInt();
-            bound.put(name, own);
-            advertised.put(name, checkedAddress(address.of(id, own), name, id));
-        });
-        return new ClusterListeners(main, bound, advertised);
-    }
 
     public static ClusterListeners ofController(int port) {
         SortedMap<String, String> address = new TreeMap<>(Map.of(ListenerNames.CONTROLLER, HOST + ":" + port));
         return new ClusterListeners(ListenerNames.CONTROLLER, address, address);
     }
 
-    private static String checkedAddress(String address, String listener, int brokerId) {
+    /** @throws IllegalArgumentException if no client could connect to the address */
+    public static String checkedAddress(String address, String listener, int brokerId) {
         if (!ADDRESS.matcher(address).matches()
                 || Integer.parseInt(address.substring(address.lastIndexOf(':') + 1)) > MAX_PORT) {
             throw new IllegalArgumentException("Listener [" + listener + "] of broker " + brokerId
@@ -78,21 +58,5 @@ public record ClusterListeners(String main, SortedMap<String, String> bound, Sor
 
     public static String controller(int port) {
         return ListenerNames.CONTROLLER + "://" + HOST + ":" + port;
-    }
-
-    /**
-     * Configures the security protocols of all listeners. Links between brokers use PLAINTEXT.
-     *
-     * @param clients the names of the listeners for clients
-     * @param protocol the security protocol of these
-     * @param ofControllers the security protocol of links to controllers
-     */
-    public static void addProtocols(
-            Collection<String> clients, String protocol, String ofControllers, Map<String, String> properties) {
-        StringJoiner protocols = new StringJoiner(",");
-        clients.forEach(name -> protocols.add(name + ":" + protocol));
-        protocols.add(ListenerNames.REPLICATION + ":" + ListenerNames.DEFAULT);
-        protocols.add(ListenerNames.CONTROLLER + ":" + ofControllers);
-        properties.put(BrokerConfigs.LISTENER_SECURITY_PROTOCOL_MAP, protocols.toString());
     }
 }

@@ -25,6 +25,8 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The settings of a cluster, which {@link Cluster.Builder} collects. Not thread-safe.
@@ -36,9 +38,12 @@ import org.jspecify.annotations.Nullable;
  * @param <B> the type of the builder, which every method returns
  */
 public abstract class ClusterSettings<B extends ClusterSettings<B>> {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterSettings.class);
+
     private final List<TopicSpec> topics = new ArrayList<>();
     private final List<AclSpec> acls = new ArrayList<>();
-    private final SortedMap<String, String> config = new TreeMap<>();
+    private final GivenConfigs given = new GivenConfigs();
+    private final Map<String, String> config = given.values();
     private final SortedMap<String, Integer> features = new TreeMap<>();
     private List<String> listeners = List.of();
     private final SortedMap<String, AdvertisedAddress> advertisedListeners = new TreeMap<>();
@@ -117,7 +122,7 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
                 : new ExistingClusterBackend(bootstrapServers, clientConfig);
     }
 
-    /** Sets the number of brokers, from 1 to 100; the default is 1. Their ids are 1, 2, 3 and so on. */
+    /** Sets the number of brokers, from 1 to 100; the default is 1. Their ids count up from 1, or from {@code node.id}. */
     public B brokers(int brokers) {
         if (brokers < 1 || brokers > ClusterSpec.MOST_BROKERS) {
             throw new IllegalArgumentException(
@@ -304,11 +309,16 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
     /**
      * Sets a broker config on every node. It overrides the value in {@link FixtureDefaults}.
      *
-     * @param name the name of the config as in Kafka, for example {@code num.partitions}
+     * <p>{@code node.id}, {@code port}, {@code listeners} and {@code advertised.listeners} describe the first broker; the
+     * ids and ports of the others count up from it. Names that Kafka has dropped are ignored with a warning. Other unknown
+     * names are refused, unless {@code tidemark.unknown.configs} was set to {@code warn} before.
+     * {@code tidemark.config.file} sets all configs in a properties file.
+     *
+     * @param name the name of the config as in Kafka, for example {@code num.partitions}, or as a variable of its container
+     *     images, for example {@code KAFKA_NUM_PARTITIONS}
      */
     public B config(String name, String value) {
-        ConfigCheck.broker(name, value);
-        config.put(name, value);
+        given.put(name, value);
         return self();
     }
 
@@ -392,10 +402,10 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
 
     private String allFeatures() {
         StringJoiner all = new StringJoiner(",");
-        for (String given :
+        for (String level :
                 config.getOrDefault(BrokerConfigs.CLUSTER_FEATURES, "").split(",", -1)) {
-            if (!given.isBlank() && !features.containsKey(given.split("=", 2)[0].strip())) {
-                all.add(given.strip());
+            if (!level.isBlank() && !features.containsKey(level.split("=", 2)[0].strip())) {
+                all.add(level.strip());
             }
         }
         features.forEach((name, level) -> all.add(name + "=" + level));
@@ -439,11 +449,12 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
         for (String listener : listeners) {
             allListeners.put(ListenerNames.checked(listener, advertisedListeners.keySet()), (id, own) -> own);
         }
+        given.newWarning().ifPresent(LOG::warn);
         long actualSeed = seed == null ? new SplittableRandom().nextLong() : seed;
         return new ClusterSpec(
                 brokers,
                 controllers,
-                combined,
+                combined || given.isCombined(),
                 topics,
                 acls,
                 all,

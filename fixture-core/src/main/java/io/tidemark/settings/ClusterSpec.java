@@ -1,6 +1,7 @@
 package io.tidemark.settings;
 
 import io.tidemark.broker.config.BrokerConfigs;
+import io.tidemark.layout.DeclaredLayout;
 import io.tidemark.security.SecuritySpec;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,12 +22,12 @@ import org.jspecify.annotations.Nullable;
  * ClusterSpec spec = Cluster.builder().brokers(3).spec();
  * }</pre>
  *
- * @param brokers the number of brokers; their ids start at 1
+ * @param brokers the number of brokers; their ids start at 1, or at the config {@code node.id}
  * @param controllers the number of controllers, which are the voters of the metadata quorum
  * @param combined true if the first brokers are also the controllers, false if controllers are separate nodes
  * @param topics the topics to create before the cluster is considered ready
  * @param acls the ACLs to create before the cluster is considered ready
- * @param config the configs of every node
+ * @param config the configs of every node; those of ids, listeners and folders describe the first broker
  * @param listeners the listeners of each broker besides the default, by name in upper case, with the addresses that
  *     they advertise
  * @param security how clients log in, and their users
@@ -68,9 +69,11 @@ public record ClusterSpec(
             throw new IllegalArgumentException("A combined cluster cannot have [" + controllers + "] controllers on ["
                     + brokers + "] brokers: ask for more brokers, or leave combined() out");
         }
+        int firstId = DeclaredLayout.of(config, brokers, security.security().protocol())
+                .firstBrokerId();
         Set<String> names = new HashSet<>();
         for (TopicSpec topic : topics) {
-            check(topic, IntStream.rangeClosed(1, brokers).boxed().toList());
+            check(topic, IntStream.range(firstId, firstId + brokers).boxed().toList());
             if (topic.name() != null && !names.add(topic.name())) {
                 throw new IllegalArgumentException(
                         "Topic [" + topic.name() + "] is declared twice: drop one, or give it another name");
@@ -85,7 +88,7 @@ public record ClusterSpec(
 
     /** Returns the ids of the controllers in ascending order. */
     public List<Integer> controllerIds() {
-        int first = combined ? 1 : CONTROLLER_ID;
+        int first = combined ? DeclaredLayout.firstBrokerId(config, brokers) : CONTROLLER_ID;
         return IntStream.range(first, first + controllers).boxed().toList();
     }
 

@@ -6,31 +6,19 @@ import io.tidemark.broker.config.ConfigKey;
 import io.tidemark.broker.config.InvalidConfigException;
 import io.tidemark.broker.config.PluginConfigs;
 import io.tidemark.broker.config.TopicConfigs;
+import io.tidemark.layout.DeclaredLayout;
 import io.tidemark.names.KnownNames;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Rejects unknown names and invalid values of configs before any node starts, so that a typo does not go unnoticed. */
 final class ConfigCheck {
-    /** The configs that only the fixture sets. */
-    private static final Set<String> RESERVED = new TreeSet<>(Set.of(
-            BrokerConfigs.NODE_ID,
-            BrokerConfigs.BROKER_ID,
-            BrokerConfigs.PROCESS_ROLES,
-            BrokerConfigs.LISTENERS,
-            BrokerConfigs.ADVERTISED_LISTENERS,
-            BrokerConfigs.LISTENER_SECURITY_PROTOCOL_MAP,
-            BrokerConfigs.INTER_BROKER_LISTENER_NAME,
-            BrokerConfigs.CONTROLLER_LISTENER_NAMES,
-            BrokerConfigs.CONTROLLER_QUORUM_VOTERS,
-            BrokerConfigs.CONTROLLER_QUORUM_BOOTSTRAP_SERVERS,
-            BrokerConfigs.LOG_DIRS,
-            BrokerConfigs.LOG_DIR,
-            BrokerConfigs.METADATA_LOG_DIR,
-            BrokerConfigs.CLUSTER_ID));
+    private static final String BROKER_CONFIG = "a broker config of Apache Kafka";
+
+    private static final Set<String> OF_FIXTURE =
+            Set.of(Departures.SETTING, DeclaredLayout.PORT, DeclaredLayout.STOPPED_BROKERS);
 
     /** A config of one listener, or of one SASL mechanism on it. */
     private static final Pattern OF_LISTENER =
@@ -38,22 +26,35 @@ final class ConfigCheck {
 
     private ConfigCheck() {}
 
+    static boolean isBrokerName(String name) {
+        return isOwn(name) || BrokerConfigs.DEFINITION.key(withoutListener(name)) != null;
+    }
+
+    static IllegalArgumentException unknownBrokerName(String name) {
+        return unknown(BrokerConfigs.DEFINITION, BROKER_CONFIG, "", withoutListener(name));
+    }
+
     static void broker(String name, String value) {
-        if (RESERVED.contains(name)) {
-            throw new IllegalArgumentException("Config [" + name
-                    + "] is set by the fixture; use brokers(), controllers(), combined(), listeners() or"
-                    + " directory() instead");
-        }
         if (name.equals(Departures.SETTING)) {
             Departures.parse(value);
-            return;
         }
-        if (PluginConfigs.isSetting(name)) {
-            return;
+        if (!isOwn(name)) {
+            check(BrokerConfigs.DEFINITION, BROKER_CONFIG, "", withoutListener(name), value);
         }
+        if (name.equals(BrokerConfigs.PROCESS_ROLES) && !value.contains("broker")) {
+            throw new IllegalArgumentException("Config process.roles is [" + value
+                    + "], but the configs of a cluster describe its brokers; expected broker or broker,controller");
+        }
+    }
+
+    /** Returns true for the settings of the fixture and of plugins, which the broker's definition does not have. */
+    private static boolean isOwn(String name) {
+        return OF_FIXTURE.contains(name) || PluginConfigs.isSetting(name);
+    }
+
+    private static String withoutListener(String name) {
         Matcher ofListener = OF_LISTENER.matcher(name);
-        String known = ofListener.matches() ? ofListener.group(1) : name;
-        check(BrokerConfigs.DEFINITION, "a broker config of Apache Kafka", "", known, value);
+        return ofListener.matches() ? ofListener.group(1) : name;
     }
 
     static void topic(TopicSpec topic) {
@@ -63,14 +64,18 @@ final class ConfigCheck {
         }
     }
 
+    private static IllegalArgumentException unknown(ConfigDefinition known, String kind, String where, String name) {
+        String nearest =
+                KnownNames.nearest(known.keys().stream().map(ConfigKey::name).toList(), name);
+        return new IllegalArgumentException("Config [" + name + "]" + where + " is not " + kind
+                + (nearest == null
+                        ? "; look its name up in Kafka's documentation"
+                        : "; did you mean [" + nearest + "]?"));
+    }
+
     private static void check(ConfigDefinition known, String kind, String where, String name, String value) {
         if (known.key(name) == null) {
-            String nearest = KnownNames.nearest(
-                    known.keys().stream().map(ConfigKey::name).toList(), name);
-            throw new IllegalArgumentException("Config [" + name + "]" + where + " is not " + kind
-                    + (nearest == null
-                            ? "; look its name up in Kafka's documentation"
-                            : "; did you mean [" + nearest + "]?"));
+            throw unknown(known, kind, where, name);
         }
         try {
             known.parse(Map.of(name, value));

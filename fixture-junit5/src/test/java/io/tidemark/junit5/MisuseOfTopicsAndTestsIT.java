@@ -99,9 +99,8 @@ class MisuseOfTopicsAndTestsIT {
                 .hasMessage("@KafkaCluster on parameter [Cluster cluster] of NoTime.neverRuns: A cluster cannot start"
                         + " within [PT0S]: give it some seconds");
         assertThat(InnerRun.of(OurOwnConfig.class).failure())
-                .hasMessage(
-                        "@KafkaCluster on class OurOwnConfig: Config [node.id] is set by the fixture; use brokers(),"
-                                + " controllers(), combined(), listeners() or directory() instead");
+                .hasMessage("@KafkaCluster on class OurOwnConfig: Config process.roles is [controller], but the configs"
+                        + " of a cluster describe its brokers; expected broker or broker,controller");
         assertThat(InnerRun.of(WithAuthorizer.class).failure())
                 .hasMessageStartingWith("@KafkaCluster on class WithAuthorizer: Config authorizer.class.name has"
                         + " the invalid value [com.example.Acls]; expected");
@@ -140,7 +139,7 @@ class MisuseOfTopicsAndTestsIT {
         }
     }
 
-    @KafkaCluster(config = "node.id=7")
+    @KafkaCluster(config = "process.roles=controller")
     static class OurOwnConfig {
         @Test
         void neverRuns() {}

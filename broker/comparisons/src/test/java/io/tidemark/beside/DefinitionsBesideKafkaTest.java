@@ -180,7 +180,11 @@ class DefinitionsBesideKafkaTest {
     /** Returns the broker configs that supply the default of a topic's or group's config. */
     private static List<String> synonyms(Kind kind, ConfigKey key) {
         return switch (kind) {
-            case TOPIC -> key.synonyms().stream().map(synonym -> synonym.name()).toList();
+            case TOPIC ->
+                key.synonyms().stream()
+                        .map(synonym -> synonym.name())
+                        .filter(name -> !isOurs(name))
+                        .toList();
             case GROUP ->
                 Stream.of(GroupConfigs.brokerConfig(key.name()))
                         .filter(name -> BrokerConfigs.DEFINITION.key(name) != null)

@@ -51,6 +51,7 @@ final class InternalKeys {
             "tidemark.fetch.early.response.enable",
             "tidemark.group.disconnect.timeout.ms",
             "tidemark.log.eager.files.max.partitions",
+            "tidemark.log.segment.bytes",
             "tidemark.max.pipelined.produce.requests",
             "tidemark.replica.fetch.in.memory.enable",
             "tidemark.share.auto.offset.reset",

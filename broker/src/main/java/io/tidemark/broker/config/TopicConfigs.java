@@ -25,6 +25,11 @@ import org.jspecify.annotations.Nullable;
  * for each.
  */
 public final class TopicConfigs {
+    /** The broker's default for segments of a size that only Kafka before 4.0 allows in {@code log.segment.bytes}. */
+    public static final String SMALL_LOG_SEGMENT_BYTES = "tidemark.log.segment.bytes";
+
+    public static final int MIN_SMALL_SEGMENT_BYTES = 14;
+
     public static final String CLEANUP_POLICY = "cleanup.policy";
     public static final String COMPRESSION_GZIP_LEVEL = "compression.gzip.level";
     public static final String COMPRESSION_LZ4_LEVEL = "compression.lz4.level";
@@ -141,11 +146,12 @@ public final class TopicConfigs {
                             "About how many bytes of log lie between two index entries.")
                     .withSynonyms(new Synonym("log.index.interval.bytes", Unit.SAME)),
             key(
-                    INTERNAL_SEGMENT_BYTES,
-                    INT,
-                    null,
-                    ConfigRule.NONE,
-                    "A segment size below the least that segment.bytes allows; for tests."),
+                            INTERNAL_SEGMENT_BYTES,
+                            INT,
+                            null,
+                            ConfigRule.NONE,
+                            "A segment size below the least that segment.bytes allows; for tests.")
+                    .withSynonyms(new Synonym(SMALL_LOG_SEGMENT_BYTES, Unit.SAME)),
             key(
                     LEADER_REPLICATION_THROTTLED_REPLICAS,
                     LIST,

@@ -175,6 +175,13 @@ public final class EffectiveConfigs {
         if (override != null) {
             return override;
         }
+        if (key.name().equals(TopicConfigs.INTERNAL_SEGMENT_BYTES)
+                && (overrides.containsKey(TopicConfigs.SEGMENT_BYTES)
+                        || layers.stream()
+                                .anyMatch(layer -> layer.values().containsKey(BrokerConfigs.LOG_SEGMENT_BYTES)))) {
+            // The small segments of a broker are only a default.
+            return null;
+        }
         for (Layer layer : layers) {
             for (ConfigKey.Synonym synonym : key.synonyms()) {
                 String text = layer.values().get(synonym.name());

@@ -4,6 +4,7 @@ import io.tidemark.backend.NodeSpec;
 import io.tidemark.broker.BrokerConfig;
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.PluginConfigs;
+import io.tidemark.broker.config.TopicConfigs;
 import io.tidemark.broker.controller.FeatureLevels;
 import io.tidemark.broker.disk.Disk;
 import io.tidemark.broker.disk.FileSystemDisk;
@@ -73,6 +74,11 @@ final class NodeFiles {
         if ("earliest".equals(properties.get(SHARE_OFFSET_RESET))) {
             throw new IllegalArgumentException("Config [" + SHARE_OFFSET_RESET + "] does not exist in Apache Kafka; set"
                     + " the config [share.auto.offset.reset] of each share group with Admin.incrementalAlterConfigs");
+        }
+        if (properties.containsKey(TopicConfigs.SMALL_LOG_SEGMENT_BYTES)) {
+            throw new IllegalArgumentException(
+                    "Config [log.segment.bytes] is at least 1048576 in Apache Kafka; raise it,"
+                            + " or set the config [internal.segment.bytes] of each topic");
         }
         this.isOldRelease = kafka.isBefore(4, 4);
         this.config = BrokerConfig.of(

@@ -3,6 +3,7 @@ package io.tidemark.standalone;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterHabits;
 import io.tidemark.ClusterPage;
+import io.tidemark.layout.DeclaredLayout;
 import io.tidemark.registry.SchemaRegistry;
 import io.tidemark.security.Security;
 import io.tidemark.settings.Habit;
@@ -40,8 +41,8 @@ record Options(
               --controllers N          the number of controllers, which are separate nodes; default 1
               --topic NAME[:P[:R]]     creates a topic with P partitions and R replicas of each; can be repeated
               --config NAME=VALUE      sets a broker config by Kafka's name; can be repeated
-              --publish HOST:PORT      lets clients outside of this machine or container reach broker 1 at this address,
-                                       and the others at the ports after it; can be repeated with other ports
+              --publish HOST:PORT      lets clients outside of this machine or container reach the first broker at this
+                                       address, and the others at the ports after it; can be repeated with other ports
               --security NAME          makes clients log in, for example PLAIN or SCRAM_SHA_512_TLS; default NONE
               --user NAME[:PASSWORD]   a user, by default with the password NAME-secret; can be repeated
               --manners LIST           shows rare but legal behaviour: worst, or habits such as empty-polls,redelivery
@@ -67,7 +68,7 @@ record Options(
         Path file = null;
         Duration at = null;
         Set<Habit> habits = Set.of();
-        List<PublishedAddress> published = new ArrayList<>();
+        List<String> addresses = new ArrayList<>();
         String httpHost = LOOPBACK;
         int httpPort = 0;
         Integer registryPort = null;
@@ -81,7 +82,7 @@ record Options(
                 case "--controllers" -> cluster.controllers(number(option, value(option, rest)));
                 case "--topic" -> addTopic(cluster, value(option, rest));
                 case "--config" -> setConfig(cluster, value(option, rest));
-                case "--publish" -> publish(cluster, published, value(option, rest));
+                case "--publish" -> addresses.add(value(option, rest));
                 case "--security" -> cluster.security(security(value(option, rest)));
                 case "--user" -> addUser(cluster, value(option, rest));
                 case "--manners" -> habits = Habit.parse(value(option, rest));
@@ -104,6 +105,8 @@ record Options(
         if (registryPort != null) {
             cluster.service(SchemaRegistry.spec().address(httpHost, registryPort));
         }
+        List<PublishedAddress> published = new ArrayList<>();
+        addresses.forEach(address -> publish(cluster, published, address));
         OpenedRecording recording = file == null ? null : new OpenedRecording(file, at, arguments);
         return new Options(cluster, List.copyOf(published), httpHost, httpPort, stopsWithInput, recording, habits);
     }
@@ -134,7 +137,8 @@ record Options(
         PublishedAddress address = new PublishedAddress(
                 "PUBLISHED" + (published.size() + 1),
                 value.substring(0, colon),
-                port("--publish " + value, value.substring(colon + 1)));
+                port("--publish " + value, value.substring(colon + 1)),
+                DeclaredLayout.firstBrokerId(cluster.spec().config(), 1));
         published.add(address);
         cluster.advertisedListener(address.listener(), (brokerId, own) -> address.of(brokerId));
     }

@@ -10,12 +10,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * An address at which clients outside of this machine or container reach the brokers: broker 1 at the port, and the others
+ * An address at which clients outside of this machine or container reach the brokers: the first at the port, and the others
  * at the ports after it.
  *
  * @param listener the name of the listener that advertises it
+ * @param firstId the id of the first broker
  */
-record PublishedAddress(String listener, String host, int port) {
+record PublishedAddress(String listener, String host, int port, int firstId) {
     private static final String ANY_HOST = "0.0.0.0:";
 
     /** Returns the address that a broker advertises. */
@@ -24,7 +25,7 @@ record PublishedAddress(String listener, String host, int port) {
     }
 
     private int portOf(int brokerId) {
-        return port + brokerId - 1;
+        return port + brokerId - firstId;
     }
 
     /** Returns a backend whose brokers listen at all interfaces for these addresses. */

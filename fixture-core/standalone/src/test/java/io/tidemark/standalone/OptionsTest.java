@@ -10,6 +10,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class OptionsTest {
     @Test
+    void publishesTheFirstBrokerAtThePortWhateverItsId() {
+        Options options = Options.parse(List.of("--publish", "kafka:9092", "--config", "node.id=0"));
+
+        assertThat(options.published().get(0).of(0)).isEqualTo("kafka:9092");
+    }
+
+    @Test
     void readsTheSettingsOfTheCluster() {
         Options options = Options.parse(List.of(
                 "--brokers",

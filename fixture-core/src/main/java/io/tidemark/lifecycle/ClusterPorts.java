@@ -1,0 +1,45 @@
+package io.tidemark.lifecycle;
+
+import io.tidemark.broker.network.PortReservation;
+import io.tidemark.errors.Closing;
+import io.tidemark.errors.ClusterException;
+import io.tidemark.node.ClusterListeners;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The ports that a cluster holds until it is closed. Not thread-safe. */
+final class ClusterPorts implements AutoCloseable {
+    private final List<PortReservation> reservations = new ArrayList<>();
+
+    /**
+     * Reserves a port and returns it.
+     *
+     * @param port the port, or 0 for any free one
+     */
+    int reserve(int port) {
+        try {
+            PortReservation reservation = PortReservation.reserve(ClusterListeners.HOST, port);
+            reservations.add(reservation);
+            return reservation.port();
+        } catch (IOException e) {
+            throw new ClusterException(
+                    port == 0
+                            ? "Could not reserve a port on " + ClusterListeners.HOST + ": " + e
+                                    + "; are all ports or file descriptors in use?"
+                            : e.getMessage() + " Two clusters cannot have a fixed port at the same time: close the"
+                                    + " other one, or set the port to 0 for any free one",
+                    e);
+        }
+    }
+
+    @Override
+    public void close() {
+        Closing closing = new Closing();
+        for (PortReservation reservation : reservations) {
+            closing.run(reservation);
+        }
+        reservations.clear();
+        closing.rethrow("give a port back");
+    }
+}

@@ -1,0 +1,140 @@
+package io.tidemark.settings;
+
+import io.tidemark.broker.config.BrokerConfigs;
+import io.tidemark.broker.config.PluginConfigs;
+import io.tidemark.broker.config.TopicConfigs;
+import io.tidemark.layout.DeclaredLayout;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The broker configs that a user has given, as the nodes are to get them, and the names that are ignored. */
+final class GivenConfigs {
+    /** Whether unknown names that are set after it are refused. */
+    static final String UNKNOWN = "tidemark.unknown.configs";
+
+    /** A properties file, whose configs are set at once. */
+    static final String FILE = "tidemark.config.file";
+
+    private static final int MIN_SEGMENT_BYTES = 1024 * 1024;
+
+    private final SortedMap<String, String> values = new TreeMap<>();
+    private final SortedSet<String> dropped = new TreeSet<>();
+    private final SortedSet<String> replaced = new TreeSet<>();
+    private final SortedSet<String> unknown = new TreeSet<>();
+    private boolean refusesUnknown = true;
+    private String lastWarning = "";
+
+    /** @throws IllegalArgumentException if the name or the value is refused */
+    void put(String givenName, String value) {
+        String name = ForeignConfigs.nameOf(givenName);
+        if (name.equals(UNKNOWN)) {
+            refusesUnknown = refuses(value);
+        } else if (name.equals(FILE)) {
+            putFile(value);
+        } else if (ForeignConfigs.isOfFixture(name)) {
+            replaced.add(name);
+        } else if (ConfigCheck.isBrokerName(name)) {
+            putKnown(name, value);
+        } else if (ForeignConfigs.isDropped(name)) {
+            dropped.add(name);
+        } else if (refusesUnknown) {
+            throw ConfigCheck.unknownBrokerName(name);
+        } else {
+            unknown.add(name);
+            // As in Kafka, a plugin may read it.
+            values.put(PluginConfigs.SETTING_PREFIX + name, value);
+        }
+    }
+
+    private void putKnown(String name, String value) {
+        boolean isSegmentSize = name.equals(BrokerConfigs.LOG_SEGMENT_BYTES);
+        String known = isSegmentSize && isSmallSegment(value.strip()) ? TopicConfigs.SMALL_LOG_SEGMENT_BYTES : name;
+        ConfigCheck.broker(known, value);
+        if (isSegmentSize) {
+            values.remove(name);
+            values.remove(TopicConfigs.SMALL_LOG_SEGMENT_BYTES);
+        }
+        values.put(known, value);
+    }
+
+    private static boolean isSmallSegment(String bytes) {
+        return bytes.matches("[0-9]{1,7}")
+                && Integer.parseInt(bytes) >= TopicConfigs.MIN_SMALL_SEGMENT_BYTES
+                && Integer.parseInt(bytes) < MIN_SEGMENT_BYTES;
+    }
+
+    private static boolean refuses(String value) {
+        return switch (value.strip().toLowerCase(Locale.ROOT)) {
+            case "refuse" -> true;
+            case "warn" -> false;
+            default ->
+                throw new IllegalArgumentException(UNKNOWN + " cannot be [" + value + "]: set it to refuse or warn");
+        };
+    }
+
+    private void putFile(String file) {
+        Properties all = new Properties();
+        try (Reader in = Files.newBufferedReader(Path.of(file))) {
+            all.load(in);
+        } catch (IOException | IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "Cannot read the configs in [" + file + "]: " + e + "; set " + FILE + " to a properties file", e);
+        }
+        try {
+            for (String name : new TreeSet<>(all.stringPropertyNames())) {
+                if (ForeignConfigs.nameOf(name).equals(FILE)) {
+                    throw new IllegalArgumentException("A file cannot name another one; set " + FILE + " for each");
+                }
+                put(name, all.getProperty(name).strip());
+            }
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(e.getMessage() + " (in [" + file + "])", e);
+        }
+    }
+
+    /** Returns a view of the configs that count. */
+    Map<String, String> values() {
+        return Collections.unmodifiableMap(values);
+    }
+
+    /** Returns true if {@code process.roles} gives a broker the role of a controller too. */
+    boolean isCombined() {
+        return values.getOrDefault(BrokerConfigs.PROCESS_ROLES, "").contains("controller");
+    }
+
+    /** Returns one warning about all configs that do not act as they are written, unless it was returned before. */
+    Optional<String> newWarning() {
+        SortedSet<String> own = new TreeSet<>(replaced);
+        DeclaredLayout.FOLDERS.stream().filter(values::containsKey).forEach(own::add);
+        List<String> parts = new ArrayList<>();
+        if (!dropped.isEmpty()) {
+            parts.add("Apache Kafka 4.4 ignores " + dropped + ", and so does this cluster.");
+        }
+        if (!unknown.isEmpty()) {
+            parts.add("Only plugins get " + unknown + ", which are no broker configs of Apache Kafka.");
+        }
+        if (!own.isEmpty()) {
+            parts.add("The fixture chooses its own values for " + own + ".");
+        }
+        if (values.containsKey(TopicConfigs.SMALL_LOG_SEGMENT_BYTES)) {
+            parts.add("Apache Kafka 4.4 would refuse a log.segment.bytes below " + MIN_SEGMENT_BYTES + ".");
+        }
+        String warning = String.join(" ", parts);
+        boolean isNew = !warning.equals(lastWarning);
+        lastWarning = warning;
+        return isNew ? Optional.of(warning) : Optional.empty();
+    }
+}
