@@ -36,9 +36,14 @@ import org.slf4j.LoggerFactory;
 public final class ClusterRecording {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterRecording.class);
 
-    /** The configs that an opened cluster does not get: security and plugins need more than the file has. */
+    /**
+     * The configs that an opened cluster does not get: security and plugins need more than the file has, and it has its own
+     * addresses and folders.
+     */
     private static final Pattern NOT_OPENED =
-            Pattern.compile("(listener|ssl|sasl|delegation|tidemark\\.plugin)\\..*|.*\\.(class\\.name|assignors)");
+            Pattern.compile("(listener|ssl|sasl|delegation|tidemark\\.plugin)\\..*|.*\\.(class\\.name|assignors)"
+                    + "|port|(advertised\\.)?listeners|(node|broker|cluster)\\.id|process\\.roles|controller\\.listener\\.names"
+                    + "|(cordoned\\.|metadata\\.)?log\\.dirs?");
 
     private final Path file;
     private final Header header;

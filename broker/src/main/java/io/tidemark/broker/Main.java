@@ -6,11 +6,11 @@ import io.tidemark.broker.config.InvalidConfigException;
 import io.tidemark.broker.controller.ControllerFeatures;
 import io.tidemark.broker.disk.TemporaryFolder;
 import io.tidemark.broker.journal.NodeLog;
+import io.tidemark.broker.text.UserText;
 import io.tidemark.broker.time.SystemClock;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
-import java.io.Reader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -94,7 +93,7 @@ public final class Main {
     private static List<String> withoutFeatures(List<String> arguments, List<String> features) {
         List<String> others = new ArrayList<>();
         for (int i = 0; i < arguments.size(); i += 2) {
-            String value = arguments.get(i + 1);
+            String value = UserText.strip(arguments.get(i + 1));
             switch (arguments.get(i)) {
                 case "--feature" -> features.add(value);
                 case "--release-version" -> features.add(ControllerFeatures.METADATA_VERSION + "=" + value);
@@ -108,7 +107,7 @@ public final class Main {
         Map<String, Integer> options = new TreeMap<>();
         for (int i = 0; i < arguments.size(); i += 2) {
             try {
-                options.put(arguments.get(i), Integer.valueOf(arguments.get(i + 1)));
+                options.put(arguments.get(i), Integer.valueOf(UserText.strip(arguments.get(i + 1))));
             } catch (NumberFormatException e) {
                 throw new InvalidConfigException("Argument " + arguments.get(i) + " is [" + arguments.get(i + 1)
                         + "]; expected a whole number. " + USAGE);
@@ -179,15 +178,15 @@ public final class Main {
     }
 
     /** Reads a properties file. Relative folders are resolved against the working directory. */
-    private static Map<String, String> properties(Path file) throws IOException {
-        Properties read = new Properties();
-        try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
-            read.load(reader);
+    private static Map<String, String> properties(Path file) {
+        Map<String, String> properties;
+        try (InputStream in = Files.newInputStream(file)) {
+            properties = UserText.properties(in);
         } catch (NoSuchFileException e) {
             throw new InvalidConfigException("File [" + file + "] does not exist. " + USAGE);
+        } catch (IOException e) {
+            throw new InvalidConfigException("Cannot read the file [" + file + "]: " + e.getMessage());
         }
-        Map<String, String> properties = new TreeMap<>();
-        read.stringPropertyNames().forEach(name -> properties.put(name, read.getProperty(name)));
         for (String name : List.of(BrokerConfigs.LOG_DIRS, BrokerConfigs.LOG_DIR, BrokerConfigs.METADATA_LOG_DIR)) {
             properties.computeIfPresent(name, (key, text) -> absolute(text));
         }

@@ -1,9 +1,11 @@
 package io.tidemark.metrics;
 
+import io.tidemark.broker.pattern.BoundedPattern;
 import io.tidemark.names.KnownNames;
 import io.tidemark.state.MetricSample;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -18,7 +20,7 @@ import java.util.regex.PatternSyntaxException;
 public record MetricSelector(String name, List<Condition> conditions) {
     private static final Pattern SELECTOR = Pattern.compile("\\s*(\\w+)\\s*(?:\\{(.*)}\\s*)?", Pattern.DOTALL);
     private static final Pattern CONDITION =
-            Pattern.compile("\\s*(\\w+)\\s*(=~|!~|!=|=)\\s*\"((?:[^\"\\\\]|\\\\.)*)\"\\s*(,|$)", Pattern.DOTALL);
+            Pattern.compile("\\s*(\\w+)\\s*(=~|!~|!=|=)\\s*\"((?:[^\"\\\\]|\\\\.)*+)\"\\s*(,|$)", Pattern.DOTALL);
 
     public MetricSelector {
         conditions = List.copyOf(conditions);
@@ -48,7 +50,8 @@ public record MetricSelector(String name, List<Condition> conditions) {
             try {
                 conditions.add(new Condition(condition.group(1), condition.group(2), value));
             } catch (PatternSyntaxException e) {
-                throw new IllegalArgumentException("The selector [" + text + "] has an invalid regular expression", e);
+                throw new IllegalArgumentException(
+                        "The selector [" + text + "] has an invalid regular expression: " + e.getDescription(), e);
             }
             end = condition.end();
         }
@@ -72,13 +75,13 @@ public record MetricSelector(String name, List<Condition> conditions) {
     }
 
     /** A condition on a label. The operator is {@code =}, {@code !=}, {@code =~} or {@code !~}. */
-    record Condition(String label, String operator, Pattern value) {
+    record Condition(String label, String operator, Predicate<String> value) {
         Condition(String label, String operator, String value) {
-            this(label, operator, Pattern.compile(operator.endsWith("~") ? value : Pattern.quote(value)));
+            this(label, operator, operator.endsWith("~") ? BoundedPattern.ofJava(value)::matches : value::equals);
         }
 
         boolean holdsFor(String actual) {
-            return value.matcher(actual).matches() != operator.startsWith("!");
+            return value.test(actual) != operator.startsWith("!");
         }
     }
 }

@@ -2,6 +2,7 @@ package io.tidemark.metrics;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.tidemark.http.HttpGuard;
 import io.tidemark.state.MetricSample;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,7 +48,8 @@ public final class PrometheusEndpoint implements AutoCloseable {
             } catch (IOException e) {
                 throw new UncheckedIOException("Cannot serve metrics at port " + port + ": " + e.getMessage(), e);
             }
-            serving.createContext(PATH, this::answer);
+            HttpGuard guard = new HttpGuard();
+            serving.createContext(PATH, exchange -> answer(exchange, guard.refusal(exchange)));
             serving.start();
             server = serving;
         }
@@ -59,11 +61,11 @@ public final class PrometheusEndpoint implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + bound + PATH);
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
-        int status = OK;
+    private void answer(HttpExchange exchange, @Nullable String refusal) throws IOException {
+        int status = refusal == null ? OK : HttpGuard.FORBIDDEN;
         String text;
         try {
-            text = text(samples.get());
+            text = refusal == null ? text(samples.get()) : refusal + "\n";
         } catch (RuntimeException e) {
             // The cluster is closing, or a node did not answer in time.
             status = UNAVAILABLE;

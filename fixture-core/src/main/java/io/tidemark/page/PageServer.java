@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.tidemark.ClusterPage;
 import io.tidemark.html.Html;
+import io.tidemark.http.HttpGuard;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
@@ -22,16 +23,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.regex.Pattern;
 
 /** Serves a live page on the loopback address. Every path begins with a random token. Thread-safe. */
 final class PageServer implements ClusterPage {
     static final String NAME = "live page";
 
     private static final String LOOPBACK = "127.0.0.1";
-    /** Another name means DNS rebinding. Any port is accepted, because a tunnel may change it. */
-    private static final Pattern LOCAL_HOST = Pattern.compile("(127\\.0\\.0\\.1|localhost)(:\\d+)?");
-
     private static final String POLICY = "default-src 'none'; script-src 'self'; connect-src 'self'; img-src data:;"
             + " style-src 'self' 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
     private static final int TOKEN_BYTES = 16;
@@ -39,6 +36,7 @@ final class PageServer implements ClusterPage {
     private static final int STOP_SECONDS = 2;
 
     private final HttpServer server;
+    private final HttpGuard guard = new HttpGuard();
     private final LivePage page;
     private final String root;
     private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -89,11 +87,10 @@ final class PageServer implements ClusterPage {
 
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
-            Answer answer = isAllowed(exchange)
-                    ? answer(exchange)
-                    : Answer.error(
-                            HttpURLConnection.HTTP_FORBIDDEN,
-                            "Open the whole address that Tidemark has printed, with its token.");
+            String refusal = hasToken(exchange)
+                    ? guard.refusal(exchange)
+                    : "Open the whole address that Tidemark has printed, with its token.";
+            Answer answer = refusal == null ? answer(exchange) : Answer.error(HttpGuard.FORBIDDEN, refusal);
             Headers headers = exchange.getResponseHeaders();
             headers.set("Content-Type", "text/" + answer.type() + "; charset=utf-8");
             headers.set("Content-Security-Policy", POLICY);
@@ -106,12 +103,9 @@ final class PageServer implements ClusterPage {
         }
     }
 
-    private boolean isAllowed(HttpExchange exchange) {
+    private boolean hasToken(HttpExchange exchange) {
         byte[] path = exchange.getRequestURI().getRawPath().getBytes(StandardCharsets.UTF_8);
-        return MessageDigest.isEqual(root.getBytes(StandardCharsets.UTF_8), Arrays.copyOf(path, root.length()))
-                && LOCAL_HOST
-                        .matcher(String.valueOf(exchange.getRequestHeaders().getFirst("Host")))
-                        .matches();
+        return MessageDigest.isEqual(root.getBytes(StandardCharsets.UTF_8), Arrays.copyOf(path, root.length()));
     }
 
     private Answer answer(HttpExchange exchange) {

@@ -1,8 +1,11 @@
 package io.tidemark.security;
 
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import io.tidemark.http.HttpGuard;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -29,9 +32,12 @@ final class TokenServer implements AutoCloseable {
     private static final int OK = 200;
     private static final int BAD_REQUEST = 400;
     private static final int UNAUTHORIZED = 401;
+    private static final int TOO_LARGE = 413;
     private static final int UNAVAILABLE = 503;
+    private static final int MAX_BODY_BYTES = 64 * 1024;
 
     private final HttpServer server;
+    private final HttpGuard guard = new HttpGuard();
     private final TokenIssuer issuer;
     private final BiPredicate<String, String> isPassword;
     private volatile boolean isIssuing = true;
@@ -48,8 +54,8 @@ final class TokenServer implements AutoCloseable {
         try {
             HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
             TokenServer server = new TokenServer(http, isPassword);
-            http.createContext(TOKEN_PATH, server::onTokenRequest);
-            http.createContext(KEYS_PATH, exchange -> answer(exchange, OK, server.issuer.keySet()));
+            http.createContext(TOKEN_PATH, server.guarded(server::onTokenRequest));
+            http.createContext(KEYS_PATH, server.guarded(exchange -> answer(exchange, OK, server.issuer.keySet())));
             http.start();
             System.getProperties().merge(ALLOWED_URLS, server.tokenUrl(), (urls, added) -> urls + "," + added);
             return server;
@@ -76,9 +82,32 @@ final class TokenServer implements AutoCloseable {
         return issuer() + KEYS_PATH;
     }
 
+    private HttpHandler guarded(HttpHandler handler) {
+        return exchange -> {
+            String refusal = guard.refusal(exchange);
+            if (refusal == null) {
+                handler.handle(exchange);
+            } else {
+                refuse(exchange, HttpGuard.FORBIDDEN, refusal);
+            }
+        };
+    }
+
     /** Issues a token to a client that proves its name by a password (RFC 6749, section 4.4). */
     private void onTokenRequest(HttpExchange exchange) throws IOException {
-        Map<String, String> form = form(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+        byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES);
+        // A client reads the error only after it has sent everything.
+        if (exchange.getRequestBody().transferTo(OutputStream.nullOutputStream()) > 0) {
+            refuse(exchange, TOO_LARGE, "The request has more than " + MAX_BODY_BYTES + " bytes");
+            return;
+        }
+        Map<String, String> form;
+        try {
+            form = form(new String(body, StandardCharsets.UTF_8));
+        } catch (IllegalArgumentException e) {
+            refuse(exchange, BAD_REQUEST, "The form has a % without two hexadecimal digits; write it as %25");
+            return;
+        }
         String[] login = login(exchange, form);
         if (!isIssuing) {
             answer(exchange, UNAVAILABLE, "{\"error\":\"temporarily_unavailable\"}");
@@ -126,6 +155,12 @@ final class TokenServer implements AutoCloseable {
             }
         }
         return fields;
+    }
+
+    /** Answers with an error whose description has only the characters that RFC 6749 allows in it. */
+    private static void refuse(HttpExchange exchange, int status, String why) throws IOException {
+        String description = why.replaceAll("[^ -~]|[\"\\\\]", "?");
+        answer(exchange, status, "{\"error\":\"invalid_request\",\"error_description\":\"" + description + "\"}");
     }
 
     private static void answer(HttpExchange exchange, int status, String json) throws IOException {

@@ -1,7 +1,7 @@
 package io.tidemark.broker.config;
 
+import io.tidemark.broker.pattern.BoundedPattern;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param property the property of the client; one of {@link #PROPERTIES}
  * @param pattern matches the whole value of the property
  */
-public record ClientCondition(String property, Pattern pattern) {
+public record ClientCondition(String property, BoundedPattern pattern) {
     public static final String INSTANCE_ID = "client_instance_id";
     public static final String CLIENT_ID = "client_id";
     public static final String SOFTWARE_NAME = "client_software_name";
@@ -35,7 +35,8 @@ public record ClientCondition(String property, Pattern pattern) {
         }
         try {
             return new ClientCondition(
-                    property, Pattern.compile(text.substring(equalsSign + 1).trim()));
+                    property,
+                    BoundedPattern.ofJava(text.substring(equalsSign + 1).trim()));
         } catch (PatternSyntaxException e) {
             return null;
         }
@@ -43,6 +44,6 @@ public record ClientCondition(String property, Pattern pattern) {
 
     /** Returns whether a value of the property fulfils the condition. A client without the property does not. */
     public boolean isFulfilledBy(@Nullable String value) {
-        return value != null && pattern.matcher(value).matches();
+        return value != null && pattern.matches(value);
     }
 }

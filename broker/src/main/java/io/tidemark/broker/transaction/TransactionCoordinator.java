@@ -4,6 +4,7 @@ import io.tidemark.broker.coordinator.Answer;
 import io.tidemark.broker.coordinator.CommandResult;
 import io.tidemark.broker.coordinator.CoordinatorRecord;
 import io.tidemark.broker.coordinator.CoordinatorShard;
+import io.tidemark.broker.pattern.BoundedPattern;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.DescribeTransactionsResponse;
 import io.tidemark.broker.protocol.message.ListTransactionsRequest;
@@ -19,7 +20,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -257,7 +257,7 @@ public final class TransactionCoordinator implements CoordinatorShard {
      * @param idPattern a pattern that must match the whole id, or null
      */
     public List<ListTransactionsResponse.TransactionState> list(
-            ListTransactionsRequest request, @Nullable Pattern idPattern, long nowMs) {
+            ListTransactionsRequest request, @Nullable BoundedPattern idPattern, long nowMs) {
         return TransactionViews.list(transactions.allDescribed(), request, idPattern, nowMs);
     }
 

@@ -1,5 +1,6 @@
 package io.tidemark.broker.transaction;
 
+import io.tidemark.broker.pattern.BoundedPattern;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.DescribeTransactionsResponse;
 import io.tidemark.broker.protocol.message.ListTransactionsRequest;
@@ -12,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the responses to DescribeTransactions and ListTransactions (KIP-664, KIP-994, KIP-1152). */
@@ -57,7 +57,7 @@ public final class TransactionViews {
     static List<ListTransactionsResponse.TransactionState> list(
             Collection<TransactionMetadata> all,
             ListTransactionsRequest request,
-            @Nullable Pattern idPattern,
+            @Nullable BoundedPattern idPattern,
             long nowMs) {
         Set<TransactionState> states = EnumSet.noneOf(TransactionState.class);
         for (String name : request.stateFilters()) {
@@ -72,8 +72,7 @@ public final class TransactionViews {
                             || request.producerIdFilters().contains(metadata.producerId()))
                     && (request.stateFilters().isEmpty() || states.contains(metadata.state()))
                     && (request.durationFilter() < 0 || nowMs - metadata.startTimestampMs() > request.durationFilter())
-                    && (idPattern == null
-                            || idPattern.matcher(metadata.transactionalId()).matches());
+                    && (idPattern == null || idPattern.matches(metadata.transactionalId()));
             if (isWanted) {
                 listed.add(new ListTransactionsResponse.TransactionState()
                         .setTransactionalId(metadata.transactionalId())

@@ -51,6 +51,8 @@ final class Layers {
             entry("config", 2),
             entry("protocol", 1),
             entry("journal", 0),
+            entry("text", 0),
+            entry("pattern", 0),
             entry("types", 0),
             entry("time", 0));
 

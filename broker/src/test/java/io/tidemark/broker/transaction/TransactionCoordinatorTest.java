@@ -4,6 +4,7 @@ import static io.tidemark.broker.transaction.TransactionDriver.ID;
 import static io.tidemark.broker.transaction.TransactionDriver.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.pattern.BoundedPattern;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.ListTransactionsRequest;
 import io.tidemark.broker.protocol.message.ListTransactionsResponse;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -251,10 +251,10 @@ class TransactionCoordinatorTest {
         driver.nowMs += 100;
         assertThat(list(new ListTransactionsRequest().setDurationFilter(99))).hasSize(1);
         assertThat(list(new ListTransactionsRequest().setDurationFilter(100))).isEmpty();
-        assertThat(driver.shard.list(new ListTransactionsRequest(), Pattern.compile("pay"), driver.nowMs))
+        assertThat(driver.shard.list(new ListTransactionsRequest(), BoundedPattern.ofRe2("pay"), driver.nowMs))
                 .as("ids of which only a part matches")
                 .isEmpty();
-        assertThat(driver.shard.list(new ListTransactionsRequest(), Pattern.compile("pay.*"), driver.nowMs))
+        assertThat(driver.shard.list(new ListTransactionsRequest(), BoundedPattern.ofRe2("pay.*"), driver.nowMs))
                 .hasSize(1);
     }
 

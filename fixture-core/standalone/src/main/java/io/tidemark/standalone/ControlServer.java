@@ -3,6 +3,7 @@ package io.tidemark.standalone;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.tidemark.http.HttpGuard;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -24,12 +25,14 @@ final class ControlServer {
 
     private final HttpServer server;
     private final String host;
+    private final HttpGuard guard;
     private final ClusterApi api;
     private final ObjectMapper json = new ObjectMapper();
 
     private ControlServer(HttpServer server, String host, ClusterApi api) {
         this.server = server;
         this.host = host;
+        this.guard = new HttpGuard(host);
         this.api = api;
     }
 
@@ -57,6 +60,11 @@ final class ControlServer {
 
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
+            String refusal = guard.refusal(exchange);
+            if (refusal != null) {
+                send(exchange, HttpGuard.FORBIDDEN, json.writeValueAsBytes(Map.of("error", refusal)));
+                return;
+            }
             int status;
             Object answer;
             try {

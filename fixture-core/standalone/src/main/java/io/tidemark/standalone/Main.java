@@ -2,6 +2,7 @@ package io.tidemark.standalone;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterPage;
+import io.tidemark.http.HttpGuard;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -45,6 +46,9 @@ public final class Main {
     }
 
     private static void run(Options options) throws IOException {
+        // The names by which clients reach the brokers are also names of the HTTP servers.
+        options.published().forEach(address -> System.getProperties()
+                .merge(HttpGuard.PROPERTY, address.host(), (hosts, added) -> hosts + "," + added));
         CompletableFuture<Cluster> starting = new CompletableFuture<>();
         // The folder of the cluster is also deleted if the process is stopped during the start.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> closeWhenStarted(starting), "tidemark-stop"));

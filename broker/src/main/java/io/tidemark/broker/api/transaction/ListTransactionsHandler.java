@@ -3,13 +3,13 @@ package io.tidemark.broker.api.transaction;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.RequestContext;
 import io.tidemark.broker.api.coordinator.CoordinatorAccess;
+import io.tidemark.broker.pattern.BoundedPattern;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.ListTransactionsRequest;
 import io.tidemark.broker.protocol.message.ListTransactionsResponse;
 import io.tidemark.broker.transaction.TransactionCoordinator;
 import io.tidemark.broker.transaction.TransactionViews;
-import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
@@ -32,9 +32,9 @@ public final class ListTransactionsHandler implements ApiHandler<ListTransaction
     @Override
     public void handle(RequestContext context, ListTransactionsRequest request) {
         String pattern = request.transactionalIdPattern();
-        Pattern ids;
+        BoundedPattern ids;
         try {
-            ids = pattern == null || pattern.isEmpty() ? null : LinearPattern.compile(pattern);
+            ids = pattern == null || pattern.isEmpty() ? null : BoundedPattern.ofRe2(pattern);
         } catch (PatternSyntaxException e) {
             context.respond(errorResponse(request, context.apiVersion(), ErrorCode.INVALID_REGULAR_EXPRESSION));
             return;
@@ -42,7 +42,7 @@ public final class ListTransactionsHandler implements ApiHandler<ListTransaction
         list(context, request, ids);
     }
 
-    private void list(RequestContext context, ListTransactionsRequest request, @Nullable Pattern ids) {
+    private void list(RequestContext context, ListTransactionsRequest request, @Nullable BoundedPattern ids) {
         transactions.readAll(
                 (shard, nowMs) -> shard.list(request, ids, nowMs),
                 listed -> context.respond(new ListTransactionsResponse()

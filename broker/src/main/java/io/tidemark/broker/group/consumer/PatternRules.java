@@ -1,11 +1,10 @@
 package io.tidemark.broker.group.consumer;
 
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import io.tidemark.broker.group.assignment.SubscribedTopics;
 import io.tidemark.broker.group.shared.Connection;
 import io.tidemark.broker.group.shared.Rejection;
 import io.tidemark.broker.group.shared.ResultBuilder;
+import io.tidemark.broker.pattern.BoundedPattern;
 import io.tidemark.broker.protocol.ErrorCode;
 import java.util.Map;
 import java.util.Set;
@@ -13,6 +12,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.PatternSyntaxException;
 
 /**
  * Finds the topics that match the regular expressions of members. The expressions have the syntax of RE2/J and must match
@@ -108,13 +108,14 @@ final class PatternRules {
         return patterns;
     }
 
-    private static Pattern compile(String pattern) {
+    private static BoundedPattern compile(String pattern) {
         try {
-            return Pattern.compile(pattern);
+            return BoundedPattern.ofRe2(pattern);
         } catch (PatternSyntaxException e) {
             throw new Rejection(
                     ErrorCode.INVALID_REGULAR_EXPRESSION,
-                    "The regular expression [" + pattern + "] is invalid in RE2's syntax: " + e.getDescription());
+                    "The regular expression [" + e.getPattern() + "] is invalid in RE2's syntax: "
+                            + e.getDescription());
         }
     }
 
@@ -139,7 +140,7 @@ final class PatternRules {
 
     private SortedSet<String> matching(String pattern, Connection asker) {
         SortedSet<String> matching = new TreeSet<>();
-        Pattern compiled = compile(pattern);
+        BoundedPattern compiled = compile(pattern);
         for (String topic : topics.image().topics().byName().keySet()) {
             if (compiled.matches(topic) && asker.mayDescribe(topic)) {
                 matching.add(topic);

@@ -1,6 +1,7 @@
 package io.tidemark.broker.security.tls;
 
 import io.tidemark.broker.config.InvalidConfigException;
+import io.tidemark.broker.pattern.BoundedPattern;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 record PrincipalMapping(List<Rule> rules) {
     /** A slash ends a part of a rule unless it follows a backslash. */
     private static final Pattern RULE =
-            Pattern.compile("\\s*(?:(DEFAULT)|RULE:((?:\\\\.|[^\\\\/])*)/((?:\\\\.|[^\\\\/])*)/([LU]?))\\s*(?:,|$)");
+            Pattern.compile("\\s*(?:(DEFAULT)|RULE:((?:\\\\.|[^\\\\/])*+)/((?:\\\\.|[^\\\\/])*+)/([LU]?))\\s*(?:,|$)");
 
     PrincipalMapping {
         rules = List.copyOf(rules);
@@ -45,27 +46,30 @@ record PrincipalMapping(List<Rule> rules) {
     @Nullable
     String apply(String distinguishedName) {
         for (Rule rule : rules) {
-            Matcher matcher = rule.pattern.matcher(distinguishedName);
-            if (matcher.matches()) {
-                return rule.letters.apply(matcher.replaceFirst(rule.replacement));
+            BoundedPattern pattern = rule.pattern;
+            if (pattern == null) {
+                return distinguishedName;
+            }
+            if (pattern.matches(distinguishedName)) {
+                return rule.letters.apply(pattern.replaceFirst(distinguishedName, rule.replacement));
             }
         }
         return null;
     }
 
-    /** One rule: names that match the whole pattern are replaced. */
-    record Rule(Pattern pattern, String replacement, Letters letters) {
-        static final Rule DEFAULT = new Rule(Pattern.compile("(.*)", Pattern.DOTALL), "$1", Letters.UNCHANGED);
+    /** One rule: names that match the whole pattern are replaced. Without a pattern, all stay as they are. */
+    record Rule(@Nullable BoundedPattern pattern, String replacement, Letters letters) {
+        static final Rule DEFAULT = new Rule(null, "", Letters.UNCHANGED);
 
         static Rule of(String pattern, String replacement, String letters) {
             try {
-                Pattern compiled = Pattern.compile(pattern);
+                BoundedPattern compiled = BoundedPattern.ofJava(pattern);
                 return new Rule(
                         compiled,
-                        literalDollars(replacement, compiled.matcher("").groupCount()),
+                        literalDollars(replacement, compiled.groupCount()),
                         letters.isEmpty() ? Letters.UNCHANGED : letters.equals("L") ? Letters.LOWER : Letters.UPPER);
             } catch (PatternSyntaxException e) {
-                throw new InvalidConfigException("Config ssl.principal.mapping.rules has a pattern [" + pattern
+                throw new InvalidConfigException("Config ssl.principal.mapping.rules has a pattern [" + e.getPattern()
                         + "]; expected a regular expression: " + e.getDescription());
             }
         }

@@ -1,0 +1,7 @@
+/**
+ * Internal: what all HTTP servers of Tidemark share. Immutable; safe from any thread.
+ */
+@NullMarked
+package io.tidemark.http;
+
+import org.jspecify.annotations.NullMarked;
