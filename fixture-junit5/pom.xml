@@ -14,6 +14,8 @@
   <properties>
     <module.name>io.tidemark.junit5</module.name>
     <release.skip>false</release.skip>
+    <!-- That of the oldest Spring Boot that is tested. -->
+    <spring.version>6.2.19</spring.version>
   </properties>
 
   <dependencies>
@@ -44,6 +46,26 @@
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>
       <version>${asm.version}</version>
+    </dependency>
+    <!-- Used only in tests that Spring runs, in their version. -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-test</artifactId>
+      <version>${spring.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-context</artifactId>
+      <version>${spring.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <!-- Used only by the rule for JUnit 4. -->
+    <dependency>
+      <groupId>junit</groupId>
+      <artifactId>junit</artifactId>
+      <version>4.13.2</version>
+      <optional>true</optional>
     </dependency>
     <!-- One that offers parameters, as a test of its own would have it. -->
     <dependency>

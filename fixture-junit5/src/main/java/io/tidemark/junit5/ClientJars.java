@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.junit5.report.BuildFolder;
 import io.tidemark.junit5.nested.ClientVersion;
 import java.io.IOException;
 import java.io.InputStream;

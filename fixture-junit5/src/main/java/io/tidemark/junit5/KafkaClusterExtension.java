@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.junit5.report.FailureEvidence;
 import io.tidemark.junit5.frameworks.SpringContexts;
 import io.tidemark.settings.BackendType;
 import io.tidemark.spi.InjectionPoint;
@@ -19,7 +20,6 @@ import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.TestInstancePostProcessor;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.opentest4j.TestAbortedException;
 
@@ -109,6 +109,7 @@ final class KafkaClusterExtension extends UnsupportedTestExtension
         TestScope scope = scopeOf(context);
         if (scope.isFirst(testInstance)) {
             new TestFields(injection(context)).fillInstance(testInstance, scope);
+            endSpringWithTest(context, scope);
         }
     }
 
@@ -210,7 +211,7 @@ final class KafkaClusterExtension extends UnsupportedTestExtension
                 while (factory.getTestMethod().isEmpty()) {
                     factory = factory.getParent().orElseThrow();
                 }
-                new FailureEvidence(context).keep(plainScopeOf(factory).allInReach(), failure);
+                FailureEvidence.of(context).keep(plainScopeOf(factory).allInReach(), failure);
             }
             throw reported;
         }
@@ -253,32 +254,39 @@ final class KafkaClusterExtension extends UnsupportedTestExtension
         }
         if (method != null && scope.isFirst(method)) {
             startForTest(context, method, scope);
+            endSpringWithTest(context, scope);
         }
         if (method == null && scope.isFirst(context.getRequiredTestClass())) {
-            injection(context).ownedClusters(context).ifPresent(scope::takeFrom);
-            Declarations.ofClass(context.getRequiredTestClass()).forEach(scope::declare);
-            new TestFields(injection(context)).fillStatic(context.getRequiredTestClass(), scope);
-            endSpringWithClusters(context, scope);
+            declareForClass(context, scope);
         }
         return scope;
     }
 
-    /**
-     * Without the module for Spring, the clusters end with their class, and Spring would pass an application with their
-     * addresses to the next class. A context that other classes may be using at the same time is left alone.
-     */
-    private static void endSpringWithClusters(ExtensionContext context, TestScope scope) {
+    private static void declareForClass(ExtensionContext context, TestScope scope) {
         Class<?> testClass = context.getRequiredTestClass();
-        boolean isOutermost =
-                context.getParent().flatMap(ExtensionContext::getTestClass).isEmpty();
-        if (!isOutermost || injection(context).isOwned(testClass) || !SpringContexts.isSpringTest(testClass)) {
-            return;
+        boolean isSpringAlone = isSpringWithoutOwner(context);
+        if (isSpringAlone) {
+            SpringWithoutModule.beforeClustersOfClass(context, scope);
         }
-        boolean runsAlone = context.getExecutionMode() == ExecutionMode.SAME_THREAD;
-        if (scope.declares(declared ->
-                !declared.shared() && (runsAlone || !declared.systemProperty().isEmpty()))) {
-            scope.closeLater(() -> SpringContexts.discard(testClass, scope.allInReach()));
+        injection(context).ownedClusters(context).ifPresent(scope::takeFrom);
+        Declarations.ofClass(testClass).forEach(scope::declare);
+        new TestFields(injection(context)).fillStatic(testClass, scope);
+        if (isSpringAlone) {
+            SpringWithoutModule.afterClustersOfClass(context, scope);
         }
+    }
+
+    private static void endSpringWithTest(ExtensionContext context, TestScope scope) {
+        if (context.getTestMethod().isPresent()
+                && scope.hasSystemProperty()
+                && isSpringWithoutOwner(context)) {
+            SpringWithoutModule.afterClustersOfTest(context, scope);
+        }
+    }
+
+    private static boolean isSpringWithoutOwner(ExtensionContext context) {
+        Class<?> testClass = context.getRequiredTestClass();
+        return SpringContexts.isSpringTest(testClass) && !injection(context).isOwned(testClass);
     }
 
     /**
@@ -331,7 +339,7 @@ final class KafkaClusterExtension extends UnsupportedTestExtension
         return context.getStore(NAMESPACE)
                 .getOrComputeIfAbsent(
                         context.getUniqueId(),
-                        id -> new TestScope(parent, run, new FailureEvidence(context)),
+                        id -> new TestScope(parent, run, FailureEvidence.of(context)),
                         TestScope.class);
     }
 

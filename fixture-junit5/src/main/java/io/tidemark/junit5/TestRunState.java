@@ -128,7 +128,7 @@ final class TestRunState implements StoredResource {
                     + "] already has the address of another cluster, declared by "
                     + last.declaration().description()
                     + "; give each its own systemProperty(), or run the tests one after the other with"
-                    + " @ResourceLock(Resources.SYSTEM_PROPERTIES)");
+                    + " @ResourceLock(Resources.SYSTEM_PROPERTIES)" + scope.advice());
         }
         Holder holder = new Holder(declaration, scope, before, owner);
         holding.addLast(holder);

@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.junit5.report.FailureEvidence;
 import io.tidemark.Cluster;
 import io.tidemark.backend.Capability;
 import io.tidemark.errors.Closing;
@@ -46,6 +47,7 @@ final class TestScope implements InjectionScope, StoredResource {
     private final List<AutoCloseable> lastOfAll = new ArrayList<>();
     private @Nullable OwnedClusters owned;
     private boolean startedLater;
+    private volatile String advice = "";
     private volatile @Nullable TestAbortedException refusal;
     private volatile boolean hasAbortedTest;
 
@@ -72,6 +74,25 @@ final class TestScope implements InjectionScope, StoredResource {
     /** Returns true if this scope itself has such a cluster. */
     boolean declares(Predicate<ClusterDeclaration> which) {
         return running().stream().map(Running::declaration).anyMatch(which);
+    }
+
+    /** Returns true if this scope itself has a cluster whose address is in a system property. */
+    boolean hasSystemProperty() {
+        return declares(declared -> !declared.systemProperty().isEmpty());
+    }
+
+    /** Returns the clusters of this scope itself. */
+    List<Cluster> ownClusters() {
+        return running().stream().map(Running::cluster).toList();
+    }
+
+    /** Sets what else a user can do if a cluster of this scope, or of one within it, needs a system property that is in use. */
+    void advise(String sentence) {
+        advice = ". " + sentence;
+    }
+
+    String advice() {
+        return advice.isEmpty() && parent != null ? parent.advice() : advice;
     }
 
     /** Remembers that a test has ended early, before what its faults were declared for. */

@@ -39,8 +39,6 @@ class JUnitRulesTest {
                                 "finds the providers of parameters",
                                 "KillInvocations",
                                 "finds the module that kills applications",
-                                "SpringContexts",
-                                "closes a context without a dependency on Spring",
                                 "FieldAccess",
                                 "fills the fields of a test",
                                 "EvidenceName",

@@ -1,5 +1,6 @@
-package io.tidemark.junit5;
+package io.tidemark.junit5.report;
 
+import org.jspecify.annotations.Nullable;
 import io.tidemark.html.Html;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -43,18 +44,26 @@ record EvidenceName(String title, String folder) {
                 test.append(' ').append(Html.shortened(context.getDisplayName(), LONGEST_NAME));
             }
         }
+        boolean isAlone = !isInvocation && (method == null || !isOverloaded(method));
+        return of(classes.get(0), test.toString(), isAlone, context.getUniqueId());
+    }
+
+    /** @param testName null for the class itself */
+    static EvidenceName of(Class<?> testClass, @Nullable String testName) {
+        String test = testName == null ? "" : "." + testName;
+        return of(testClass, Html.shortened(test, LONGEST_NAME), true, testClass.getName() + test);
+    }
+
+    /** @param isAlone false if other tests may have the same name */
+    private static EvidenceName of(Class<?> outermost, String test, boolean isAlone, String uniqueId) {
         // A static nested class that JUnit runs as a top-level test class has a $ in its name.
-        String full = classes.get(0).getName().replace('$', '.') + test;
+        String full = outermost.getName().replace('$', '.') + test;
         String plain = full.replaceAll("[^A-Za-z0-9._=-]+", "_");
-        boolean isUnique = plain.equals(full.replace(' ', '_'))
-                && plain.length() <= MOST_FOLDER
-                && !isInvocation
-                && (method == null || !isOverloaded(method));
-        String folder = isUnique
+        String folder = isAlone && plain.equals(full.replace(' ', '_')) && plain.length() <= MOST_FOLDER
                 ? plain
                 : plain.substring(0, Math.min(plain.length(), MOST_FOLDER)) + "-"
-                        + Integer.toHexString(context.getUniqueId().hashCode());
-        return new EvidenceName(classes.get(0).getSimpleName() + test, folder);
+                        + Integer.toHexString(uniqueId.hashCode());
+        return new EvidenceName(outermost.getSimpleName() + test, folder);
     }
 
     /**

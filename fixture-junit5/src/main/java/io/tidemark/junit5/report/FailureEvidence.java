@@ -1,5 +1,9 @@
-package io.tidemark.junit5;
+package io.tidemark.junit5.report;
 
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterRecording;
 import io.tidemark.errors.UnsupportedByBackendException;
@@ -21,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Writes the evidence of one test or class to a folder beside the test reports, and adds it to its first failure. */
-final class FailureEvidence {
+public final class FailureEvidence {
     private static final Logger LOG = LoggerFactory.getLogger(FailureEvidence.class);
     private static final String DIRECTORY = "tidemark.evidence.directory";
     private static final String RECORDING_BYTES = "tidemark.evidence.recording.bytes";
@@ -29,29 +33,46 @@ final class FailureEvidence {
     private static final String OFF = "off";
     private static final int LONGEST_DESCRIPTION = 20_000;
 
-    private final ExtensionContext context;
+    private final Supplier<EvidenceName> name;
+    private final Function<String, Optional<String>> settings;
     private final List<BooleanSupplier> lateFailures = new CopyOnWriteArrayList<>();
     private final Map<Cluster, Evidence> beforeEnd = new ConcurrentHashMap<>();
     private volatile boolean isKept;
 
-    FailureEvidence(ExtensionContext context) {
-        this.context = context;
+    private FailureEvidence(Supplier<EvidenceName> name, Function<String, Optional<String>> settings) {
+        this.name = name;
+        this.settings = settings;
+    }
+
+    /** Returns the evidence of a test or class of JUnit Jupiter. */
+    public static FailureEvidence of(ExtensionContext context) {
+        return new FailureEvidence(() -> EvidenceName.of(context), context::getConfigurationParameter);
+    }
+
+    /**
+     * Returns the evidence of a test of another framework. Its settings are system properties.
+     *
+     * @param testName null for the class itself
+     */
+    public static FailureEvidence of(Class<?> testClass, @Nullable String testName) {
+        return new FailureEvidence(
+                () -> EvidenceName.of(testClass, testName), setting -> Optional.ofNullable(System.getProperty(setting)));
     }
 
     /** Adds a condition under which the test may still fail after its clusters have ended. */
-    void expectIf(BooleanSupplier mayFail) {
+    public void expectIf(BooleanSupplier mayFail) {
         lateFailures.add(mayFail);
     }
 
     /** Collects the evidence of clusters that are about to end, if it may be needed afterwards. */
-    void beforeEndOf(List<Cluster> clusters) {
+    public void beforeEndOf(List<Cluster> clusters) {
         if (!isKept && lateFailures.stream().anyMatch(BooleanSupplier::getAsBoolean)) {
             clusters.forEach(cluster -> beforeEnd.put(cluster, collect(cluster)));
         }
     }
 
     /** Adds the state of each cluster to the failure. Never throws, so that the failure itself is reported. */
-    void keep(List<Cluster> clusters, Throwable failure) {
+    public void keep(List<Cluster> clusters, Throwable failure) {
         if (isKept) {
             return;
         }
@@ -73,7 +94,7 @@ final class FailureEvidence {
     }
 
     private Evidence collect(Cluster cluster) {
-        return Evidence.of(cluster, EvidenceName.of(context).title(), null);
+        return Evidence.of(cluster, name.get().title(), null);
     }
 
     private String tell(Cluster cluster, int number, Throwable failure) {
@@ -83,14 +104,14 @@ final class FailureEvidence {
         String told = (findings.isEmpty() ? "" : "What stands out:\n" + findings)
                 + Html.shortened(evidence.description(), LONGEST_DESCRIPTION) + "\nWhat happened last:\n"
                 + evidence.lastEvents();
-        String directory = context.getConfigurationParameter(DIRECTORY).orElseGet(FailureEvidence::besideTheReports);
+        String directory = settings.apply(DIRECTORY).orElseGet(FailureEvidence::besideTheReports);
         if (directory.equals(OFF)) {
             return told;
         }
         try {
             String fileName = number == 0 ? "cluster" : "cluster-" + (number + 1);
             Path page =
-                    evidence.writeTo(Path.of(directory, EvidenceName.of(context).folder()), fileName);
+                    evidence.writeTo(Path.of(directory, name.get().folder()), fileName);
             LOG.info("{} failed; the state of its cluster is in {}", evidence.title(), page.toUri());
             return told + "More in " + page.toUri() + record(cluster, page.resolveSibling(fileName + ".zip"));
         } catch (UncheckedIOException | InvalidPathException e) {
@@ -103,7 +124,7 @@ final class FailureEvidence {
     private String record(Cluster cluster, Path file) {
         try {
             Files.deleteIfExists(file);
-            long mostBytes = context.getConfigurationParameter(RECORDING_BYTES)
+            long mostBytes = settings.apply(RECORDING_BYTES)
                     .map(Long::parseLong)
                     .orElse(DEFAULT_RECORDING_BYTES);
             return mostBytes == 0 || cluster.isClosed()

@@ -1,4 +1,4 @@
-package io.tidemark.junit5;
+package io.tidemark.junit5.report;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the output folder of the build that runs the tests. */
-final class BuildFolder {
+public final class BuildFolder {
     private BuildFolder() {}
 
     /** Returns {@code target} (Maven) or {@code build} (Gradle) in the working directory; empty if neither exists. */
-    static Optional<Path> find() {
+    public static Optional<Path> find() {
         return Stream.of("target", "build")
                 .map(Path::of)
                 .filter(Files::isDirectory)

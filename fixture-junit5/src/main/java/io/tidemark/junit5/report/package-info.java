@@ -1,0 +1,5 @@
+/** Internal: writes the evidence of a failed test beside the reports of the build. Each instance belongs to one test. */
+@NullMarked
+package io.tidemark.junit5.report;
+
+import org.jspecify.annotations.NullMarked;
