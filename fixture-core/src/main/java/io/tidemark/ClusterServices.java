@@ -3,6 +3,7 @@ package io.tidemark;
 import io.tidemark.broker.config.TieringConfigs;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.errors.Closing;
+import io.tidemark.lifecycle.StoppedBrokers;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.transactions.PlainProducer;
 import java.time.Duration;
@@ -100,7 +101,10 @@ public final class ClusterServices {
                 .append(cluster.wallTimeMs(), key, value);
     }
 
-    /** Starts the services of a new cluster. If one of them fails, the cluster is closed. */
+    /**
+     * Starts the services of a new cluster, and then stops the brokers that are to be down, which the services may have needed.
+     * If that fails, the cluster is closed.
+     */
     Cluster startDeclared(List<ServiceSpec<?>> specs) {
         try {
             if (Boolean.parseBoolean(cluster.running().spec().config().get(TieringConfigs.ENABLE))) {
@@ -109,6 +113,7 @@ public final class ClusterServices {
             for (ServiceSpec<?> spec : specs) {
                 start(spec);
             }
+            StoppedBrokers.stopIn(cluster.running());
         } catch (RuntimeException | Error e) {
             try {
                 cluster.self().close();
@@ -173,6 +178,7 @@ public final class ClusterServices {
             running.descendingIterator().forEachRemaining(ClusterService::beforeReset);
         });
         running.forEach(ClusterService::afterReset);
+        StoppedBrokers.stopIn(cluster.running());
     }
 
     void closeWithNodes(ClusterClients clients) {

@@ -1,7 +1,7 @@
 package io.tidemark.junit5;
 
-import io.tidemark.junit5.report.BuildFolder;
 import io.tidemark.junit5.nested.ClientVersion;
+import io.tidemark.junit5.report.BuildFolder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

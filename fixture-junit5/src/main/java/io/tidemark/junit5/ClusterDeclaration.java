@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
@@ -37,9 +38,22 @@ record ClusterDeclaration(
         String systemProperty,
         boolean shared,
         boolean onParameter,
-        Consumer<Cluster.Builder> settings,
+        Settings settings,
         @Nullable ExtensionCluster extension,
         NearMisses nearMisses) {
+
+    /** Configures a cluster. */
+    interface Settings {
+        /** @param placeholders replaces {@code ${...}} in the names of topics and in configs */
+        void apply(Cluster.Builder builder, UnaryOperator<String> placeholders);
+    }
+
+    private record Annotated(KafkaCluster annotation) implements Settings {
+        @Override
+        public void apply(Cluster.Builder builder, UnaryOperator<String> placeholders) {
+            ClusterDeclaration.apply(annotation, builder, placeholders);
+        }
+    }
 
     static ClusterDeclaration of(KafkaCluster annotation, String place, String fallbackName, boolean aside) {
         return new ClusterDeclaration(
@@ -48,7 +62,7 @@ record ClusterDeclaration(
                 annotation.systemProperty(),
                 annotation.shared(),
                 aside,
-                builder -> apply(annotation, builder),
+                new Annotated(annotation),
                 null,
                 annotation.nearMisses());
     }
@@ -64,15 +78,31 @@ record ClusterDeclaration(
     }
 
     ClusterDeclaration with(Consumer<Cluster.Builder> more) {
-        return new ClusterDeclaration(
-                name, place, systemProperty, shared, onParameter, settings.andThen(more), extension, nearMisses);
+        return withSettings((builder, placeholders) -> {
+            settings.apply(builder, placeholders);
+            more.accept(builder);
+        });
+    }
+
+    /** Returns the same declaration with the values of its placeholders. */
+    ClusterDeclaration resolving(UnaryOperator<String> placeholders) {
+        return withSettings((builder, none) -> settings.apply(builder, placeholders));
+    }
+
+    private ClusterDeclaration withSettings(Settings other) {
+        return new ClusterDeclaration(name, place, systemProperty, shared, onParameter, other, extension, nearMisses);
+    }
+
+    /** Returns a text that is equal for declarations of equal clusters, if their placeholders have equal values. */
+    String request() {
+        return settings instanceof Annotated annotated && annotated.toString().contains("${")
+                ? annotated.toString()
+                : checked(Cluster.Builder::toString);
     }
 
     /** Returns the same declaration with another default backend. */
     ClusterDeclaration on(BackendType defaultBackend) {
-        Consumer<Cluster.Builder> first = builder -> builder.backend(defaultBackend);
-        return new ClusterDeclaration(
-                name, place, systemProperty, shared, onParameter, first.andThen(settings), extension, nearMisses);
+        return withSettings((builder, placeholders) -> settings.apply(builder.backend(defaultBackend), placeholders));
     }
 
     /** Starts the cluster, or takes a shared one. Closing the lease closes the cluster or gives it back. */
@@ -117,11 +147,20 @@ record ClusterDeclaration(
     private <T> T checked(Function<Cluster.Builder, T> start) {
         try {
             Cluster.Builder builder = Cluster.builder();
-            settings.accept(builder);
+            settings.apply(builder, UnaryOperator.identity());
             return start.apply(builder);
         } catch (IllegalArgumentException e) {
-            throw new ExtensionConfigurationException(place + ": " + e.getMessage(), e);
+            throw new ExtensionConfigurationException(place + ": " + messageOf(e), e);
         }
+    }
+
+    /** Returns the message of a refused setting, with a hint if the setting still has a placeholder. */
+    static String messageOf(IllegalArgumentException refusal) {
+        String message = String.valueOf(refusal.getMessage());
+        return message.contains("${")
+                ? message + ". No property has replaced the placeholder: that needs a Spring test with"
+                        + " tidemark-fixture-spring, and a property in its files or in its annotations"
+                : message;
     }
 
     /**
@@ -131,7 +170,7 @@ record ClusterDeclaration(
      */
     record Lease(Cluster cluster, AutoCloseable end) {}
 
-    private static void apply(KafkaCluster annotation, Cluster.Builder builder) {
+    private static void apply(KafkaCluster annotation, Cluster.Builder builder, UnaryOperator<String> placeholders) {
         if (annotation.backend() != BackendType.DEFAULT) {
             builder.backend(annotation.backend());
         }
@@ -158,7 +197,7 @@ record ClusterDeclaration(
         if (annotation.seed() != 0) {
             builder.seed(annotation.seed());
         }
-        eachPair(annotation.config(), builder::config);
+        eachPair(annotation.config(), placeholders, builder::config);
         if (annotation.schemaRegistry() || annotation.schemas().length > 0) {
             builder.service(SchemaRegistryProvider.find().spec(List.of(annotation.schemas())));
         }
@@ -166,18 +205,18 @@ record ClusterDeclaration(
             builder.service(ClusterPage.spec());
         }
         for (Allow rights : annotation.allow()) {
-            allow(rights, builder);
+            allow(rights, placeholders, builder);
         }
         for (Topic topic : annotation.topics()) {
             if (topic.name().isEmpty()) {
-                builder.topic(settingsOf(topic));
+                builder.topic(settingsOf(topic, placeholders));
             } else {
-                builder.topic(topic.name(), settingsOf(topic));
+                builder.topic(placeholders.apply(topic.name()), settingsOf(topic, placeholders));
             }
         }
     }
 
-    private static void allow(Allow rights, Cluster.Builder builder) {
+    private static void allow(Allow rights, UnaryOperator<String> placeholders, Cluster.Builder builder) {
         Map<ResourceType, String> resources = new EnumMap<>(ResourceType.class);
         resources.put(ResourceType.TOPIC, rights.topic());
         resources.put(ResourceType.GROUP, rights.group());
@@ -188,19 +227,20 @@ record ClusterDeclaration(
             throw new IllegalArgumentException("@Allow for user [" + rights.user()
                     + "] names no resource: add topic, group, transactionalId or cluster");
         }
-        resources.forEach((type, name) -> builder.allow(rights.user(), type, name, rights.operations()));
+        resources.forEach(
+                (type, name) -> builder.allow(rights.user(), type, placeholders.apply(name), rights.operations()));
     }
 
-    static Consumer<TopicSpec.Builder> settingsOf(Topic topic) {
+    static Consumer<TopicSpec.Builder> settingsOf(Topic topic, UnaryOperator<String> placeholders) {
         return builder -> {
             builder.partitions(topic.partitions());
             if (topic.replicationFactor() != 0) {
                 builder.replicationFactor(topic.replicationFactor());
             }
             for (int partition = 0; partition < topic.replicas().length; partition++) {
-                builder.replicas(partition, brokerIds(topic.replicas()[partition]));
+                builder.replicas(partition, brokerIds(placeholders.apply(topic.replicas()[partition])));
             }
-            eachPair(topic.config(), builder::config);
+            eachPair(topic.config(), placeholders, builder::config);
         };
     }
 
@@ -215,8 +255,9 @@ record ClusterDeclaration(
         }
     }
 
-    private static void eachPair(String[] pairs, BiConsumer<String, String> take) {
-        for (String pair : pairs) {
+    private static void eachPair(String[] pairs, UnaryOperator<String> placeholders, BiConsumer<String, String> take) {
+        for (String written : pairs) {
+            String pair = placeholders.apply(written);
             int equals = pair.indexOf('=');
             if (equals < 1) {
                 throw new IllegalArgumentException(

@@ -89,7 +89,7 @@ public final class ClusterExtension extends UnsupportedTestExtension
                 systemProperty,
                 shared,
                 false,
-                settings,
+                (builder, placeholders) -> settings.accept(builder),
                 running,
                 NearMisses.DEFAULT);
     }

@@ -80,7 +80,14 @@ final class Declarations {
             own.addAll(
                     ofClass.isEmpty()
                             ? List.of(new ClusterDeclaration(
-                                    "", place, "", false, false, builder -> {}, null, NearMisses.DEFAULT))
+                                    "",
+                                    place,
+                                    "",
+                                    false,
+                                    false,
+                                    (builder, placeholders) -> {},
+                                    null,
+                                    NearMisses.DEFAULT))
                             : ofClass.stream()
                                     .map(declaration -> declaration.at(place))
                                     .toList());

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 /**
@@ -31,7 +32,8 @@ public final class DeclaredClusters {
     private DeclaredClusters(Map<String, ClusterDeclaration> byName, Map<String, Field> fields) {
         this.byName = byName;
         this.fields = fields;
-        byName.forEach((name, declaration) -> key.put(name, declaration.systemProperty() + " " + request(declaration)));
+        byName.forEach(
+                (name, declaration) -> key.put(name, declaration.systemProperty() + " " + declaration.request()));
     }
 
     /**
@@ -62,16 +64,6 @@ public final class DeclaredClusters {
         return new DeclaredClusters(byName, fields);
     }
 
-    private static String request(ClusterDeclaration declaration) {
-        try {
-            Cluster.Builder builder = Cluster.builder();
-            declaration.settings().accept(builder);
-            return builder.toString();
-        } catch (IllegalArgumentException e) {
-            throw new ExtensionConfigurationException(declaration.place() + ": " + e.getMessage(), e);
-        }
-    }
-
     /** Returns true if the class declares no cluster. */
     public boolean isEmpty() {
         return byName.isEmpty();
@@ -83,7 +75,18 @@ public final class DeclaredClusters {
      * @throws io.tidemark.errors.ClusterException if a cluster does not start; the others are closed
      */
     public OwnedClusters start() {
-        OwnedClusters started = OwnedClusters.start(byName);
+        return start(UnaryOperator.identity());
+    }
+
+    /**
+     * Starts all clusters like {@link #start()}, with the properties of the application.
+     *
+     * @param placeholders replaces {@code ${...}} in a text of an annotation, such as the name of a topic
+     */
+    public OwnedClusters start(UnaryOperator<String> placeholders) {
+        Map<String, ClusterDeclaration> resolving = new LinkedHashMap<>(byName);
+        resolving.replaceAll((name, declaration) -> declaration.resolving(placeholders));
+        OwnedClusters started = OwnedClusters.start(resolving);
         Map<String, Cluster> clusters = started.byName();
         fields.forEach((name, field) ->
                 FieldAccess.fill(field, null, Objects.requireNonNull(clusters.get(name)), "@KafkaCluster"));

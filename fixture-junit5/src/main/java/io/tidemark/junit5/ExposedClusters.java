@@ -54,8 +54,7 @@ final class ExposedClusters {
     }
 
     private static boolean isExposed(Field field) {
-        return hasProperty(field)
-                || (Modifier.isStatic(field.getModifiers()) && hasAddress(field, field.getType()));
+        return hasProperty(field) || (Modifier.isStatic(field.getModifiers()) && hasAddress(field, field.getType()));
     }
 
     private static boolean isExposed(Method method) {
@@ -71,6 +70,8 @@ final class ExposedClusters {
     }
 
     private static boolean hasAddress(AnnotatedElement element, Class<?> type) {
-        return type == Cluster.class || type == ClusterExtension.class || AnnotationSupport.isAnnotated(element, BootstrapServers.class);
+        return type == Cluster.class
+                || type == ClusterExtension.class
+                || AnnotationSupport.isAnnotated(element, BootstrapServers.class);
     }
 }

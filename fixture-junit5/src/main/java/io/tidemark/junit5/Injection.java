@@ -21,6 +21,7 @@ import java.util.Properties;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -155,7 +156,7 @@ record Injection(List<ParameterProvider> providers, List<ClusterOwner> owners) {
         }
         List<Topic> topics = point.annotationsOfType(Topic.class);
         if (!topics.isEmpty()) {
-            return topicOf(point, of.cluster(), topics.get(topics.size() - 1));
+            return topicOf(point, of.cluster(), topics.get(topics.size() - 1), scope.placeholders());
         }
         if (point.rawType() == Cluster.class) {
             return of.cluster();
@@ -245,7 +246,8 @@ record Injection(List<ParameterProvider> providers, List<ClusterOwner> owners) {
                         .allMatch(argument -> argument == String.class || argument == Object.class);
     }
 
-    private static Object topicOf(InjectionPoint point, Cluster cluster, Topic topic) {
+    private static Object topicOf(
+            InjectionPoint point, Cluster cluster, Topic topic, UnaryOperator<String> placeholders) {
         if (point.rawType() != String.class && point.rawType() != TopicHandle.class) {
             throw new IllegalArgumentException("Cannot inject " + point
                     + ": @Topic needs a String or a TopicHandle, but the type is ["
@@ -254,10 +256,11 @@ record Injection(List<ParameterProvider> providers, List<ClusterOwner> owners) {
         String name;
         try {
             name = topic.name().isEmpty()
-                    ? cluster.createTopic(ClusterDeclaration.settingsOf(topic))
-                    : cluster.createTopic(topic.name(), ClusterDeclaration.settingsOf(topic));
+                    ? cluster.createTopic(ClusterDeclaration.settingsOf(topic, placeholders))
+                    : cluster.createTopic(
+                            placeholders.apply(topic.name()), ClusterDeclaration.settingsOf(topic, placeholders));
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("Cannot inject " + point + ": " + e.getMessage(), e);
+            throw new IllegalArgumentException("Cannot inject " + point + ": " + ClusterDeclaration.messageOf(e), e);
         }
         return point.rawType() == String.class ? name : cluster.topic(name);
     }

@@ -127,7 +127,10 @@ public @interface KafkaCluster {
      */
     Allow[] allow() default {};
 
-    /** Broker configs, each as {@code name=value}, with Kafka's names. They override {@link FixtureDefaults}. */
+    /**
+     * Broker configs, each as {@code name=value}, with Kafka's names. They override {@link FixtureDefaults}. In a Spring test,
+     * they may have placeholders: {@code ${...}}. With {@code tidemark.brokers.stopped=1}, broker 1 is down at the start.
+     */
     String[] config() default {};
 
     /**

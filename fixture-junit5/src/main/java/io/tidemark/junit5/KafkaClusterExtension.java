@@ -1,7 +1,7 @@
 package io.tidemark.junit5;
 
-import io.tidemark.junit5.report.FailureEvidence;
 import io.tidemark.junit5.frameworks.SpringContexts;
+import io.tidemark.junit5.report.FailureEvidence;
 import io.tidemark.settings.BackendType;
 import io.tidemark.spi.InjectionPoint;
 import java.lang.reflect.Method;
@@ -277,9 +277,7 @@ final class KafkaClusterExtension extends UnsupportedTestExtension
     }
 
     private static void endSpringWithTest(ExtensionContext context, TestScope scope) {
-        if (context.getTestMethod().isPresent()
-                && scope.hasSystemProperty()
-                && isSpringWithoutOwner(context)) {
+        if (context.getTestMethod().isPresent() && scope.hasSystemProperty() && isSpringWithoutOwner(context)) {
             SpringWithoutModule.afterClustersOfTest(context, scope);
         }
     }
@@ -339,8 +337,17 @@ final class KafkaClusterExtension extends UnsupportedTestExtension
         return context.getStore(NAMESPACE)
                 .getOrComputeIfAbsent(
                         context.getUniqueId(),
-                        id -> new TestScope(parent, run, FailureEvidence.of(context)),
+                        id -> new TestScope(parent, run, FailureEvidence.of(context), text -> resolved(text, context)),
                         TestScope.class);
+    }
+
+    /** Without an owner, the context of a Spring test may start only after the clusters of its class. */
+    private static String resolved(String text, ExtensionContext context) {
+        Class<?> testClass = context.getRequiredTestClass();
+        boolean isResolvable = text.contains("${")
+                && SpringContexts.isSpringTest(testClass)
+                && (context.getTestMethod().isPresent() || injection(context).isOwned(testClass));
+        return isResolvable ? SpringContexts.resolve(context, text) : text;
     }
 
     static TestRunState runOf(ExtensionContext context) {

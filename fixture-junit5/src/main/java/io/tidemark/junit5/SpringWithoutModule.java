@@ -35,10 +35,13 @@ final class SpringWithoutModule {
     /** Refuses a class while another one runs that has the same context and would need it for another cluster. */
     static void beforeClustersOfClass(ExtensionContext context, TestScope scope) {
         Class<?> testClass = context.getRequiredTestClass();
-        if (classesAround(context).size() > 1 || Factory.hasModule()) {
+        if (Factory.hasModule()) {
             return;
         }
         scope.advise(SpringContexts.ADVICE);
+        if (classesAround(context).size() > 1) {
+            return;
+        }
         ExposedClusters.sourceOf(testClass).ifPresent(source -> {
             ExtensionContext.Store ofRun = context.getRoot().getStore(NAMESPACE);
             Object running = ofRun.getOrComputeIfAbsent(source, key -> context.getUniqueId());
@@ -97,7 +100,10 @@ final class SpringWithoutModule {
         Ending ending = new Ending(new CopyOnWriteArraySet<>(first));
         context.getStore(NAMESPACE).put(context.getUniqueId(), ending);
         scope.closeLater(() -> {
-            LOG.warn("The Spring context of {} is closed with its cluster. {}", first.get(0).getName(), SpringContexts.ADVICE);
+            LOG.warn(
+                    "The Spring context of {} is closed with its cluster. {}",
+                    first.get(0).getName(),
+                    SpringContexts.ADVICE);
             SpringContexts.discard(ending.classes(), scope.ownClusters());
         });
     }

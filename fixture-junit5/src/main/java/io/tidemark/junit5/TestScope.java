@@ -1,12 +1,12 @@
 package io.tidemark.junit5;
 
-import io.tidemark.junit5.report.FailureEvidence;
 import io.tidemark.Cluster;
 import io.tidemark.backend.Capability;
 import io.tidemark.errors.Closing;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.junit5.ClusterDeclaration.Lease;
+import io.tidemark.junit5.report.FailureEvidence;
 import io.tidemark.settings.BackendType;
 import io.tidemark.settings.NearMisses;
 import io.tidemark.spi.InjectionScope;
@@ -25,6 +25,7 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.opentest4j.TestAbortedException;
@@ -40,6 +41,7 @@ final class TestScope implements InjectionScope, StoredResource {
     private volatile Map<String, String> clientSettings = Map.of();
     private final TestRunState run;
     private final FailureEvidence evidence;
+    private final UnaryOperator<String> placeholders;
     private final Map<String, Running> clusters = new LinkedHashMap<>();
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
@@ -56,10 +58,20 @@ final class TestScope implements InjectionScope, StoredResource {
 
     private record SharedKey(Class<?> type, Cluster cluster) {}
 
-    TestScope(@Nullable TestScope parent, TestRunState run, FailureEvidence evidence) {
+    TestScope(
+            @Nullable TestScope parent,
+            TestRunState run,
+            FailureEvidence evidence,
+            UnaryOperator<String> placeholders) {
         this.parent = parent;
         this.run = run;
         this.evidence = evidence;
+        this.placeholders = placeholders;
+    }
+
+    /** Returns the function that replaces {@code ${...}} in the annotations of this class or test. */
+    UnaryOperator<String> placeholders() {
+        return placeholders;
     }
 
     void keepEvidence(Throwable failure) {
@@ -169,7 +181,8 @@ final class TestScope implements InjectionScope, StoredResource {
 
     private Lease start(ClusterDeclaration declaration) {
         try {
-            Lease lease = declaration.on(run.defaultBackend()).start(run.sharedClusters());
+            Lease lease =
+                    declaration.resolving(placeholders).on(run.defaultBackend()).start(run.sharedClusters());
             requireAnotherCluster(lease);
             return lease;
         } catch (UnsupportedByBackendException e) {

@@ -21,7 +21,7 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 public @interface Topic {
-    /** The name of the topic; a random one by default. */
+    /** The name of the topic; a random one by default. In a Spring test, it and the configs may have {@code ${...}}. */
     String name() default "";
 
     /** The number of partitions. */

@@ -39,6 +39,8 @@ class JUnitRulesTest {
                                 "finds the providers of parameters",
                                 "KillInvocations",
                                 "finds the module that kills applications",
+                                "RuleScope",
+                                "finds the providers of values for a rule of JUnit 4",
                                 "FieldAccess",
                                 "fills the fields of a test",
                                 "EvidenceName",

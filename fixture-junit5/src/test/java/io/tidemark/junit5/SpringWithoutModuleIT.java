@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -185,11 +185,11 @@ class SpringWithoutModuleIT {
     @Test
     void aNestedClassIsRefusedIfTheApplicationCannotBeRestarted() {
         assertThat(InnerRun.of(OneInstance.class).failure()).hasMessageContainingAll("PER_CLASS", MODULE);
-        assertThat(InnerRun.inParallel(OnlyNested.class).failure()).hasMessageContainingAll("parallel", MODULE);
+        assertThat(InnerRun.inParallel(OnlyNested.class).failure()).hasMessageContaining(MODULE);
     }
 
     @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-    static class OneInstance extends OuterAndNested {}
+    static class OneInstance extends OnlyNested {}
 
     @ParameterizedTest
     @ValueSource(classes = {ByExtension.class, ByProperty.class})
@@ -212,7 +212,8 @@ class SpringWithoutModuleIT {
     private static EngineExecutionResults inParallel(Class<?>... classes) {
         return EngineTestKit.engine("junit-jupiter")
                 .enableImplicitConfigurationParameters(false)
-                .selectors(Stream.of(classes).map(DiscoverySelectors::selectClass).toArray(DiscoverySelector[]::new))
+                .selectors(
+                        Stream.of(classes).map(DiscoverySelectors::selectClass).toArray(DiscoverySelector[]::new))
                 .configurationParameters(Map.of(
                         "junit.jupiter.execution.parallel.enabled", "true",
                         "junit.jupiter.execution.parallel.mode.classes.default", "concurrent",

@@ -41,7 +41,7 @@ record ClusterContextCustomizer(DeclaredClusters declared) implements ContextCus
         if (parent != null && parent.containsBean(CLUSTERS)) {
             clusters = parent.getBean(CLUSTERS, OwnedClusters.class);
         } else {
-            clusters = declared.start();
+            clusters = declared.start(context.getEnvironment()::resolvePlaceholders);
             own(context.getBeanFactory(), clusters);
         }
         addProperties(context.getEnvironment().getPropertySources(), clusters);

@@ -63,7 +63,9 @@ public final class SpringContexts {
         }
         for (Class<?> testClass : testClasses) {
             try {
-                new TestContextManager(testClass).getTestContext().markApplicationContextDirty(HierarchyMode.EXHAUSTIVE);
+                new TestContextManager(testClass)
+                        .getTestContext()
+                        .markApplicationContextDirty(HierarchyMode.EXHAUSTIVE);
             } catch (RuntimeException e) {
                 LOG.error("Cannot close the Spring context of {}. {}", testClass.getName(), ADVICE, e);
             }

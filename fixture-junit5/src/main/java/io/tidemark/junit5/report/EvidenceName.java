@@ -1,12 +1,12 @@
 package io.tidemark.junit5.report;
 
-import org.jspecify.annotations.Nullable;
 import io.tidemark.html.Html;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**

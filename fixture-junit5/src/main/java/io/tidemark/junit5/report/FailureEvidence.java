@@ -1,9 +1,5 @@
 package io.tidemark.junit5.report;
 
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterRecording;
 import io.tidemark.errors.UnsupportedByBackendException;
@@ -17,9 +13,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,7 +56,8 @@ public final class FailureEvidence {
      */
     public static FailureEvidence of(Class<?> testClass, @Nullable String testName) {
         return new FailureEvidence(
-                () -> EvidenceName.of(testClass, testName), setting -> Optional.ofNullable(System.getProperty(setting)));
+                () -> EvidenceName.of(testClass, testName),
+                setting -> Optional.ofNullable(System.getProperty(setting)));
     }
 
     /** Adds a condition under which the test may still fail after its clusters have ended. */
@@ -110,8 +111,7 @@ public final class FailureEvidence {
         }
         try {
             String fileName = number == 0 ? "cluster" : "cluster-" + (number + 1);
-            Path page =
-                    evidence.writeTo(Path.of(directory, name.get().folder()), fileName);
+            Path page = evidence.writeTo(Path.of(directory, name.get().folder()), fileName);
             LOG.info("{} failed; the state of its cluster is in {}", evidence.title(), page.toUri());
             return told + "More in " + page.toUri() + record(cluster, page.resolveSibling(fileName + ".zip"));
         } catch (UncheckedIOException | InvalidPathException e) {
@@ -124,9 +124,8 @@ public final class FailureEvidence {
     private String record(Cluster cluster, Path file) {
         try {
             Files.deleteIfExists(file);
-            long mostBytes = settings.apply(RECORDING_BYTES)
-                    .map(Long::parseLong)
-                    .orElse(DEFAULT_RECORDING_BYTES);
+            long mostBytes =
+                    settings.apply(RECORDING_BYTES).map(Long::parseLong).orElse(DEFAULT_RECORDING_BYTES);
             return mostBytes == 0 || cluster.isClosed()
                     ? ""
                     : ClusterRecording.saveUpTo(mostBytes, cluster, file)

@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.junit4;
+
+import org.jspecify.annotations.NullMarked;
