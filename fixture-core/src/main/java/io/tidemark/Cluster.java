@@ -6,6 +6,7 @@ import io.tidemark.clients.TargetCluster;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.lifecycle.RunningCluster;
 import io.tidemark.requests.RequestRule;
+import io.tidemark.security.Security;
 import io.tidemark.settings.ClusterSettings;
 import io.tidemark.settings.ClusterSpec;
 import io.tidemark.settings.HeldReplicas;
@@ -86,6 +87,25 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      */
     public Map<String, String> clientConfig(String user) {
         return services().addTo(running.clientConfig(user));
+    }
+
+    /**
+     * Returns the settings like {@link #clientConfig(String)}, for another listener or SASL mechanism than that of the
+     * cluster's security. The configs {@code listeners} and {@code sasl.enabled.mechanisms} add these.
+     *
+     * <pre>{@code
+     * Cluster cluster = Cluster.builder()
+     *         .security(Security.SCRAM_SHA_512)
+     *         .config("sasl.enabled.mechanisms", "SCRAM-SHA-512,PLAIN")
+     *         .start();
+     * Map<String, String> settings = cluster.clientConfig("test", Security.PLAIN);
+     * }</pre>
+     *
+     * @param user is ignored if the security has no users
+     * @throws IllegalArgumentException if there is no such user, or no listener has this security
+     */
+    public Map<String, String> clientConfig(String user, Security security) {
+        return services().addTo(running.clientConfig(user, security));
     }
 
     /**

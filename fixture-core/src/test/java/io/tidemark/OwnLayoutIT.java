@@ -9,9 +9,13 @@ import io.tidemark.errors.ClusterException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -116,6 +120,28 @@ class OwnLayoutIT {
                     .get();
 
             assertThat(cluster.partition("orders", 0)).hasIsr(0, 1).hasHighWatermark(1);
+        }
+    }
+
+    @Test
+    void onlyTheListenerForContainersIsBoundToAllInterfaces() throws Exception {
+        try (Cluster cluster = Cluster.builder()
+                .advertisedListener("DOCKER://host.docker.internal:0")
+                .advertisedListener("PROXY://host.docker.internal:1909{id}")
+                .config("advertised.listeners", "PODMAN://host.containers.internal:0")
+                .start()) {
+            ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, "1");
+            Config configs = Objects.requireNonNull(cluster.clients()
+                    .admin()
+                    .describeConfigs(List.of(broker))
+                    .all()
+                    .get()
+                    .get(broker));
+            String port = cluster.broker(1).boundAddress("DOCKER").split(":", -1)[1];
+
+            assertThat(cluster.bootstrapServers("DOCKER")).isEqualTo("host.docker.internal:" + port);
+            assertThat(configs.get("listeners").value().replaceAll(":[0-9]+", ""))
+                    .isEqualTo("DOCKER://0.0.0.0,PLAINTEXT://127.0.0.1,PODMAN://0.0.0.0,PROXY://127.0.0.1");
         }
     }
 

@@ -22,9 +22,13 @@ public record DeclaredLayout(
     /** The ids of the brokers that are stopped when the cluster has started. */
     public static final String STOPPED_BROKERS = "tidemark.brokers.stopped";
 
+    /** The type of the files in which clients get their keys and certificates. */
+    public static final String CLIENT_STORES = "tidemark.client.stores";
+
     /** The configs that describe the layout. Each node gets its own values for them. */
     public static final Set<String> CONFIGS = Set.of(
             PORT,
+            CLIENT_STORES,
             STOPPED_BROKERS,
             BrokerConfigs.NODE_ID,
             BrokerConfigs.BROKER_ID,

@@ -73,7 +73,8 @@ final class ListenerReader {
         }
         List<Integer> ports = name.equals(main) ? portsOfMain(bound, brokers) : List.of();
         if (ports.isEmpty()) {
-            ports = List.of(bound != null ? bound.port() : advertised != null && isLocal ? advertised.port() : 0);
+            boolean isThisMachine = isLocal || DeclaredListener.isHostOfContainers(host);
+            ports = List.of(bound != null ? bound.port() : advertised != null && isThisMachine ? advertised.port() : 0);
         }
         int advertisedPort = advertised == null || advertised.port() == ports.get(0) ? 0 : advertised.port();
         return new DeclaredListener(protocol(name), ports, isOnAnyHost, host, advertisedPort, advertised != null);

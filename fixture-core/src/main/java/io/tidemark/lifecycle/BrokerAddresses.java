@@ -91,11 +91,19 @@ final class BrokerAddresses {
         SortedMap<String, String> addresses = new TreeMap<>(listeners.bound());
         addresses.replaceAll((name, address) -> {
             DeclaredListener listener = declared.get(name);
-            return listener != null && listener.isForOtherHosts()
+            String advertised = Objects.requireNonNull(listeners.advertised().get(name));
+            return (listener != null && listener.isForOtherHosts()) || isForContainers(advertised, address)
                     ? address.replace(ClusterListeners.HOST, ANY_HOST)
                     : address;
         });
         return addresses;
+    }
+
+    /** Returns true if containers are told the listener's own port, and not that of a proxy. */
+    private static boolean isForContainers(String advertised, String bound) {
+        int colon = advertised.lastIndexOf(':');
+        return DeclaredListener.isHostOfContainers(advertised.substring(0, colon))
+                && bound.endsWith(advertised.substring(colon));
     }
 
     /** Returns the name of the listener for links between brokers. */

@@ -217,12 +217,11 @@ final class ClusterLayout implements AutoCloseable {
                     BrokerConfigs.BROKER_RACK,
                     spec.racks().get(Math.floorMod(id - firstId, spec.racks().size())));
         }
-        security.addTo(properties, clientListeners(), listeners.advertisedHosts());
+        security.addToBroker(properties, addresses.clientProtocols(), listeners.advertisedHosts());
     }
 
-    /** Returns the names of the listeners that clients connect to. */
-    List<String> clientListeners() {
-        return List.copyOf(addresses.clientProtocols().keySet());
+    ClientListeners clientListeners() {
+        return new ClientListeners(addresses.clientProtocols(), spec.config(), security.security());
     }
 
     /** Returns the addresses of the voters, each preceded by its id and {@code afterId} unless that is empty. */

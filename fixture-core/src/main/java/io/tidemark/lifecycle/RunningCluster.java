@@ -23,6 +23,7 @@ import io.tidemark.node.Failover;
 import io.tidemark.node.Node;
 import io.tidemark.node.Readiness;
 import io.tidemark.security.ClusterSecurity;
+import io.tidemark.security.Security;
 import io.tidemark.settings.ClusterSpec;
 import io.tidemark.settings.TopicSpec;
 import io.tidemark.timeline.FaultLog;
@@ -79,6 +80,10 @@ public final class RunningCluster {
         this.files = ClusterFiles.create(spec.parentDirectory(), spec.keepFiles());
         control.keepReachable(files);
         this.security = new ClusterSecurity(spec.security());
+        String storeType = spec.config().get(DeclaredLayout.CLIENT_STORES);
+        if (storeType != null) {
+            security.writeStores(storeType, files.root().resolve("stores"));
+        }
         this.layout = new ClusterLayout(spec, declaredLayout, clusterId, files, security);
         this.nodes = new ClusterNodes(
                 existing == null ? layout::voterIds : existing::voterIds,
@@ -86,7 +91,7 @@ public final class RunningCluster {
                 spec.startTimeout(),
                 control::isCut);
         control.watchHalts(nodes);
-        this.users = new UserChanges(nodes, security);
+        this.users = new UserChanges(nodes, security, layout.clientListeners().scramHashes());
         this.faultLog = new FaultLog(control::wallTimeMs);
         this.membership = new ClusterMembership(nodes, layout, control, faultLog);
         this.topics = new ClusterTopics(random, nodes);
@@ -212,7 +217,7 @@ public final class RunningCluster {
             throw new IllegalStateException("A cluster with security " + security.security()
                     + " has no certificates; start it with Security.TLS or another constant that ends with TLS");
         }
-        return new CertificateChanges(nodes, layout.clientListeners());
+        return new CertificateChanges(nodes, layout.clientListeners().encrypted());
     }
 
     public QuotaChanges quotaChanges() {
@@ -244,6 +249,15 @@ public final class RunningCluster {
         Map<String, String> config =
                 existing == null ? security.clientConfig(user) : new LinkedHashMap<>(existing.clientConfig());
         config.put("bootstrap.servers", nodes.bootstrapServers());
+        return config;
+    }
+
+    /** Returns the settings with which clients connect as a user, to a listener with this security. */
+    public Map<String, String> clientConfig(String user, Security way) {
+        requireManaged();
+        String listener = layout.clientListeners().with(way);
+        Map<String, String> config = security.clientConfig(user, way);
+        config.put("bootstrap.servers", nodes.bootstrapServers(listener));
         return config;
     }
 

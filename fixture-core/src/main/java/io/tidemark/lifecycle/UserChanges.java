@@ -12,6 +12,7 @@ import io.tidemark.node.ClusterNodes;
 import io.tidemark.node.Readiness;
 import io.tidemark.security.ClusterSecurity;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -19,26 +20,29 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class UserChanges {
     private final ClusterNodes nodes;
     private final ClusterSecurity security;
+    /** The SCRAM mechanisms of all listeners. */
+    private final List<ScramHash> mechanisms;
     /** The hashed passwords by user and password. A hash takes milliseconds. */
     private final Map<Login, byte[]> hashes = new ConcurrentHashMap<>();
 
-    private record Login(String user, String password) {}
+    private record Login(ScramHash hash, String user, String password) {}
 
-    UserChanges(ClusterNodes nodes, ClusterSecurity security) {
+    UserChanges(ClusterNodes nodes, ClusterSecurity security, List<ScramHash> mechanisms) {
         this.nodes = nodes;
         this.security = security;
+        this.mechanisms = mechanisms;
     }
 
     /** Hashes the passwords of the declared users, so that they can be created quickly. */
     void prepare() {
-        if (security.security().isScram()) {
-            security.declaredPasswords().forEach((user, password) -> hashed(new Login(user, password)));
+        for (ScramHash hash : mechanisms) {
+            security.declaredPasswords().forEach((user, password) -> hashed(new Login(hash, user, password)));
         }
     }
 
     private byte[] hashed(Login login) {
         return hashes.computeIfAbsent(
-                login, key -> hash().saltedPassword(key.password(), salt(key.user()), ScramHash.MIN_ITERATIONS));
+                login, key -> key.hash().saltedPassword(key.password(), salt(key.user()), ScramHash.MIN_ITERATIONS));
     }
 
     /** Returns a salt that is not random, because the passwords of a test need no protection. */
@@ -49,23 +53,22 @@ public final class UserChanges {
     /** Creates a user, or changes the password of an existing one. */
     public void put(String user, String password) {
         requireScram();
-        AlterUserScramCredentialsRequest request = new AlterUserScramCredentialsRequest();
-        addTo(request, user, password);
-        alter(request);
-        security.setPassword(user, password);
+        upsert(Map.of(user, password));
     }
 
     public void delete(String user) {
         requireScram();
-        AlterUserScramCredentialsRequest request = new AlterUserScramCredentialsRequest();
-        request.deletions().add(new ScramCredentialDeletion().setName(user).setMechanism(hash().id()));
-        alter(request);
+        for (ScramHash hash : mechanisms) {
+            AlterUserScramCredentialsRequest request = new AlterUserScramCredentialsRequest();
+            request.deletions().add(new ScramCredentialDeletion().setName(user).setMechanism(hash.id()));
+            alter(request);
+        }
         security.remove(user);
     }
 
     /** Creates the declared users again with their first passwords, and deletes all others. */
     void restore() {
-        if (!security.security().isScram()) {
+        if (mechanisms.isEmpty() || security.declaredPasswords().isEmpty()) {
             return;
         }
         Map<String, String> declared = security.declaredPasswords();
@@ -74,10 +77,17 @@ public final class UserChanges {
                 delete(user);
             }
         }
-        AlterUserScramCredentialsRequest request = new AlterUserScramCredentialsRequest();
-        declared.forEach((user, password) -> addTo(request, user, password));
-        alter(request);
-        declared.forEach(security::setPassword);
+        upsert(declared);
+    }
+
+    /** A request may name each user only once, so each mechanism has its own. */
+    private void upsert(Map<String, String> passwords) {
+        for (ScramHash hash : mechanisms) {
+            AlterUserScramCredentialsRequest request = new AlterUserScramCredentialsRequest();
+            passwords.forEach((user, password) -> addTo(request, new Login(hash, user, password)));
+            alter(request);
+        }
+        passwords.forEach(security::setPassword);
     }
 
     private void requireScram() {
@@ -87,20 +97,14 @@ public final class UserChanges {
         }
     }
 
-    private ScramHash hash() {
-        return security.security().mechanism().equals(ScramHash.SHA_256.mechanism())
-                ? ScramHash.SHA_256
-                : ScramHash.SHA_512;
-    }
-
-    private void addTo(AlterUserScramCredentialsRequest request, String user, String password) {
+    private void addTo(AlterUserScramCredentialsRequest request, Login login) {
         request.upsertions()
                 .add(new ScramCredentialUpsertion()
-                        .setName(user)
-                        .setMechanism(hash().id())
+                        .setName(login.user())
+                        .setMechanism(login.hash().id())
                         .setIterations(ScramHash.MIN_ITERATIONS)
-                        .setSalt(salt(user))
-                        .setSaltedPassword(hashed(new Login(user, password))));
+                        .setSalt(salt(login.user()))
+                        .setSaltedPassword(hashed(login)));
     }
 
     private void alter(AlterUserScramCredentialsRequest request) {

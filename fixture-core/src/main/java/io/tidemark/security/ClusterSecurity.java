@@ -1,14 +1,18 @@
 package io.tidemark.security;
 
 import io.tidemark.broker.types.SecurityProtocol;
+import io.tidemark.layout.SaslMechanisms;
 import io.tidemark.security.CertificateAuthority.Identity;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +31,8 @@ public final class ClusterSecurity implements AutoCloseable {
     private static final Collection<String> HOSTS =
             List.of("localhost", "127.0.0.1", "::1", "host.docker.internal", "host.testcontainers.internal");
 
+    private static final Pattern OWN_STORE = Pattern.compile("ssl\\.(key|trust)store\\.");
+
     /** The name in the certificates of brokers. */
     private static final String BROKER = "broker";
 
@@ -38,6 +44,7 @@ public final class ClusterSecurity implements AutoCloseable {
     private final Map<String, String> passwords;
     private final Map<String, Identity> certificates = new LinkedHashMap<>();
     private final Set<String> brokerHosts = new TreeSet<>(HOSTS);
+    private @Nullable ClientStores stores;
     private @Nullable CertificateAuthority authority;
     private @Nullable TokenServer tokenServer;
 
@@ -45,6 +52,15 @@ public final class ClusterSecurity implements AutoCloseable {
         this.spec = spec;
         this.security = spec.security();
         this.passwords = new LinkedHashMap<>(spec.users());
+    }
+
+    /**
+     * Makes the settings of clients name files, instead of containing their keys and certificates.
+     *
+     * @param type {@code PKCS12}, {@code JKS} or {@code PEM}
+     */
+    public synchronized void writeStores(String type, Path folder) {
+        stores = new ClientStores(type, folder);
     }
 
     public Security security() {
@@ -76,9 +92,25 @@ public final class ClusterSecurity implements AutoCloseable {
      * @param listeners the names of the listeners for clients
      * @param advertisedHosts the hosts that these listeners advertise
      */
-    public synchronized void addTo(
+    public void addTo(
             Map<String, String> properties, Collection<String> listeners, Collection<String> advertisedHosts) {
-        if (security.isEncrypted() && !properties.containsKey("ssl.keystore.location")) {
+        Map<String, String> protocols = new TreeMap<>();
+        listeners.forEach(listener -> protocols.put(listener, security.protocol()));
+        addToBroker(properties, protocols, advertisedHosts);
+    }
+
+    /**
+     * Adds the configs of a broker whose listeners may have different security protocols. Configs that are present stay.
+     *
+     * @param protocols the protocols of the listeners for clients, by their names
+     */
+    public synchronized void addToBroker(
+            Map<String, String> properties, Map<String, String> protocols, Collection<String> advertisedHosts) {
+        boolean isEncrypted = security.isEncrypted()
+                || (protocols.values().stream()
+                                .anyMatch(name -> SecurityProtocol.valueOf(name).isEncrypted())
+                        && properties.keySet().stream().noneMatch(OWN_STORE.asPredicate()));
+        if (isEncrypted && !properties.containsKey("ssl.keystore.location")) {
             brokerHosts.addAll(advertisedHosts);
             TreeSet<String> hosts = new TreeSet<>(HOSTS);
             hosts.addAll(advertisedHosts);
@@ -86,17 +118,25 @@ public final class ClusterSecurity implements AutoCloseable {
                     "broker at " + hosts, name -> authority().issue(BROKER, hosts));
             addIdentity(properties, broker);
         }
-        addClientAuthentication(properties);
+        if (isEncrypted) {
+            addClientAuthentication(properties);
+        }
         if (!security.mechanism().isEmpty()) {
             properties.putIfAbsent("sasl.enabled.mechanisms", security.mechanism());
-            if (security.hasTokenServer()) {
-                addTokenCheck(properties, listeners);
+        }
+        protocols.forEach((listener, protocol) -> {
+            if (security.hasUsers() && SecurityProtocol.valueOf(protocol).hasLogin()) {
+                addLogins(properties, listener);
             }
-            String mechanism = security.mechanism().toLowerCase(Locale.ROOT);
-            for (String listener : listeners) {
-                properties.putIfAbsent(
-                        "listener.name." + listener.toLowerCase(Locale.ROOT) + "." + mechanism + ".sasl.jaas.config",
-                        loginOfBroker());
+        });
+    }
+
+    private void addLogins(Map<String, String> properties, String listener) {
+        for (String mechanism : SaslMechanisms.of(listener, properties, security.mechanism())) {
+            String prefix = SaslMechanisms.prefix(listener) + mechanism.toLowerCase(Locale.ROOT) + ".";
+            properties.putIfAbsent(prefix + "sasl.jaas.config", loginOfBroker(mechanism));
+            if (security.hasTokenServer() && mechanism.equals(security.mechanism())) {
+                addTokenCheck(properties, prefix);
             }
         }
     }
@@ -130,20 +170,18 @@ public final class ClusterSecurity implements AutoCloseable {
     }
 
     /** Returns the module for the logins of clients. For PLAIN, it contains all users. */
-    private String loginOfBroker() {
-        StringBuilder login = new StringBuilder(module()).append(" required");
-        if (security.mechanism().equals("PLAIN")) {
-            addUsers(login);
+    private String loginOfBroker(String mechanism) {
+        StringBuilder login = new StringBuilder(module(mechanism)).append(" required");
+        if (mechanism.equals("PLAIN")) {
+            addUsers(login, spec.users());
         }
         return login.append(';').toString();
     }
 
-    private String module() {
-        String name = security.isScram()
+    private static String module(String mechanism) {
+        String name = mechanism.startsWith("SCRAM")
                 ? "scram.ScramLoginModule"
-                : security.mechanism().equals("PLAIN")
-                        ? "plain.PlainLoginModule"
-                        : "oauthbearer.OAuthBearerLoginModule";
+                : mechanism.equals("PLAIN") ? "plain.PlainLoginModule" : "oauthbearer.OAuthBearerLoginModule";
         return MODULES + name;
     }
 
@@ -157,7 +195,7 @@ public final class ClusterSecurity implements AutoCloseable {
         String password = SecuritySpec.defaultPassword(NODE_USER);
         StringBuilder login = new StringBuilder(MODULES + "plain.PlainLoginModule required username=" + NODE_USER
                 + " password=" + password + " user_" + NODE_USER + "=" + password);
-        addUsers(login);
+        addUsers(login, passwords);
         String prefix = "listener.name." + listener.toLowerCase(Locale.ROOT) + ".";
         properties.put(prefix + "sasl.enabled.mechanisms", "PLAIN");
         properties.put(prefix + "plain.sasl.jaas.config", login + ";");
@@ -166,22 +204,18 @@ public final class ClusterSecurity implements AutoCloseable {
         return SecurityProtocol.SASL_PLAINTEXT.name();
     }
 
-    private void addUsers(StringBuilder login) {
-        passwords.forEach((user, password) ->
+    private static void addUsers(StringBuilder login, Map<String, String> users) {
+        users.forEach((user, password) ->
                 login.append(' ').append(quoted("user_" + user)).append('=').append(quoted(password)));
     }
 
-    private void addTokenCheck(Map<String, String> properties, Collection<String> listeners) {
+    private void addTokenCheck(Map<String, String> properties, String prefix) {
         properties.putIfAbsent(
                 "sasl.oauthbearer.jwks.endpoint.url", tokenServer().keysUrl());
         properties.putIfAbsent("sasl.oauthbearer.expected.issuer", tokenServer().issuer());
         properties.putIfAbsent("sasl.oauthbearer.expected.audience", TokenIssuer.AUDIENCE);
-        for (String listener : listeners) {
-            properties.putIfAbsent(
-                    "listener.name." + listener.toLowerCase(Locale.ROOT)
-                            + ".oauthbearer.sasl.server.callback.handler.class",
-                    TOKEN_CLASSES + "ValidatorCallbackHandler");
-        }
+        properties.putIfAbsent(
+                prefix + "sasl.server.callback.handler.class", TOKEN_CLASSES + "ValidatorCallbackHandler");
     }
 
     /**
@@ -214,7 +248,7 @@ public final class ClusterSecurity implements AutoCloseable {
             config.putIfAbsent("ssl.client.auth", "required");
             config.putIfAbsent("ssl.principal.mapping.rules", "RULE:^CN=([^,]+)$/$1/,DEFAULT");
         }
-        if (security.isEncrypted() && !config.containsKey("ssl.truststore.location")) {
+        if (!config.containsKey("ssl.truststore.location")) {
             // Without a truststore, each broker would load the many certificates of the JDK.
             config.put("ssl.truststore.type", "PEM");
             config.put("ssl.truststore.certificates", authority().certificate());
@@ -231,46 +265,68 @@ public final class ClusterSecurity implements AutoCloseable {
      *
      * @throws IllegalArgumentException if there is no such user
      */
-    public synchronized Map<String, String> clientConfig(String user) {
+    public Map<String, String> clientConfig(String user) {
+        return clientConfig(user, security);
+    }
+
+    /**
+     * Returns the settings with which a client connects as a user, in another way than that of the cluster.
+     *
+     * @throws IllegalArgumentException if there is no such user
+     */
+    public synchronized Map<String, String> clientConfig(String user, Security way) {
         Map<String, String> config = new LinkedHashMap<>();
-        if (security == Security.NONE) {
+        if (security == Security.NONE && way == Security.NONE) {
             return config;
         }
-        config.put("security.protocol", security.protocol());
-        if (security.isEncrypted()) {
+        config.put("security.protocol", way.protocol());
+        if (way.isEncrypted() && stores != null) {
+            stores.addTrustStore(config, authority().certificate());
+        } else if (way.isEncrypted()) {
             config.put("ssl.truststore.type", "PEM");
             config.put("ssl.truststore.certificates", authority().certificate());
         }
-        if (!security.hasUsers()) {
+        if (!way.hasUsers()) {
             return config;
         }
-        String password = passwords.get(user);
+        // The users of PLAIN are in the configs of the brokers, and do not change.
+        Map<String, String> users = way.mechanism().equals("PLAIN") ? spec.users() : passwords;
+        String password = users.get(user);
         if (password == null) {
-            throw new IllegalArgumentException("The cluster has no user [" + user + "]; it has " + passwords.keySet());
+            throw new IllegalArgumentException("The cluster has no user [" + user + "]; it has " + users.keySet());
         }
-        if (security == Security.MUTUAL_TLS) {
+        if (way == Security.MUTUAL_TLS) {
             Identity client =
                     certificates.computeIfAbsent(user, name -> authority().issue(name, List.of()));
-            addIdentity(config, client);
-        } else {
-            config.put("sasl.mechanism", security.mechanism());
-            config.put("sasl.jaas.config", login(user, password));
-            if (security.hasTokenServer()) {
-                config.put("sasl.login.callback.handler.class", TOKEN_CLASSES + "LoginCallbackHandler");
-                config.put("sasl.oauthbearer.token.endpoint.url", tokenServer().tokenUrl());
+            if (stores != null) {
+                stores.addKeyStore(config, client);
+            } else {
+                addIdentity(config, client);
             }
+        } else {
+            addLogin(config, way, user, password);
         }
         return config;
     }
 
-    private String login(String user, String password) {
+    private void addLogin(Map<String, String> config, Security way, String user, String password) {
         String credentials = "username=" + quoted(user) + " password=" + quoted(password);
-        if (security.hasTokenServer()) {
+        if (way.mechanism().equals("OAUTHBEARER") && way.hasTokenServer() != security.hasTokenServer()) {
+            throw new IllegalArgumentException("A cluster with security " + security + " does not accept the tokens of "
+                    + way + ": only one that is started with " + Security.OAUTHBEARER_SIGNED + " has signed tokens,"
+                    + " and it has no others");
+        }
+        if (way.hasTokenServer()) {
             credentials = "clientId=" + quoted(user) + " clientSecret=" + quoted(password);
-        } else if (security.mechanism().equals("OAUTHBEARER")) {
+        } else if (way.mechanism().equals("OAUTHBEARER")) {
             credentials = "unsecuredLoginStringClaim_sub=" + quoted(user);
         }
-        return module() + " required " + credentials + ";";
+        config.put("sasl.mechanism", way.mechanism());
+        config.put("sasl.jaas.config", module(way.mechanism()) + " required " + credentials + ";");
+        if (way.hasTokenServer()) {
+            config.put("sasl.login.callback.handler.class", TOKEN_CLASSES + "LoginCallbackHandler");
+            config.put("sasl.oauthbearer.token.endpoint.url", tokenServer().tokenUrl());
+        }
     }
 
     public synchronized Map<String, String> passwords() {

@@ -211,7 +211,8 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
      * }</pre>
      *
      * @param listener name and address as in Kafka's {@code advertised.listeners}, with {@code {id}} in place of the
-     *     broker's id
+     *     broker's id. Port 0 is the broker's own port: at {@code DOCKER://host.docker.internal:0}, containers reach the
+     *     brokers, which then listen on all interfaces
      */
     public B advertisedListener(String listener) {
         int end = listener.indexOf("://");
@@ -226,7 +227,8 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
     private record AddressPattern(String text) implements AdvertisedAddress {
         @Override
         public String of(int brokerId, String address) {
-            return text.replace("{id}", Integer.toString(brokerId));
+            String advertised = text.replace("{id}", Integer.toString(brokerId));
+            return advertised.replaceFirst(":0$", address.substring(address.lastIndexOf(':')));
         }
     }
 

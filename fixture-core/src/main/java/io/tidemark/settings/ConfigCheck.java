@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 final class ConfigCheck {
     private static final String BROKER_CONFIG = "a broker config of Apache Kafka";
 
-    private static final Set<String> OF_FIXTURE =
-            Set.of(Departures.SETTING, DeclaredLayout.PORT, DeclaredLayout.STOPPED_BROKERS);
+    private static final Set<String> OF_FIXTURE = Set.of(
+            Departures.SETTING, DeclaredLayout.PORT, DeclaredLayout.STOPPED_BROKERS, DeclaredLayout.CLIENT_STORES);
 
     /** A config of one listener, or of one SASL mechanism on it. */
     private static final Pattern OF_LISTENER =
@@ -37,6 +37,9 @@ final class ConfigCheck {
     static void broker(String name, String value) {
         if (name.equals(Departures.SETTING)) {
             Departures.parse(value);
+        }
+        if (name.equals(DeclaredLayout.CLIENT_STORES) && !value.strip().matches("(?i)PKCS12|JKS|PEM")) {
+            throw new IllegalArgumentException(name + " cannot be [" + value + "]: set it to PKCS12, JKS or PEM");
         }
         if (!isOwn(name)) {
             check(BrokerConfigs.DEFINITION, BROKER_CONFIG, "", withoutListener(name), value);

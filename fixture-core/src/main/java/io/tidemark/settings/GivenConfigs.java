@@ -3,9 +3,10 @@ package io.tidemark.settings;
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.PluginConfigs;
 import io.tidemark.broker.config.TopicConfigs;
+import io.tidemark.broker.text.UserText;
 import io.tidemark.layout.DeclaredLayout;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -86,19 +86,19 @@ final class GivenConfigs {
     }
 
     private void putFile(String file) {
-        Properties all = new Properties();
-        try (Reader in = Files.newBufferedReader(Path.of(file))) {
-            all.load(in);
+        Map<String, String> all;
+        try (InputStream in = Files.newInputStream(Path.of(UserText.strip(file)))) {
+            all = UserText.properties(in);
         } catch (IOException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "Cannot read the configs in [" + file + "]: " + e + "; set " + FILE + " to a properties file", e);
         }
         try {
-            for (String name : new TreeSet<>(all.stringPropertyNames())) {
+            for (String name : all.keySet()) {
                 if (ForeignConfigs.nameOf(name).equals(FILE)) {
                     throw new IllegalArgumentException("A file cannot name another one; set " + FILE + " for each");
                 }
-                put(name, all.getProperty(name).strip());
+                put(name, UserText.strip(all.getOrDefault(name, "")));
             }
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(e.getMessage() + " (in [" + file + "])", e);

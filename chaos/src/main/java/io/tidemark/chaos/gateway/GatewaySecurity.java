@@ -38,9 +38,15 @@ record GatewaySecurity(SecurityProtocol protocol, Map<String, TlsContext> contex
             Map<String, String> server = cluster.serverConfig(Gateway.HOST);
             contexts.put(CLIENTS, context(server, disk));
             Map<String, String> anonymous = new HashMap<>(server);
+            boolean hasKey = client.containsKey("ssl.keystore.type");
+            // The client may have its stores in files.
+            anonymous
+                    .keySet()
+                    .removeIf(
+                            name -> name.startsWith("ssl.truststore.") || (hasKey && name.startsWith("ssl.keystore.")));
             anonymous.putAll(client);
             contexts.put(nameFor(KafkaPrincipal.ANONYMOUS), context(anonymous, disk));
-            if (client.containsKey("ssl.keystore.key")) {
+            if (hasKey) {
                 // The user is the name in the certificate, so each user needs connections with the own certificate.
                 cluster.users()
                         .names()

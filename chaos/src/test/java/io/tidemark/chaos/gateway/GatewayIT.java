@@ -22,6 +22,19 @@ class GatewayIT {
         }
     }
 
+    @Test
+    void forwardsClientsWhoseStoresAreFiles() throws Exception {
+        try (Cluster cluster = Cluster.builder()
+                        .security(Security.MUTUAL_TLS)
+                        .config("tidemark.client.stores", "JKS")
+                        .start();
+                Gateways gateways = new Gateways(cluster);
+                Admin admin = Admin.create(configFor(cluster, gateways.open(0)))) {
+            assertThat(admin.describeCluster().clusterId().get()).isEqualTo(cluster.clusterId());
+            assertThat(gateways.isUsed()).isTrue();
+        }
+    }
+
     private static Map<String, Object> configFor(Cluster cluster, Gateway gateway) {
         Map<String, Object> config = new HashMap<>(cluster.clientConfig());
         config.put("bootstrap.servers", gateway.bootstrapServers());

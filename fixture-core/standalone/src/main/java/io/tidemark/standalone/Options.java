@@ -3,6 +3,7 @@ package io.tidemark.standalone;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterHabits;
 import io.tidemark.ClusterPage;
+import io.tidemark.broker.text.UserText;
 import io.tidemark.layout.DeclaredLayout;
 import io.tidemark.registry.SchemaRegistry;
 import io.tidemark.security.Security;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +57,7 @@ record Options(
               --stop-with-input        stops when the standard input ends, for example because its parent was killed
               --help                   prints this text""";
 
+    private static final Set<String> WITHOUT_VALUE = Set.of("--page", "--stop-with-input");
     private static final String LOOPBACK = "127.0.0.1";
     private static final int MAX_PORT = 65_535;
 
@@ -74,7 +77,8 @@ record Options(
         Integer registryPort = null;
         boolean stopsWithInput = false;
         boolean hasPage = false;
-        Iterator<String> rest = arguments.iterator();
+        List<String> words = separated(arguments);
+        Iterator<String> rest = words.iterator();
         while (rest.hasNext()) {
             String option = rest.next();
             switch (option) {
@@ -91,7 +95,7 @@ record Options(
                 case "--schema-registry" -> registryPort = port(option, value(option, rest));
                 case "--page" -> hasPage = true;
                 case "--http-port" -> httpPort = port(option, value(option, rest));
-                case "--http-host" -> httpHost = value(option, rest);
+                case "--http-host" -> httpHost = UserText.strip(value(option, rest));
                 case "--stop-with-input" -> stopsWithInput = true;
                 default -> throw new IllegalArgumentException("Unknown option [" + option + "]");
             }
@@ -107,8 +111,21 @@ record Options(
         }
         List<PublishedAddress> published = new ArrayList<>();
         addresses.forEach(address -> publish(cluster, published, address));
-        OpenedRecording recording = file == null ? null : new OpenedRecording(file, at, arguments);
+        OpenedRecording recording = file == null ? null : new OpenedRecording(file, at, words);
         return new Options(cluster, List.copyOf(published), httpHost, httpPort, stopsWithInput, recording, habits);
+    }
+
+    /** Returns the arguments with two words for each {@code --name=value}. */
+    private static List<String> separated(List<String> arguments) {
+        List<String> words = new ArrayList<>();
+        boolean isValue = false;
+        for (String argument : arguments) {
+            List<String> parts =
+                    !isValue && argument.startsWith("--") ? List.of(argument.split("=", 2)) : List.of(argument);
+            words.addAll(parts);
+            isValue = !isValue && parts.size() == 1 && !WITHOUT_VALUE.contains(argument);
+        }
+        return words;
     }
 
     /** Starts the cluster. */
@@ -152,7 +169,7 @@ record Options(
 
     private static int number(String option, String value) {
         try {
-            return Integer.parseInt(value);
+            return Integer.parseInt(UserText.strip(value));
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException(
                     "Option " + option + " has the value [" + value + "]; expected a whole number", e);
@@ -174,7 +191,7 @@ record Options(
             throw new IllegalArgumentException("Option --topic has the value [" + value
                     + "]; expected a name, a number of partitions and a number of replicas, for example [orders:6:3]");
         }
-        cluster.topic(parts[0], topic -> {
+        cluster.topic(UserText.strip(parts[0]), topic -> {
             if (parts.length > 1) {
                 topic.partitions(number("--topic " + value, parts[1]));
             }
@@ -186,7 +203,8 @@ record Options(
 
     private static Security security(String value) {
         try {
-            return Security.valueOf(value);
+            return Security.valueOf(
+                    UserText.strip(value).toUpperCase(Locale.ROOT).replace('-', '_'));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "Option --security has the value [" + value + "]; expected one of "
@@ -210,6 +228,6 @@ record Options(
             throw new IllegalArgumentException("Option --config has the value [" + value
                     + "]; expected a name and a value, for example [min.insync.replicas=2]");
         }
-        cluster.config(value.substring(0, end), value.substring(end + 1));
+        cluster.config(UserText.strip(value.substring(0, end)), value.substring(end + 1));
     }
 }

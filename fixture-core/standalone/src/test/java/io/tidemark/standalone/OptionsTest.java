@@ -10,6 +10,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class OptionsTest {
     @Test
+    void takesOptionsAsPeopleTypeThem() {
+        List<String> typed = List.of(
+                "--stop-with-input",
+                "--brokers=2\r",
+                "--security",
+                "scram-sha-512",
+                "--config=num.partitions=3",
+                "--user",
+                "--ann=1");
+        List<String> plain = List.of(
+                "--stop-with-input", "--brokers", "2", "--security", "SCRAM_SHA_512", "--config", "num.partitions=3");
+
+        assertThat(Options.parse(typed).cluster())
+                .hasToString(Options.parse(plain).cluster().user("--ann=1").toString());
+    }
+
+    @Test
     void publishesTheFirstBrokerAtThePortWhateverItsId() {
         Options options = Options.parse(List.of("--publish", "kafka:9092", "--config", "node.id=0"));
 
