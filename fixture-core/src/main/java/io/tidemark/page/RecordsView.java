@@ -100,7 +100,10 @@ final class RecordsView {
             table.row("")
                     .values(record.offset(), record.leaderEpoch())
                     .text(shown(record.keyText(), LONGEST_TEXT))
-                    .text(shown(record.valueText(), LONGEST_TEXT))
+                    .text(shown(record.valueText(), LONGEST_TEXT)
+                            + record.decodingProblem()
+                                    .map(problem -> " (" + problem + ")")
+                                    .orElse(""))
                     .text(visibilityOf(record).readers);
         }
         return table.toHtml();

@@ -1,6 +1,7 @@
 package io.tidemark.schemas;
 
 import io.tidemark.ServiceSpec;
+import io.tidemark.security.Security;
 import java.util.List;
 import java.util.ServiceLoader;
 
@@ -21,6 +22,18 @@ public interface SchemaRegistryProvider {
      * @throws IllegalArgumentException if a file cannot be read
      */
     ServiceSpec<?> spec(List<Schema> schemas);
+
+    /**
+     * Returns the settings of a registry that also has a login, TLS or both.
+     *
+     * @throws IllegalArgumentException if a file cannot be read, or the registry does not offer this security
+     */
+    default ServiceSpec<?> spec(List<Schema> schemas, Security security) {
+        if (security != Security.NONE) {
+            throw new IllegalArgumentException(getClass().getName() + " has no security [" + security + "]");
+        }
+        return spec(schemas);
+    }
 
     /**
      * Returns the implementation on the class path.

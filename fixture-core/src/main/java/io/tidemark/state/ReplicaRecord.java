@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,7 @@ public final class ReplicaRecord {
     private final List<Header> headers;
     private final @Nullable DecodedData decodedKey;
     private final @Nullable DecodedData decodedValue;
+    private final @Nullable String decodingProblem;
 
     /**
      * A header of a record.
@@ -55,13 +57,15 @@ public final class ReplicaRecord {
                 .toList();
         this.decodedKey = null;
         this.decodedValue = null;
+        this.decodingProblem = null;
     }
 
     private ReplicaRecord(
             ReplicaRecord record,
             TransactionOutcome outcome,
             @Nullable DecodedData decodedKey,
-            @Nullable DecodedData decodedValue) {
+            @Nullable DecodedData decodedValue,
+            @Nullable String decodingProblem) {
         this.offset = record.offset;
         this.leaderEpoch = record.leaderEpoch;
         this.timestampMs = record.timestampMs;
@@ -73,6 +77,7 @@ public final class ReplicaRecord {
         this.headers = record.headers;
         this.decodedKey = decodedKey;
         this.decodedValue = decodedValue;
+        this.decodingProblem = decodingProblem;
     }
 
     public static ReplicaRecord of(RecordBatch batch, LogRecord record) {
@@ -80,12 +85,22 @@ public final class ReplicaRecord {
     }
 
     public ReplicaRecord withOutcome(TransactionOutcome outcome) {
-        return new ReplicaRecord(this, outcome, decodedKey, decodedValue);
+        return new ReplicaRecord(this, outcome, decodedKey, decodedValue, decodingProblem);
     }
 
     /** Returns this record with the texts of its key and value. Null stands for data without a schema. */
     public ReplicaRecord decoded(@Nullable DecodedData ofKey, @Nullable DecodedData ofValue) {
-        return new ReplicaRecord(this, transactionOutcome, ofKey, ofValue);
+        return new ReplicaRecord(this, transactionOutcome, ofKey, ofValue, null);
+    }
+
+    /** Returns this record with the reason why its key or value is not decoded. */
+    public ReplicaRecord withDecodingProblem(String problem) {
+        return new ReplicaRecord(this, transactionOutcome, decodedKey, decodedValue, problem);
+    }
+
+    /** Returns why the schema registry cannot decode a key or value that should have a schema. */
+    public Optional<String> decodingProblem() {
+        return Optional.ofNullable(decodingProblem);
     }
 
     private static byte @Nullable [] bytes(@Nullable ByteBuf buffer) {
@@ -175,6 +190,7 @@ public final class ReplicaRecord {
     @Override
     public String toString() {
         return offset + " (epoch " + leaderEpoch + ") " + (decodedKey == null ? keyText() : decodedKey) + "="
-                + (decodedValue == null ? valueText() : decodedValue);
+                + (decodedValue == null ? valueText() : decodedValue)
+                + (decodingProblem == null ? "" : " (" + decodingProblem + ")");
     }
 }
