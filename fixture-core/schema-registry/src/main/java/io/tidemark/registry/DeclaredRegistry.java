@@ -1,9 +1,11 @@
 package io.tidemark.registry;
 
+import io.tidemark.ServiceSpec;
 import io.tidemark.registry.schema.SchemaReference;
 import io.tidemark.registry.schema.SchemaSource;
 import io.tidemark.schemas.Schema;
 import io.tidemark.schemas.SchemaRegistryProvider;
+import io.tidemark.security.Security;
 import java.util.List;
 
 /**
@@ -30,5 +32,10 @@ public final class DeclaredRegistry implements SchemaRegistryProvider {
             spec = spec.schema(schema.subject(), source);
         }
         return spec;
+    }
+
+    @Override
+    public ServiceSpec<SchemaRegistry> spec(List<Schema> schemas, Security security) {
+        return security == Security.NONE ? spec(schemas) : spec(schemas).security(security);
     }
 }

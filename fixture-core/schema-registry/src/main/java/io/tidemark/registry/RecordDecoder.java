@@ -1,41 +1,75 @@
 package io.tidemark.registry;
 
+import io.tidemark.registry.format.Json;
+import io.tidemark.registry.format.ParsedSchema;
 import io.tidemark.registry.schema.SchemaVersion;
+import io.tidemark.registry.store.RegistryState;
 import io.tidemark.registry.store.SchemaStore;
 import io.tidemark.registry.store.SubjectName;
 import io.tidemark.state.DecodedData;
 import io.tidemark.state.ReplicaRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Decodes the key and the value of a record by their schema ids. Data that does not fit its schema stays as it is. */
-record RecordDecoder(SchemaStore store, String topic, ReplicaRecord record) {
+/**
+ * Decodes the key and the value of a record by their schema ids. Data that does not fit its schema stays as it is, and the
+ * record gets the reason.
+ *
+ * @param mayBeOfApicurio true if a client of Apicurio's API may have written the record
+ */
+record RecordDecoder(SchemaStore store, String topic, ReplicaRecord record, boolean mayBeOfApicurio) {
     private static final int ID_PREFIX_BYTES = 5;
     private static final int GUID_PREFIX_BYTES = 17;
+    private static final int MAX_LIKELY_ID = 1_000_000;
+    private static final int MAX_REASON_CHARS = 300;
 
     ReplicaRecord decode() {
-        return record.decoded(decode("key", record.key()), decode("value", record.value()));
+        List<String> problems = new ArrayList<>();
+        ReplicaRecord decoded =
+                record.decoded(decode("key", record.key(), problems), decode("value", record.value(), problems));
+        return problems.isEmpty() ? decoded : decoded.withDecodingProblem(String.join("; ", problems));
     }
 
-    private @Nullable DecodedData decode(String part, byte @Nullable [] data) {
+    private @Nullable DecodedData decode(String part, byte @Nullable [] data, List<String> problems) {
         if (data == null) {
             return null;
         }
         ByteBuffer bytes = withHeader("__" + part + "_schema_id", data);
+        RegistryState state = store.state();
+        String problem = "the " + part + " cannot be decoded";
         try {
-            SchemaVersion version = readId(bytes, topic + "-" + part);
+            SchemaVersion version = readId(state, bytes, topic + "-" + part, bytes.remaining() > data.length);
             if (version == null) {
                 return null;
             }
+            problem += " as " + version;
             byte[] payload = new byte[bytes.remaining()];
             bytes.get(payload);
-            return new DecodedData(store.parsed(version).decode(payload).toString(), version.id());
-        } catch (IOException | RuntimeException | StackOverflowError notOfThisSchema) {
-            return null;
+            return new DecodedData(json(store.parsed(version), payload), version.id());
+        } catch (IOException | RuntimeException e) {
+            String reason = Objects.requireNonNullElse(e.getMessage(), e.toString());
+            problems.add(problem + ": " + reason.substring(0, Math.min(reason.length(), MAX_REASON_CHARS)));
+        } catch (StackOverflowError e) {
+            problems.add(problem + ": it is nested too deeply");
+        }
+        return null;
+    }
+
+    /** Confluent's serializers write a value of the type bytes as it is. Apicurio's write its length first. */
+    private String json(ParsedSchema schema, byte[] payload) throws IOException {
+        if (!schema.isBytes()) {
+            return schema.decode(payload);
+        }
+        try {
+            return mayBeOfApicurio ? schema.decode(payload) : Json.write(payload);
+        } catch (IOException hasNoLength) {
+            return Json.write(payload);
         }
     }
 
@@ -54,24 +88,41 @@ record RecordDecoder(SchemaStore store, String topic, ReplicaRecord record) {
                         .flip();
     }
 
-    private @Nullable SchemaVersion readId(ByteBuffer bytes, String usualSubject) {
-        Predicate<SchemaVersion> hasId;
+    /**
+     * Returns null for data that is not meant to have a schema.
+     *
+     * @throws IOException if the data is meant to have a schema, and none is found
+     */
+    private @Nullable SchemaVersion readId(
+            RegistryState state, ByteBuffer bytes, String usualSubject, boolean hasHeader) throws IOException {
+        boolean hasSubject = !state.versions(usualSubject, false).isEmpty();
+        List<SchemaVersion> found;
+        String reason;
+        // A small number begins with a zero too, and binary data may begin with anything.
+        boolean expectsSchema = hasSubject || hasHeader;
         if (bytes.remaining() >= ID_PREFIX_BYTES && bytes.get(0) == 0) {
             int id = bytes.position(1).getInt();
-            hasId = version -> version.id() == id || version.globalId() == id;
+            found = state.all(true)
+                    .filter(version -> version.id() == id || version.globalId() == id)
+                    .toList();
+            reason = "the registry has no schema with the id " + id;
+            expectsSchema |= bytes.limit() > Long.BYTES && id > 0 && id < MAX_LIKELY_ID;
         } else if (bytes.remaining() >= GUID_PREFIX_BYTES && bytes.get(0) == 1) {
             UUID guid = new UUID(bytes.position(1).getLong(), bytes.getLong());
-            hasId = version -> version.guid().equals(guid);
+            found = state.withGuid(guid.toString());
+            reason = "the registry has no schema with the GUID " + guid;
         } else {
-            return null;
+            found = List.of();
+            reason = "it does not begin with a magic byte and the id of a schema";
+        }
+        if (found.isEmpty() && expectsSchema) {
+            throw new IOException(reason);
         }
         // Several contexts may have the id.
         Comparator<SubjectName> likeliestFirst = Comparator.comparing(
                         (SubjectName subject) -> !subject.name().equals(usualSubject))
                 .thenComparing(SubjectName::context);
-        return store.state()
-                .all(true)
-                .filter(hasId)
+        return found.stream()
                 .min(Comparator.comparing(version -> SubjectName.of(version.subject()), likeliestFirst))
                 .orElse(null);
     }

@@ -1,6 +1,7 @@
 package io.tidemark.registry;
 
 import io.tidemark.ServiceFault;
+import io.tidemark.registry.http.Denial;
 import io.tidemark.registry.http.HttpFault;
 import io.tidemark.registry.http.RegistryServer;
 import io.tidemark.registry.schema.RegistryError;
@@ -16,6 +17,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The faults of a schema registry. Serdes cache schemas, so a fault of requests only affects a client that meets a
@@ -69,6 +71,25 @@ public final class RegistryFaults {
         return answer(RegistryError.STORE_FAILED);
     }
 
+    /** Answers each request with the HTTP status and code 401, as if its login were wrong. */
+    public ServiceFault answer401() {
+        return deny(401, () -> Denial.unauthorized("Unauthorized: the test has injected this error"));
+    }
+
+    /** Answers each request with the HTTP status 403 and the code 40301, as if its user lacked the right. */
+    public ServiceFault answer403() {
+        return deny(403, () -> Denial.forbidden("Forbidden: the test has injected this error"));
+    }
+
+    private ServiceFault deny(int status, Supplier<Denial> denial) {
+        return declare(
+                "answers with status " + status,
+                () -> {
+                    throw denial.get();
+                },
+                () -> {});
+    }
+
     /** Answers each request with an error, without handling it. */
     public ServiceFault answer(RegistryError error) {
         return declare(
@@ -89,7 +110,7 @@ public final class RegistryFaults {
     public ServiceFault changeSubject(String subject, SchemaSource schema) {
         String name = SubjectName.of(subject).toString();
         List<SchemaVersion> before = store.state().existingVersions(name, false);
-        SchemaVersion added = store.register(name, schema, Registration.FORCED);
+        SchemaVersion added = store.register(name, schema, Registration.FORCED).version();
         if (before.contains(added)) {
             throw new IllegalArgumentException(
                     "The schema changes nothing, because it is " + added + "; pass another one");

@@ -4,6 +4,7 @@ import io.tidemark.Cluster;
 import io.tidemark.ServiceSpec;
 import io.tidemark.registry.schema.Compatibility;
 import io.tidemark.registry.schema.SchemaSource;
+import io.tidemark.security.Security;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,10 @@ public record RegistrySpec(
         return new RegistrySpec(address, level, usesPlain409, schemas);
     }
 
-    /** Reports an incompatible schema with the {@code error_code} 409, as Confluent did before 8.0.4, instead of 40901. */
+    /**
+     * Behaves like Confluent's registry before 8.0.4: it reports an incompatible schema with the {@code error_code} 409
+     * instead of 40901, and refuses an invalid default in Avro only with {@code normalize=true}.
+     */
     public RegistrySpec plain409() {
         return new RegistrySpec(address, compatibility, true, schemas);
     }
@@ -50,8 +54,19 @@ public record RegistrySpec(
         return new RegistrySpec(address, compatibility, usesPlain409, all);
     }
 
+    /**
+     * Adds a login, TLS or both, whatever the security of the cluster is. {@code PLAIN} stands for HTTP's basic login,
+     * {@code OAUTHBEARER} for fixed bearer tokens, and {@code OAUTHBEARER_SIGNED} for the tokens of the cluster's OAuth
+     * server. Call it after the other methods.
+     *
+     * @throws IllegalArgumentException for SCRAM and mutual TLS
+     */
+    public SecuredRegistrySpec security(Security security) {
+        return new SecuredRegistrySpec(this, security, Map.of());
+    }
+
     @Override
     public SchemaRegistry start(Cluster cluster) {
-        return new SchemaRegistry(cluster, this);
+        return new SchemaRegistry(cluster, this, RegistrySecurity.NONE);
     }
 }

@@ -12,6 +12,7 @@ import io.tidemark.registry.store.SchemaStore;
 import io.tidemark.registry.store.SubjectName;
 import io.tidemark.state.ReplicaRecord;
 import java.net.InetSocketAddress;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -30,20 +31,23 @@ import java.util.function.Consumer;
  */
 public final class SchemaRegistry implements FaultyService<RegistryFaults> {
     private final RegistrySpec spec;
+    private final RegistrySecurity security;
     private final TopicLog log;
     private final SchemaStore store;
     private final RegistryServer server;
 
-    SchemaRegistry(Cluster cluster, RegistrySpec spec) {
+    SchemaRegistry(Cluster cluster, RegistrySpec spec, RegistrySecurity security) {
         if (cluster.services().find(SchemaRegistry.class).isPresent()) {
             throw new IllegalArgumentException(
                     cluster + " already has a schema registry, and two would give out the same ids; declare only one");
         }
         this.spec = spec;
+        this.security = security;
         this.log = TopicLog.of(cluster);
-        this.store = new SchemaStore(log, spec.compatibility());
+        this.store = new SchemaStore(log, spec.compatibility(), !spec.usesPlain409());
         loadDeclared();
-        this.server = new RegistryServer(spec.address(), store, cluster.clusterId(), spec.usesPlain409());
+        this.server = new RegistryServer(
+                spec.address(), store, cluster.clusterId(), spec.usesPlain409(), security.login(), security.tls());
     }
 
     /** Returns the default settings, for {@link Cluster.Builder#service}. */
@@ -100,7 +104,10 @@ public final class SchemaRegistry implements FaultyService<RegistryFaults> {
 
     @Override
     public Map<String, String> clientConfig() {
-        return Map.of("schema.registry.url", url(), "apicurio.registry.url", server.apicurioUrl());
+        Map<String, String> config = new HashMap<>(security.clientConfig());
+        config.put("schema.registry.url", url());
+        config.put("apicurio.registry.url", server.apicurioUrl());
+        return Map.copyOf(config);
     }
 
     @Override
@@ -110,7 +117,7 @@ public final class SchemaRegistry implements FaultyService<RegistryFaults> {
 
     @Override
     public ReplicaRecord decode(String topic, ReplicaRecord record) {
-        return new RecordDecoder(store, topic, record).decode();
+        return new RecordDecoder(store, topic, record, server.hasApicurioClients()).decode();
     }
 
     @Override
@@ -132,7 +139,7 @@ public final class SchemaRegistry implements FaultyService<RegistryFaults> {
     @Override
     public void afterReset() {
         loadDeclared();
-        server.forgetRefusals();
+        server.reset();
     }
 
     @Override

@@ -28,7 +28,7 @@ public final class SubjectHandle implements AssertProvider<SubjectAssert> {
 
     /** Adds a version if the level allows it, or returns the one that already has this schema. */
     public SchemaVersion register(SchemaSource schema) {
-        return store.register(name, schema, Registration.PLAIN);
+        return store.register(name, schema, Registration.PLAIN).version();
     }
 
     /** Returns the versions that are not deleted, the oldest first; none if the subject does not exist. */
@@ -53,7 +53,8 @@ public final class SubjectHandle implements AssertProvider<SubjectAssert> {
 
     /** Returns a sentence for each reason why a level would refuse a schema. The subject must exist, and is not changed. */
     public List<String> violations(SchemaSource schema, Compatibility level) {
-        return store.candidate(name, schema).violations(level, store.state().existingVersions(name, false));
+        return store.newCandidate(name, schema, false)
+                .violations(level, store.state().existingVersions(name, false));
     }
 
     boolean isLatest(SchemaSource schema) {

@@ -1,5 +1,7 @@
 package io.tidemark.registry;
 
+import io.tidemark.registry.http.Login;
+import io.tidemark.registry.http.RegistryServer;
 import io.tidemark.registry.schema.Compatibility;
 import io.tidemark.registry.schema.RegistryError;
 import io.tidemark.registry.store.SchemaStore;
@@ -14,7 +16,12 @@ final class MemoryLog implements StoreLog {
     volatile boolean losesAnswers;
 
     static SchemaStore newStore() {
-        return new SchemaStore(new MemoryLog(), Compatibility.BACKWARD);
+        return new SchemaStore(new MemoryLog(), Compatibility.BACKWARD, true);
+    }
+
+    /** Starts a server without a login at a free port. */
+    static RegistryServer serve(SchemaStore store) {
+        return new RegistryServer(SchemaRegistry.spec().address(), store, "cluster", false, Login.NONE, null);
     }
 
     @Override

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.DynamicMessage;
+import io.tidemark.broker.pattern.BoundedPattern;
 import io.tidemark.registry.format.Formats;
 import io.tidemark.registry.schema.SchemaType;
 import java.lang.reflect.Method;
@@ -20,7 +21,12 @@ import org.junit.jupiter.api.Test;
 class OptionalLibrariesTest {
     @Test
     void missingFormatNamesItsLibraryAndOthersWork() throws Exception {
-        URL[] jars = Stream.of(Formats.class, JsonNode.class, JsonProcessingException.class, JsonProperty.class)
+        URL[] jars = Stream.of(
+                        Formats.class,
+                        BoundedPattern.class,
+                        JsonNode.class,
+                        JsonProcessingException.class,
+                        JsonProperty.class)
                 .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
                 .toArray(URL[]::new);
         try (URLClassLoader loader = new URLClassLoader(jars, ClassLoader.getPlatformClassLoader())) {

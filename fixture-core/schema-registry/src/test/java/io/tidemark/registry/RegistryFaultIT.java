@@ -29,6 +29,22 @@ class RegistryFaultIT {
     }
 
     @Test
+    void loginOrRightIsRefusedUntilItIsHealed(Chaos chaos, SchemaRegistry registry) {
+        Rest rest = new Rest(registry.url());
+        chaos.service(registry).answer401();
+        rest.register("denied", EMPTY).hasError(401, "Unauthorized");
+        chaos.heal();
+
+        chaos.service(registry).answer403();
+        rest.register("denied", EMPTY).hasError(40301);
+        assertThat(rest.send("GET /apis/registry/v3/ids/contentIds/1").status()).isEqualTo(403);
+        assertThat(registry.subject("denied")).doesNotExist();
+
+        chaos.heal();
+        assertThat(rest.register("denied", EMPTY).id()).isEqualTo(1);
+    }
+
+    @Test
     void registryThatIsAwayReturnsAtItsAddress(Chaos chaos, SchemaRegistry registry) {
         Rest rest = new Rest(registry.url());
         chaos.service(registry).away();

@@ -3,6 +3,7 @@ package io.tidemark.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.registry.format.Json;
 import io.tidemark.registry.schema.SchemaSource;
 import java.io.IOException;
@@ -11,7 +12,7 @@ import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
+import java.util.function.Consumer;
 
 /** Sends requests, given as {@code GET /subjects}. JSON has single quotes. */
 record Rest(String url) {
@@ -48,22 +49,39 @@ record Rest(String url) {
     }
 
     Reply send(String request, SchemaSource schema) {
-        return send(
-                request,
-                Json.of(Map.of("schema", schema.text(), "schemaType", schema.type(), "references", schema.references()))
-                        .toString());
+        return send(request, schema, "");
+    }
+
+    /** @param fields more members of the body */
+    Reply send(String request, SchemaSource schema, String fields) {
+        ObjectNode body = (ObjectNode) Json.parse("{" + fields.replace('\'', '"') + "}");
+        body.put("schema", schema.text()).put("schemaType", schema.type().name());
+        body.set("references", Json.of(schema.references()));
+        return send(request, Json.write(body).getBytes(StandardCharsets.UTF_8), http -> {});
+    }
+
+    /** Returns the text of the latest version. */
+    String schemaOf(String subject) {
+        return send("GET /subjects/" + subject + "/versions/latest")
+                .at("/schema")
+                .asText();
     }
 
     Reply send(String request, String body) {
+        return send(request, body.replace('\'', '"').getBytes(StandardCharsets.UTF_8), http -> {});
+    }
+
+    Reply send(String request, byte[] body, Consumer<HttpURLConnection> settings) {
         String[] parts = request.split(" ");
         try {
             HttpURLConnection http =
                     (HttpURLConnection) URI.create(url + parts[1]).toURL().openConnection();
             http.setRequestMethod(parts[0]);
             http.setReadTimeout(60_000);
-            if (!body.isEmpty()) {
+            settings.accept(http);
+            if (body.length > 0) {
                 http.setDoOutput(true);
-                http.getOutputStream().write(body.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+                http.getOutputStream().write(body);
             }
             try (InputStream in = http.getResponseCode() == 200 ? http.getInputStream() : http.getErrorStream()) {
                 return new Reply(http.getResponseCode(), new String(in.readAllBytes(), StandardCharsets.UTF_8));

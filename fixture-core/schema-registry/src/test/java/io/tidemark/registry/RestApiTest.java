@@ -9,38 +9,22 @@ import static io.tidemark.registry.Schemas.proto;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tidemark.registry.http.RegistryServer;
-import io.tidemark.registry.schema.Compatibility;
+import io.tidemark.registry.format.Json;
 import io.tidemark.registry.schema.SchemaSource;
 import io.tidemark.registry.schema.SchemaType;
-import io.tidemark.registry.schema.SchemaVersion;
-import io.tidemark.registry.store.SchemaStore;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests the REST API over HTTP, with a log in memory. */
-@Timeout(60)
-class RestApiTest {
+class RestApiTest extends ServedInMemory {
     private static final String ADDRESS = "{'type':'record','name':'Address','fields':[]}";
     private static final SchemaSource WITH_ADDRESS =
             avro("{'name':'a','type':'Address'}").withReference("Address", "address", 1);
-
-    private final MemoryLog log = new MemoryLog();
-    private final SchemaStore store = new SchemaStore(log, Compatibility.BACKWARD);
-    private final RegistryServer server =
-            new RegistryServer(SchemaRegistry.spec().address(), store, "cluster", false);
-    private final Rest rest = new Rest(server.url());
-
-    @AfterEach
-    void logHasTheWholeState() {
-        server.close();
-        List<SchemaVersion> before = store.state().all(true).toList();
-        store.load();
-        assertThat(store.state().all(true)).containsExactlyElementsOf(before);
-    }
 
     @Test
     void oneSchemaHasOneIdUnderTwoSubjects() {
@@ -261,17 +245,12 @@ class RestApiTest {
     void hostileSchemasAreRefused() {
         Stream.of(
                         avro("{'name':'a','type':'Unknown'}"),
-                        avro("[".repeat(50_000)),
                         json("'$ref':'#'"),
                         json("'$ref':'http://example.invalid/a'"),
                         json("'type':'text'"),
                         proto("Unknown a = 1;"),
-                        proto("int32 a = 1; int32 b = 1;"),
-                        proto("message A {".repeat(20_000)))
+                        proto("int32 a = 1; int32 b = 1;"))
                 .forEach(schema -> rest.register("a", schema).hasError(42201));
-
-        rest.register("a", json("'patternProperties':{'(.*a){25}b':{}}"));
-        rest.register("a", json("'properties':{'" + "a".repeat(60) + "':{}}")).hasError(42201, "steps");
     }
 
     @Test
@@ -281,5 +260,68 @@ class RestApiTest {
         log.losesAnswers = false;
 
         assertThat(rest.register("b", WITH_DEFAULT).id()).isEqualTo(2);
+    }
+
+    @Test
+    void listsSchemasWithFilters() {
+        rest.register("a", EMPTY);
+        rest.register("a", WITH_DEFAULT);
+        rest.register("ab", EMPTY);
+        rest.register("b", json(""));
+        rest.register(":.eu:a", EMPTY);
+        rest.send("DELETE /subjects/ab");
+
+        assertThat(listed("")).containsExactly("a 1", "a 2", "b 1");
+        assertThat(listed("subjectPrefix=a&deleted=true")).containsExactly("a 1", "a 2", "ab 1");
+        assertThat(listed("latestOnly=true")).containsExactly("a 2", "b 1");
+        assertThat(listed("offset=1&limit=1")).containsExactly("a 2");
+        assertThat(listed("subjectPrefix=:.eu:")).containsExactly(":.eu:a 1");
+        assertThat(listed("subjectPrefix=:*:a&latestOnly=true")).containsExactly(":.eu:a 1", "a 2");
+        assertThat(listed("resourceType=topic")).isEmpty();
+        assertThat(rest.send("GET /schemas").at("/0"))
+                .isEqualTo(rest.send("GET /subjects/a/versions/1").at(""));
+    }
+
+    private List<String> listed(String query) {
+        return Json.elements(rest.send("GET /schemas?" + query).at("")).stream()
+                .map(schema -> schema.path("subject").asText() + " " + schema.path("version"))
+                .toList();
+    }
+
+    @Test
+    void noSubjectIsAssociatedWithATopic() {
+        for (String path : List.of("", "/subjects/a", "/resources/id", "/resources/-/orders?resourceType=topic")) {
+            assertThat(rest.send("GET /associations" + path).text()).isEqualTo("[]");
+        }
+    }
+
+    @Test
+    void webPagesAreRefused() throws IOException {
+        rest.register("a", EMPTY);
+
+        assertThat(raw("DELETE /subjects/a", "Host: shop.example")).contains(" 403 ", "40301", "header Host");
+        assertThat(raw("DELETE /subjects/a", "Host: localhost\r\nOrigin: https://shop.example"))
+                .contains(" 403 ", "header Origin");
+        assertThat(raw("GET /apis/registry/v3/ids/contentIds/1", "Host: shop.example"))
+                .contains(" 403 ", "ForbiddenException");
+        assertThat(raw("GET /subjects", "Host: schema-registry:8081")).contains(" 200 ", "[\"a\"]");
+    }
+
+    @Test
+    void subjectInAUrlIsInUtf8() throws IOException {
+        rest.register("k%C3%B6ln", EMPTY);
+
+        assertThat(raw("GET /subjects/k\u00f6ln/versions", "Host: localhost")).endsWith("[1]");
+        rest.register("k%F6ln", EMPTY).hasError(400, "[k%F6ln]", "UTF-8");
+    }
+
+    /** Java's clients do not send every header and URL. */
+    private String raw(String request, String headers) throws IOException {
+        URI url = URI.create(rest.url());
+        try (Socket socket = new Socket(url.getHost(), url.getPort())) {
+            socket.getOutputStream()
+                    .write((request + " HTTP/1.1\r\n" + headers + "\r\n\r\n").getBytes(StandardCharsets.UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 }

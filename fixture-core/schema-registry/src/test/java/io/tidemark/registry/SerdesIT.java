@@ -154,7 +154,11 @@ class SerdesIT {
 
     @Test
     void guidInAHeaderIsDecodedAndInvalidDataIsNot(
-            Cluster cluster, SchemaRegistry registry, @Topic String topic, Producer<String, byte[]> producer)
+            Cluster cluster,
+            SchemaRegistry registry,
+            @Topic String topic,
+            Producer<String, byte[]> producer,
+            @TempDir Path folder)
             throws Exception {
         SchemaVersion version = registry.subject(topic + "-value").register(avro("{'name':'a','type':'string'}"));
         ProducerRecord<String, byte[]> withHeader = new ProducerRecord<>(topic, new byte[] {2, 'x'});
@@ -171,9 +175,15 @@ class SerdesIT {
 
         assertThat(cluster.topic(topic).committedRecords())
                 .hasSize(4)
-                .filteredOn(record -> record.toString().contains("schema id"))
+                .filteredOn(record -> record.decodingProblem().isEmpty())
                 .extracting(ReplicaRecord::valueText)
                 .containsExactly("{\"a\":\"x\"}");
+        assertThatThrownBy(() -> assertThat(cluster.topic(topic)).hasValues("x"))
+                .hasMessageContainingAll(
+                        "the value cannot be decoded as " + version + ": bytes follow the value",
+                        "the value cannot be decoded: the registry has no schema with the id 999");
+        Evidence.of(cluster, "test", null).writeTo(folder);
+        assertThat(folder.resolve("cluster.txt")).content().contains("bytes follow the value");
     }
 
     private static byte[] framed(int id, String payload) {

@@ -1,17 +1,14 @@
 package io.tidemark.registry.format;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.avro.Schema;
 import org.apache.avro.io.BinaryDecoder;
 import org.apache.avro.io.DecoderFactory;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes Avro data to JSON. Avro's own reader allocates whatever a length in the data says, and these bytes may be no
@@ -22,6 +19,7 @@ final class AvroData {
     private static final int MOST_VALUES = 1_000_000;
 
     private final BinaryDecoder in;
+    private final DecodedText text = new DecodedText();
     private final int sizeBytes;
     private int valueCount;
 
@@ -30,58 +28,78 @@ final class AvroData {
         sizeBytes = payload.length;
     }
 
-    static JsonNode decode(Schema schema, byte[] payload) throws IOException {
+    static String decode(Schema schema, byte[] payload) throws IOException {
         AvroData data = new AvroData(payload);
-        Object value = data.read(schema);
+        try {
+            data.read(schema);
+        } catch (EOFException e) {
+            throw new IOException("the data ends before the value does", e);
+        }
         if (!data.in.isEnd()) {
             throw new IOException("bytes follow the value");
         }
-        return Json.of(value);
+        return data.text.toString();
     }
 
-    private @Nullable Object read(Schema schema) throws IOException {
+    private DecodedText read(Schema schema) throws IOException {
         if (++valueCount > MOST_VALUES) {
-            throw new IOException("more than " + MOST_VALUES + " values");
+            throw new IOException("it has more than " + MOST_VALUES + " values");
         }
         return switch (schema.getType()) {
-            case NULL -> null;
-            case BOOLEAN -> in.readBoolean();
-            case INT, LONG -> in.readLong();
-            case FLOAT -> in.readFloat();
-            case DOUBLE -> in.readDouble();
-            case STRING -> string();
-            case BYTES -> bytes(in.readLong());
-            case FIXED -> bytes(schema.getFixedSize());
-            case ENUM -> schema.getEnumSymbols().get(in.readEnum());
-            case UNION -> read(schema.getTypes().get(in.readIndex()));
+            case NULL -> text.value(null);
+            case BOOLEAN -> text.value(in.readBoolean());
+            case INT, LONG -> text.value(in.readLong());
+            case FLOAT -> text.value(in.readFloat());
+            case DOUBLE -> text.value(in.readDouble());
+            case STRING -> text.value(string());
+            case BYTES -> text.value(bytes(in.readLong()));
+            case FIXED -> text.value(bytes(schema.getFixedSize()));
+            case ENUM -> text.value(chosen(schema.getEnumSymbols(), "enum [" + schema.getName() + "]"));
+            case UNION -> read(chosen(schema.getTypes(), "a union"));
             case RECORD -> fields(schema);
             case ARRAY -> array(schema.getElementType());
             case MAP -> map(schema.getValueType());
         };
     }
 
-    private Object fields(Schema record) throws IOException {
-        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+    private <T> T chosen(List<T> choices, String owner) throws IOException {
+        int index = in.readInt();
+        if (index < 0 || index >= choices.size()) {
+            throw new IOException(owner + " with " + choices.size() + " choices has the index " + index);
+        }
+        return choices.get(index);
+    }
+
+    private DecodedText fields(Schema record) throws IOException {
+        text.add("{");
         for (Schema.Field field : record.getFields()) {
-            fields.put(field.name(), read(field.schema()));
+            text.member(field.name());
+            read(field.schema());
         }
-        return fields;
+        return text.add("}");
     }
 
-    private Object array(Schema element) throws IOException {
-        List<@Nullable Object> elements = new ArrayList<>();
+    private DecodedText array(Schema element) throws IOException {
+        text.add("[");
         for (long left = in.readArrayStart(); left > 0; left = left == 1 ? in.arrayNext() : left - 1) {
-            elements.add(read(element));
+            text.next();
+            read(element);
         }
-        return elements;
+        return text.add("]");
     }
 
-    private Object map(Schema value) throws IOException {
-        Map<String, @Nullable Object> entries = new TreeMap<>();
+    private DecodedText map(Schema value) throws IOException {
+        Map<String, String> sorted = new TreeMap<>();
         for (long left = in.readMapStart(); left > 0; left = left == 1 ? in.mapNext() : left - 1) {
-            entries.put(string(), read(value));
+            String key = string();
+            int start = text.length();
+            sorted.put(key, read(value).takeAside(start));
         }
-        return entries;
+        text.add("{");
+        for (Map.Entry<String, String> entry : sorted.entrySet()) {
+            text.member(entry.getKey()).putBack(entry.getValue());
+        }
+        return text.add("}");
     }
 
     private String string() throws IOException {
@@ -90,7 +108,7 @@ final class AvroData {
 
     private byte[] bytes(long length) throws IOException {
         if (length < 0 || length > sizeBytes) {
-            throw new IOException("a length of " + length + " in " + sizeBytes + " bytes");
+            throw new IOException("it has a length of " + length + " in " + sizeBytes + " bytes");
         }
         byte[] bytes = new byte[(int) length];
         in.readFixed(bytes);

@@ -8,10 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.avro.Schema;
-import org.apache.avro.SchemaCompatibility;
 
 /**
- * An Avro schema. Avro's own library decides what it can read.
+ * An Avro schema.
  *
  * @param types the named types that it defines or references
  */
@@ -21,10 +20,22 @@ record AvroSchema(Schema schema, String canonical, Map<String, Schema> types) im
     static ParsedSchema parse(String text, Collection<ParsedSchema> references) {
         Map<String, Schema> referenced = new LinkedHashMap<>();
         references.forEach(reference -> referenced.putAll(((AvroSchema) reference).types));
-        // Confluent's registry also accepts invalid defaults, unless it is configured otherwise.
-        Schema.Parser parser = new Schema.Parser().setValidateDefaults(false).addTypes(referenced);
+        Schema.Parser parser = newParser().addTypes(references.size() > 1 ? withoutCopies(referenced) : referenced);
         Schema schema = parser.parse(text);
-        return new AvroSchema(schema, schema.toString(referenced.values(), false), parser.getTypes());
+        return new AvroSchema(
+                schema, Json.escapeLoneSurrogates(schema.toString(referenced.values(), false)), parser.getTypes());
+    }
+
+    /** A schema with an invalid default can be imported, looked up and read. */
+    private static Schema.Parser newParser() {
+        return new Schema.Parser().setValidateDefaults(false);
+    }
+
+    /** Each parser copies the types that it gets. Where references share types, the copies would double at each level. */
+    private static Map<String, Schema> withoutCopies(Map<String, Schema> types) {
+        Schema.Parser parser = newParser();
+        parser.parse(Schema.createUnion(List.copyOf(types.values())).toString());
+        return parser.getTypes();
     }
 
     @Override
@@ -33,23 +44,34 @@ record AvroSchema(Schema schema, String canonical, Map<String, Schema> types) im
     }
 
     @Override
+    public String withTagsOf(ParsedSchema previous) {
+        JsonNode tagged = Json.parse(canonical);
+        JsonTags.copyInAvro(Json.parse(previous.canonical()), tagged);
+        return Json.write(tagged);
+    }
+
+    @Override
+    public void requireValidDefaults() {
+        AvroDefaults.require(schema);
+    }
+
+    @Override
+    public boolean isBytes() {
+        return schema.getType() == Schema.Type.BYTES;
+    }
+
+    @Override
     public Optional<String> resolved() {
-        return Optional.of(schema.toString());
+        return Optional.of(Json.escapeLoneSurrogates(schema.toString()));
     }
 
     @Override
     public List<Violation> violationsReading(ParsedSchema writer) {
-        return SchemaCompatibility.checkReaderWriterCompatibility(schema, ((AvroSchema) writer).schema)
-                .getResult()
-                .getIncompatibilities()
-                .stream()
-                .map(found ->
-                        new Violation(found.getType().name(), found.getLocation() + " (" + found.getMessage() + ")"))
-                .toList();
+        return AvroComparison.compare(schema, ((AvroSchema) writer).schema);
     }
 
     @Override
-    public JsonNode decode(byte[] payload) throws IOException {
+    public String decode(byte[] payload) throws IOException {
         return AvroData.decode(schema, payload);
     }
 }

@@ -10,12 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and creates JSON. */
 public final class Json {
     /** Keeps the digits of decimals. */
     private static final ObjectMapper MAPPER = new ObjectMapper().setNodeFactory(new JsonNodeFactory(true));
+
+    private static final Pattern LONE_SURROGATE = Pattern.compile("\\p{Cs}");
 
     private Json() {}
 
@@ -27,8 +30,26 @@ public final class Json {
                             DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
                     .readTree(text);
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("invalid JSON: " + e.getOriginalMessage(), e);
+            String place =
+                    e.getLocation() == null ? "" : " in line " + e.getLocation().getLineNr();
+            throw new IllegalArgumentException("invalid JSON" + place + ": " + e.getOriginalMessage(), e);
         }
+    }
+
+    /** Returns the JSON of a plain value, list or map. Bytes become Base64. */
+    public static String write(Object value) {
+        try {
+            return escapeLoneSurrogates(MAPPER.writeValueAsString(value));
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException("cannot write JSON: " + e.getOriginalMessage(), e);
+        }
+    }
+
+    /** Half of a surrogate pair can be written as an escape, but not in UTF-8. */
+    static String escapeLoneSurrogates(String json) {
+        return LONE_SURROGATE
+                .matcher(json)
+                .replaceAll(found -> "\\\\u" + Integer.toHexString(found.group().charAt(0)));
     }
 
     public static ObjectNode object() {

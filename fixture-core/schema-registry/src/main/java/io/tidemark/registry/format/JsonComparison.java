@@ -3,15 +3,18 @@ package io.tidemark.registry.format;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.broker.pattern.BoundedPattern;
 import io.tidemark.registry.schema.RegistryError;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.PatternSyntaxException;
 
 /**
  * Decides whether one JSON Schema, the reader, allows the documents of another, the writer. The names of the rules
@@ -19,6 +22,10 @@ import java.util.Set;
  */
 final class JsonComparison {
     private static final int MOST_STEPS = 1_000_000;
+    private static final int MEMBERS_OF_A_STEP = 20;
+    private static final int STEPS_OF_A_PATTERN = 500;
+    private static final int MAX_KEPT_VIOLATIONS = 20_000;
+    private static final int MAX_KEPT_PATTERNS = 16;
     private static final List<String> UNIONS = List.of("anyOf", "oneOf");
     private static final Set<String> STRUCTURE = Set.of(
             "type",
@@ -52,6 +59,12 @@ final class JsonComparison {
     private final Deque<Pair> visited = new ArrayDeque<>();
 
     private final Set<Pair> assumed = new HashSet<>();
+
+    /** The first violation of each incompatible pair. There may be billions of paths to a shared subschema. */
+    private final Map<Pair, Violation> refuted = new HashMap<>();
+
+    private final Map<String, BoundedPattern> patterns = new HashMap<>();
+    private int repeatCount;
     private int steps;
 
     /** Equal text may have another meaning in another document, so the objects themselves are compared. */
@@ -73,22 +86,54 @@ final class JsonComparison {
 
     /** A missing schema allows everything. */
     List<Violation> compare(JsonNode reader, JsonNode writer, String path) {
-        countStep();
         Pair pair = new Pair(target(reader), target(writer));
+        countSteps(1 + (pair.reader().size() + pair.writer().size()) / MEMBERS_OF_A_STEP);
+        boolean isReported = path.startsWith("#");
+        Violation known = refuted.get(pair);
+        if (known != null && (!isReported || known.place().startsWith("#") && ++repeatCount > Violation.MAX_REPORTED)) {
+            return List.of(known);
+        }
         if (allowsAll(reader) || allowsNothing(writer) || !assumed.add(pair)) {
             return List.of();
         }
+        countSteps((memberCount(pair.reader()) + memberCount(pair.writer())) / MEMBERS_OF_A_STEP);
         int visitedBefore = visited.size();
         visited.push(pair);
-        List<Violation> found = compareParts(pair.reader(), pair.writer(), path);
+        List<Violation> found = compareParts(pair.reader(), pair.writer(), Violation.shortened(path));
         while (!found.isEmpty() && visited.size() > visitedBefore) {
             assumed.remove(visited.pop());
+        }
+        if (!found.isEmpty() && refuted.size() < MAX_KEPT_VIOLATIONS) {
+            refuted.put(pair, found.get(0));
         }
         return found;
     }
 
-    void countStep() {
-        if (++steps > MOST_STEPS) {
+    /** Returns the number of the properties, constants and other members in the keywords of a schema. */
+    private static int memberCount(JsonNode schema) {
+        return Json.elements(schema).stream().mapToInt(JsonNode::size).sum();
+    }
+
+    /** Returns whether a pattern of {@code patternProperties} applies to a property. */
+    boolean isFound(String pattern, String name) {
+        if (!patterns.containsKey(pattern)) {
+            countSteps(STEPS_OF_A_PATTERN);
+            if (patterns.size() == MAX_KEPT_PATTERNS) {
+                patterns.clear();
+            }
+        }
+        countSteps(1 + name.length());
+        try {
+            return patterns.computeIfAbsent(pattern, JsonPattern::compile).isFoundInOrFail(name);
+        } catch (PatternSyntaxException e) {
+            throw RegistryError.INVALID_SCHEMA.exception(
+                    "The JSON schemas cannot be compared, because of a pattern in patternProperties", e);
+        }
+    }
+
+    private void countSteps(int more) {
+        steps += more;
+        if (steps > MOST_STEPS) {
             throw RegistryError.INVALID_SCHEMA.exception("The JSON schemas cannot be compared in " + MOST_STEPS
                     + " steps: simplify their unions and patterns");
         }
@@ -183,6 +228,7 @@ final class JsonComparison {
     private static List<JsonNode> alternativesOf(JsonNode schema) {
         if (schema.path("type").isArray()) {
             return Json.elements(schema.path("type")).stream()
+                    .distinct()
                     .<JsonNode>map(type -> copyOf(schema).set("type", type))
                     .toList();
         }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * Compares the properties of objects and the items of arrays. A member that a schema does not list falls under its
@@ -72,7 +71,7 @@ final class JsonContentRules {
     private void compareMember(String kind, Member read, Member written, String place) {
         List<Violation> inner = comparison.compare(read.schema(), written.schema(), path + place);
         if (inner.isEmpty() || read.isListed() && written.isListed()) {
-            found.addAll(inner);
+            addAll(inner);
             return;
         }
         String change;
@@ -91,7 +90,7 @@ final class JsonContentRules {
         if (!inner.isEmpty() && (comparison.allowsNothing(read) || comparison.allowsAll(written))) {
             add("ADDITIONAL_" + kind + (comparison.allowsNothing(read) ? "_REMOVED" : "_NARROWED"), place);
         } else {
-            found.addAll(inner);
+            addAll(inner);
         }
     }
 
@@ -103,9 +102,9 @@ final class JsonContentRules {
             if (read.getNodeType() != written.getNodeType()) {
                 add(read.isArray() ? "DEPENDENCY_ARRAY_ADDED" : "DEPENDENCY_SCHEMA_ADDED", place);
             } else if (!read.isArray()) {
-                found.addAll(comparison.compare(read, written, path + place));
-            } else if (!Json.elements(written).containsAll(Json.elements(read))) {
-                boolean isLonger = Json.elements(read).containsAll(Json.elements(written));
+                addAll(comparison.compare(read, written, path + place));
+            } else if (!Set.copyOf(Json.elements(written)).containsAll(Json.elements(read))) {
+                boolean isLonger = Set.copyOf(Json.elements(read)).containsAll(Json.elements(written));
                 add(isLonger ? "DEPENDENCY_ARRAY_EXTENDED" : "DEPENDENCY_ARRAY_CHANGED", place);
             }
         }
@@ -117,9 +116,7 @@ final class JsonContentRules {
         }
         JsonNode patterns = schema.path("patternProperties");
         JsonNode model = Json.names(patterns).stream()
-                .filter(pattern -> Pattern.compile(pattern)
-                        .matcher(new CountedText(name, comparison))
-                        .find())
+                .filter(pattern -> comparison.isFound(pattern, name))
                 .map(patterns::path)
                 .findFirst()
                 .orElse(schema.path("additionalProperties"));
@@ -141,30 +138,14 @@ final class JsonContentRules {
     }
 
     private void add(String rule, String place) {
-        found.add(new Violation(rule, path + place));
+        addAll(List.of(new Violation(rule, path + place)));
     }
 
-    /** Ends a regular expression that backtracks for too long. */
-    private record CountedText(String text, JsonComparison comparison) implements CharSequence {
-        @Override
-        public char charAt(int index) {
-            comparison.countStep();
-            return text.charAt(index);
-        }
-
-        @Override
-        public int length() {
-            return text.length();
-        }
-
-        @Override
-        public CharSequence subSequence(int start, int end) {
-            return text.substring(start, end);
-        }
-
-        @Override
-        public String toString() {
-            return text;
+    private void addAll(List<Violation> more) {
+        for (Violation violation : more) {
+            if (found.size() < Violation.MAX_REPORTED) {
+                found.add(violation);
+            }
         }
     }
 }

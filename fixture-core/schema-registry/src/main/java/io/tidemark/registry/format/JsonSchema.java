@@ -2,13 +2,17 @@ package io.tidemark.registry.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.net.URI;
-import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -21,35 +25,57 @@ final class JsonSchema implements ParsedSchema {
             List.of("properties", "patternProperties", "dependentSchemas");
     private static final List<String> WITH_LISTED_SCHEMAS = List.of("allOf", "anyOf", "oneOf", "prefixItems");
 
+    private static final Pattern META_SCHEMA = Pattern.compile("https?://json-schema\\.org/(draft[-/].*|schema)");
+    private static final int MAX_PATTERNS = 1000;
+
     private final JsonNode root;
+    private final JsonNames names;
     private final Map<String, ParsedSchema> references;
+
+    /** By their names, and by these as URIs. */
+    private final Map<String, JsonSchema> documents = new HashMap<>();
 
     /** For each subschema, the target of its {@code $ref}, or else itself. */
     private final Map<JsonNode, JsonNode> targets = new IdentityHashMap<>();
 
-    JsonSchema(String text, Map<String, ParsedSchema> references) {
+    private record Subschema(JsonNode schema, JsonSchema document) {}
+
+    /** @param isLimited true to refuse a schema that is beyond the limits for patterns */
+    JsonSchema(String text, Map<String, ParsedSchema> references, boolean isLimited) {
         this.root = Json.parse(text);
+        this.names = new JsonNames(root);
         this.references = references;
-        visit(root, this);
-        targets.replaceAll((schema, target) -> lastTarget(schema));
+        references.forEach((name, schema) -> documents.put(name, (JsonSchema) schema));
+        references.forEach((name, schema) -> documents.putIfAbsent(names.root().resolve(name), (JsonSchema) schema));
+        Set<String> patterns = new HashSet<>();
+        Deque<Subschema> open = new ArrayDeque<>(List.of(new Subschema(root, this)));
+        while (!open.isEmpty()) {
+            Subschema next = open.remove();
+            open.addAll(visit(next.schema(), next.document(), patterns));
+        }
+        List.copyOf(targets.keySet()).forEach(this::followRefs);
+        if (isLimited) {
+            SchemaLimits.require(patterns.size(), MAX_PATTERNS, "patterns in patternProperties");
+            patterns.forEach(JsonPattern::compile);
+        }
     }
 
-    /** Checks a subschema of a document, and resolves its {@code $ref}s. */
-    private void visit(JsonNode schema, JsonSchema document) {
+    /** Checks a subschema of a document, resolves its {@code $ref}, and returns the subschemas that it leads to. */
+    private List<Subschema> visit(JsonNode schema, JsonSchema document, Set<String> patterns) {
         require(schema.isObject() || schema.isBoolean(), schema, "an object or a boolean as a schema");
         if (targets.putIfAbsent(schema, schema) != null) {
-            return;
+            return List.of();
         }
         if (schema.has("$ref")) {
-            String[] parts = schema.path("$ref").asText().split("#", 2);
-            JsonSchema other = document.documentNamed(parts[0]);
-            JsonNode target = other.find(other == document ? parts[0] : "", parts.length == 1 ? "" : parts[1]);
-            targets.put(schema, target);
-            visit(target, other);
-            return;
+            Subschema target = document.targetOf(schema);
+            targets.put(schema, target.schema());
+            return List.of(target);
         }
         checkKeywords(schema);
-        subschemas(schema).forEach(subschema -> visit(subschema, document));
+        patterns.addAll(Json.names(schema.path("patternProperties")));
+        return subschemas(schema).stream()
+                .map(subschema -> new Subschema(subschema, document))
+                .toList();
     }
 
     private static List<JsonNode> subschemas(JsonNode schema) {
@@ -79,12 +105,6 @@ final class JsonSchema implements ParsedSchema {
                         "a number for " + keyword);
             }
         }
-        Json.names(schema.path("patternProperties")).forEach(JsonSchema::checkPattern);
-    }
-
-    @SuppressWarnings("ReturnValueIgnored") // Only the exception matters.
-    private static void checkPattern(String pattern) {
-        Pattern.compile(pattern);
     }
 
     private static List<JsonNode> oneOrMany(JsonNode value) {
@@ -97,57 +117,56 @@ final class JsonSchema implements ParsedSchema {
         }
     }
 
-    /** Returns the reference with a name, or else this document. */
-    private JsonSchema documentNamed(String name) {
-        return references.entrySet().stream()
-                .filter(reference -> !name.isEmpty() && isSameUri(reference.getKey(), name))
-                .map(reference -> (JsonSchema) reference.getValue())
-                .findFirst()
-                .orElse(this);
-    }
-
-    private boolean isSameUri(String one, String other) {
-        if (one.equals(other)) {
-            return true;
+    private Subschema targetOf(JsonNode schema) {
+        String ref = schema.path("$ref").asText();
+        String[] parts = JsonNames.split(ref);
+        for (JsonNames.Resource base : names.basesOf(schema)) {
+            Optional<Subschema> found =
+                    parts[0].isEmpty() ? at(base, parts[1]) : find(parts[0], base.resolve(parts[0]), parts[1]);
+            if (found.isPresent()) {
+                return found.get();
+            }
         }
-        URI base = URI.create(root.path("$id").asText());
-        return base.resolve(one).equals(base.resolve(other));
-    }
-
-    /** @param id the {@code $id} of this document or of a schema in it; empty for the document */
-    private JsonNode find(String id, String fragment) {
-        Stream<JsonNode> start = id.isEmpty()
-                ? Stream.of(root)
-                : root.findParents("$id").stream()
-                        .filter(schema -> isSameUri(schema.path("$id").asText(), id));
-        return start.flatMap(schema -> atFragment(schema, fragment))
-                .filter(schema -> !schema.isMissingNode())
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("$ref [" + id + "#" + fragment
-                        + "] is neither in the schema nor in its references " + references.keySet()));
-    }
-
-    private static Stream<JsonNode> atFragment(JsonNode schema, String fragment) {
-        if (fragment.isEmpty() || fragment.startsWith("/")) {
-            return Stream.of(schema.at(URLDecoder.decode(fragment.replace("+", "%2B"), StandardCharsets.UTF_8)));
+        if (META_SCHEMA.matcher(parts[0]).matches()) {
+            // Validators have these built in. Each is compatible only with itself.
+            return new Subschema(Json.object().put("const", parts[0] + "#" + parts[1]), this);
         }
-        return Stream.concat(schema.findParents("$anchor").stream(), schema.findParents("$id").stream())
-                .filter(named -> named.path("$anchor").asText().equals(fragment)
-                        || named.path("$id").asText().equals("#" + fragment));
+        throw new IllegalArgumentException(
+                "$ref [" + ref + "] is neither in the schema nor in its references " + references.keySet());
     }
 
-    private JsonNode lastTarget(JsonNode schema) {
+    private Optional<Subschema> find(String address, String uri, String fragment) {
+        JsonSchema named = documents.getOrDefault(address, documents.get(uri));
+        if (named != null) {
+            return named.at(named.names.root(), fragment);
+        }
+        return Stream.concat(Stream.of(this), references.values().stream().map(JsonSchema.class::cast))
+                .flatMap(document ->
+                        document.names.withUri(uri).flatMap(resource -> document.at(resource, fragment)).stream())
+                .findFirst();
+    }
+
+    private Optional<Subschema> at(JsonNames.Resource resource, String fragment) {
+        return resource.at(fragment).map(schema -> new Subschema(schema, this));
+    }
+
+    /** Lets each {@code $ref} of a chain lead to its end. */
+    private void followRefs(JsonNode schema) {
+        List<JsonNode> chain = new ArrayList<>();
         JsonNode target = schema;
-        for (int steps = 0; target.has("$ref"); steps++) {
-            require(steps <= targets.size(), schema, "a $ref that leads to a schema and not in a circle");
+        while (target.has("$ref")) {
+            require(chain.size() <= targets.size(), schema, "a $ref that leads to a schema and not in a circle");
+            chain.add(target);
             target = targets.getOrDefault(target, target);
         }
-        return target;
+        for (JsonNode link : chain) {
+            targets.put(link, target);
+        }
     }
 
     @Override
     public String canonical() {
-        return root.toString();
+        return Json.write(root);
     }
 
     @Override
@@ -156,19 +175,27 @@ final class JsonSchema implements ParsedSchema {
     }
 
     @Override
+    public String withTagsOf(ParsedSchema previous) {
+        JsonNode tagged = root.deepCopy();
+        JsonTags.copyInJsonSchema(((JsonSchema) previous).root, tagged);
+        return Json.write(tagged);
+    }
+
+    @Override
     public List<Violation> violationsReading(ParsedSchema writer) {
         JsonSchema other = (JsonSchema) writer;
         Map<JsonNode, JsonNode> both = new IdentityHashMap<>(targets);
         both.putAll(other.targets);
-        return new JsonComparison(both).compare(root, other.root, "#");
+        return new JsonComparison(both)
+                .compare(root, other.root, "#").stream().distinct().toList();
     }
 
     @Override
-    public JsonNode decode(byte[] payload) throws IOException {
+    public String decode(byte[] payload) throws IOException {
         JsonNode value = Json.parse(new String(payload, StandardCharsets.UTF_8));
         if (value.isMissingNode()) {
             throw new IOException("no value follows the id");
         }
-        return value;
+        return Json.write(value);
     }
 }

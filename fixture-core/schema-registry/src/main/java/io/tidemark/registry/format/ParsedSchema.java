@@ -1,6 +1,5 @@
 package io.tidemark.registry.format;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +11,30 @@ public interface ParsedSchema {
 
     /** Returns a value that is equal for schemas that differ only in notation, such as the order of attributes. */
     Object normalized();
+
+    /**
+     * Returns whether a registered schema with an equal {@link #normalized()} value can take the place of this one, so
+     * that nothing is lost if this one is not stored.
+     */
+    default boolean isServedBy(ParsedSchema registered) {
+        return true;
+    }
+
+    /** Returns the text to store for a client that has asked for normalization. */
+    default String canonicalForNormalizing() {
+        return canonical();
+    }
+
+    /** Returns the text with the inline tags of another schema of the same type added. */
+    String withTagsOf(ParsedSchema previous);
+
+    /** @throws IllegalArgumentException if the default of a field does not fit its type */
+    default void requireValidDefaults() {}
+
+    /** Returns true if this is the schema of plain bytes, which Confluent's serializers write without a length. */
+    default boolean isBytes() {
+        return false;
+    }
 
     /** Returns the text with all referenced types in it, if the format has such a form. */
     default Optional<String> resolved() {
@@ -27,9 +50,9 @@ public interface ParsedSchema {
     List<Violation> violationsReading(ParsedSchema writer);
 
     /**
-     * Decodes the bytes after the schema id. Invalid data may also cause a runtime exception.
+     * Decodes the bytes after the schema id to JSON. Invalid data may also cause a runtime exception.
      *
      * @throws IOException if they are not exactly one value of this schema
      */
-    JsonNode decode(byte[] payload) throws IOException;
+    String decode(byte[] payload) throws IOException;
 }

@@ -108,6 +108,7 @@ final class ProtobufComparison {
             case STRING -> "bytes";
             case SFIXED32 -> "fixed32";
             case SFIXED64 -> "fixed64";
+            case GROUP -> "group " + ProtobufPrinter.typeOf(field);
             default -> ProtobufPrinter.typeOf(field);
         };
     }

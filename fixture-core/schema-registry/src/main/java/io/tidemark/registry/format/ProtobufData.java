@@ -1,14 +1,13 @@
 package io.tidemark.registry.format;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import java.io.IOException;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -22,12 +21,12 @@ final class ProtobufData {
 
     private ProtobufData() {}
 
-    static JsonNode decode(FileDescriptor file, byte[] payload) throws IOException {
+    static String decode(FileDescriptor file, byte[] payload) throws IOException {
         CodedInputStream in = CodedInputStream.newInstance(payload);
         boolean hasName =
                 payload.length > 3 && payload[1] == NAME_TAG && payload[2] > 0 && payload[0] == payload[2] + 2;
         Descriptor type = hasName ? named(file, in) : indexed(file, in);
-        return Json.of(plain(DynamicMessage.parseFrom(type, in)));
+        return write(DynamicMessage.parseFrom(type, in), new DecodedText()).toString();
     }
 
     private static Descriptor named(FileDescriptor file, CodedInputStream in) throws IOException {
@@ -42,28 +41,42 @@ final class ProtobufData {
 
     private static Descriptor indexed(FileDescriptor file, CodedInputStream in) throws IOException {
         int count = in.readSInt32();
-        Descriptor type = file.getMessageTypes().get(count == 0 ? 0 : in.readSInt32());
+        Descriptor type = at(file.getMessageTypes(), count == 0 ? 0 : in.readSInt32());
         for (int level = 1; level < count; level++) {
-            type = type.getNestedTypes().get(in.readSInt32());
+            type = at(type.getNestedTypes(), in.readSInt32());
         }
         return type;
     }
 
-    private static Object plain(Object value) {
+    private static Descriptor at(List<Descriptor> messages, int index) throws IOException {
+        if (index < 0 || index >= messages.size()) {
+            throw new IOException("the schema has no message with the index " + index);
+        }
+        return messages.get(index);
+    }
+
+    private static DecodedText write(Object value, DecodedText text) throws IOException {
         if (value instanceof Message message) {
-            Map<String, Object> fields = new LinkedHashMap<>();
-            message.getAllFields().forEach((field, content) -> fields.put(field.getName(), plain(content)));
-            if (!message.getUnknownFields().asMap().isEmpty()) {
-                fields.put("unknown fields", message.getUnknownFields().toByteArray());
+            text.add("{");
+            for (Map.Entry<FieldDescriptor, Object> field :
+                    message.getAllFields().entrySet()) {
+                write(field.getValue(), text.member(field.getKey().getName()));
             }
-            return fields;
+            if (!message.getUnknownFields().asMap().isEmpty()) {
+                text.member("unknown fields").value(message.getUnknownFields().toByteArray());
+            }
+            return text.add("}");
         }
         if (value instanceof List<?> list) {
-            return list.stream().map(ProtobufData::plain).toList();
+            text.add("[");
+            for (Object element : list) {
+                write(element, text.next());
+            }
+            return text.add("]");
         }
         if (value instanceof ByteString bytes) {
-            return bytes.toByteArray();
+            return text.value(bytes.toByteArray());
         }
-        return value instanceof Number || value instanceof Boolean ? value : value.toString();
+        return text.value(value instanceof Number || value instanceof Boolean ? value : value.toString());
     }
 }

@@ -7,10 +7,13 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes a descriptor as a .proto file, with full type names and with the fields in the order of their numbers. */
@@ -19,15 +22,18 @@ final class ProtobufPrinter {
 
     private final StringJoiner text = new StringJoiner("\n");
     private final boolean isProto3;
+    private final boolean sortsMapEntries;
 
-    private ProtobufPrinter(boolean isProto3) {
+    private ProtobufPrinter(boolean isProto3, boolean sortsMapEntries) {
         this.isProto3 = isProto3;
+        this.sortsMapEntries = sortsMapEntries;
     }
 
-    static String print(FileDescriptor file) {
+    /** @param sortsMapEntries false to keep the indexes of all messages */
+    static String print(FileDescriptor file, boolean sortsMapEntries) {
         String syntax =
                 file.toProto().getSyntax().isEmpty() ? "proto2" : file.toProto().getSyntax();
-        ProtobufPrinter printer = new ProtobufPrinter(syntax.equals("proto3"));
+        ProtobufPrinter printer = new ProtobufPrinter(syntax.equals("proto3"), sortsMapEntries);
         printer.text.add("syntax = " + quoted(syntax) + ";");
         if (!file.getPackage().isEmpty()) {
             printer.text.add("package " + file.getPackage() + ";");
@@ -45,7 +51,7 @@ final class ProtobufPrinter {
 
     static String typeOf(FieldDescriptor field) {
         return switch (field.getType()) {
-            case MESSAGE -> "." + field.getMessageType().getFullName();
+            case MESSAGE, GROUP -> "." + field.getMessageType().getFullName();
             case ENUM -> "." + field.getEnumType().getFullName();
             default -> field.getType().name().toLowerCase(Locale.ROOT);
         };
@@ -64,20 +70,28 @@ final class ProtobufPrinter {
             printFields(oneOf.getFields().stream());
             text.add("}");
         }
-        // The entries of maps are written as messages, so that the indexes of the others stay the same.
-        message.getNestedTypes().forEach(this::printMessage);
+        Set<Descriptor> groups = message.getFields().stream()
+                .filter(field -> field.getType() == FieldDescriptor.Type.GROUP)
+                .map(FieldDescriptor::getMessageType)
+                .collect(Collectors.toSet());
+        message.getNestedTypes().stream()
+                .filter(nested -> !groups.contains(nested))
+                .sorted(Comparator.comparing(
+                        nested -> sortsMapEntries && nested.getOptions().getMapEntry() ? nested.getName() : ""))
+                .forEach(this::printMessage);
         message.getEnumTypes().forEach(this::printEnum);
         text.add("}");
     }
 
     private void printFields(Stream<FieldDescriptor> fields) {
         fields.sorted().forEach(field -> {
+            if (field.getType() == FieldDescriptor.Type.GROUP) {
+                printGroup(field);
+                return;
+            }
             List<String> options = options(field.getOptions());
             if (field.hasDefaultValue()) {
-                String value = field.toProto().getDefaultValue();
-                boolean isText =
-                        field.getType() == FieldDescriptor.Type.STRING || field.getType() == FieldDescriptor.Type.BYTES;
-                options.add("default = " + (isText ? quoted(value) : value));
+                options.add("default = " + defaultOf(field));
             }
             if (!field.getJsonName().equals(camelCase(field.getName()))) {
                 options.add("json_name = " + quoted(field.getJsonName()));
@@ -85,6 +99,31 @@ final class ProtobufPrinter {
             text.add(label(field) + typeOf(field) + " " + field.getName() + " = " + field.getNumber()
                     + (options.isEmpty() ? "" : " " + options) + ";");
         });
+    }
+
+    private void printGroup(FieldDescriptor field) {
+        Descriptor group = field.getMessageType();
+        if (!field.getContainingType().equals(group.getContainingType())
+                || !group.getNestedTypes().isEmpty()
+                || !group.getEnumTypes().isEmpty()
+                || !group.getOneofs().isEmpty()
+                || group.getFields().stream().anyMatch(inner -> inner.getType() == FieldDescriptor.Type.GROUP)) {
+            throw new IllegalArgumentException(
+                    "Wire's parser accepts only fields in group [" + field.getFullName() + "]; use a nested message");
+        }
+        text.add(label(field) + "group " + group.getName() + " = " + field.getNumber() + " {");
+        printFields(group.getFields().stream());
+        text.add("}");
+    }
+
+    private static String defaultOf(FieldDescriptor field) {
+        String value = field.toProto().getDefaultValue();
+        return switch (field.getType()) {
+            case STRING -> quoted(value);
+            // A descriptor has bytes with their escapes.
+            case BYTES -> ProtobufString.parse(value).toString();
+            default -> value;
+        };
     }
 
     private String label(FieldDescriptor field) {
@@ -111,13 +150,13 @@ final class ProtobufPrinter {
         List<String> all = new ArrayList<>();
         options.getAllFields().forEach((option, value) -> {
             if (value instanceof String || value instanceof Boolean) {
-                all.add(option.getName() + " = " + Json.of(value));
+                all.add(option.getName() + " = " + (value instanceof String string ? quoted(string) : value));
             }
         });
         return all;
     }
 
     private static String quoted(String value) {
-        return Json.of(value).toString();
+        return ProtobufString.of(value).toString();
     }
 }

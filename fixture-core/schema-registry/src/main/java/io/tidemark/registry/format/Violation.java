@@ -7,6 +7,23 @@ package io.tidemark.registry.format;
  * @param place the part of the schema, and its values if they help
  */
 public record Violation(String rule, String place) {
+    /** For one pair of schemas. */
+    static final int MAX_REPORTED = 100;
+
+    private static final int MAX_PLACE_CHARS = 1000;
+
+    public Violation {
+        place = shortened(place);
+    }
+
+    /** Leaves out the middle of a long text. */
+    static String shortened(String text) {
+        int half = MAX_PLACE_CHARS / 2;
+        return text.length() <= MAX_PLACE_CHARS
+                ? text
+                : text.substring(0, half - 3) + "..." + text.substring(text.length() - half);
+    }
+
     @Override
     public String toString() {
         return rule + " at " + place;

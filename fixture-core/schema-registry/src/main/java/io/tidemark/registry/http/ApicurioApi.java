@@ -48,8 +48,12 @@ record ApicurioApi(SchemaStore store) {
                     case INCOMPATIBLE -> "RuleViolationException";
                     default -> e.error().name();
                 };
+        return problem(status(e), name, e);
+    }
+
+    static JsonNode problem(int status, String name, RuntimeException e) {
         return Json.object()
-                .put("status", status(e))
+                .put("status", status)
                 .put("name", name)
                 .put("title", e.getMessage())
                 .put("detail", e.getMessage());
@@ -101,7 +105,10 @@ record ApicurioApi(SchemaStore store) {
                         .map(ApicurioApi::reference)
                         .toList());
         ObjectNode created = metadata(store.register(
-                subject, schema, new Registration(call.flag("canonical"), -1, RestCall.version(number), false)));
+                        subject,
+                        schema,
+                        new Registration(call.flag("canonical"), -1, RestCall.version(number), false, null, false))
+                .version());
         return Map.of(
                 "version", created, "artifact", created.deepCopy().retain("groupId", "artifactId", "artifactType"));
     }

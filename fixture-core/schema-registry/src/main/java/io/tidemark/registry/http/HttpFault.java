@@ -6,7 +6,7 @@ import java.io.IOException;
 @FunctionalInterface
 public interface HttpFault {
     /**
-     * May wait, or throw a {@code RegistryException}, which becomes the response.
+     * May wait, or throw a {@code RegistryException} or {@link Denial}, which becomes the response.
      *
      * @throws IOException to close the connection without a response
      */

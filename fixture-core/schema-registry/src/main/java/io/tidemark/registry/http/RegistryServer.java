@@ -2,12 +2,14 @@ package io.tidemark.registry.http;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.tidemark.http.HttpGuard;
 import io.tidemark.registry.format.Json;
 import io.tidemark.registry.schema.RegistryError;
 import io.tidemark.registry.schema.RegistryException;
 import io.tidemark.registry.store.SchemaStore;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -19,13 +21,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Serves the REST APIs on one port, which it keeps until it is closed. */
 public final class RegistryServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RegistryServer.class);
-    private static final int MOST_BODY_BYTES = 4 * 1024 * 1024;
+    private static final int SMALL_BODY_BYTES = 128 * 1024;
     private static final int MOST_REFUSALS = 10;
     private static final int MOST_REFUSAL_CHARS = 500;
     private static final int CLOSE_TIMEOUT_SECONDS = 10;
@@ -34,31 +39,55 @@ public final class RegistryServer implements AutoCloseable {
     private final Routes routes = new Routes();
     private final List<HttpFault> faults = new CopyOnWriteArrayList<>();
     private final Deque<String> refusals = new ArrayDeque<>();
+
+    /** The trees of a large body take many times its size, so only one request at a time builds them. */
+    private final Object largeBodyLock = new Object();
+
+    private final HttpGuard guard;
+    private final Login login;
     private final boolean usesPlain409;
     private final HttpServer server;
     private final ExecutorService threads;
     private final String url;
+    private volatile boolean hasApicurioClients;
 
-    /** @param usesPlain409 true to report an incompatible schema with the code 409 instead of 40901 */
-    public RegistryServer(InetSocketAddress address, SchemaStore store, String clusterId, boolean usesPlain409) {
+    /**
+     * @param usesPlain409 true to report an incompatible schema with the code 409 instead of 40901
+     * @param tls null for plain HTTP
+     */
+    public RegistryServer(
+            InetSocketAddress address,
+            SchemaStore store,
+            String clusterId,
+            boolean usesPlain409,
+            Login login,
+            @Nullable SSLContext tls) {
+        this.guard = new HttpGuard(address.getHostString());
+        this.login = login;
         this.usesPlain409 = usesPlain409;
         new ConfluentApi(store).addTo(routes);
         new SettingsApi(store, clusterId, usesPlain409).addTo(routes);
         new ApicurioApi(store).addTo(routes);
         try {
-            server = HttpServer.create(address, 0);
+            server = tls == null ? HttpServer.create(address, 0) : https(address, tls);
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "The schema registry cannot listen at [" + address + "]: " + e.getMessage(), e);
         }
         int port = server.getAddress().getPort();
         String host = address.getAddress().isAnyLocalAddress() ? "localhost" : address.getHostString();
-        url = "http://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        url = (tls == null ? "http://" : "https://") + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
         threads = Executors.newCachedThreadPool(task -> daemon(task, port));
         server.setExecutor(threads);
         server.createContext("/", this::handle);
         // The server's own thread inherits the daemon flag. Spring closes its clusters only when the JVM exits.
         CompletableFuture.runAsync(server::start, threads).join();
+    }
+
+    private static HttpServer https(InetSocketAddress address, SSLContext tls) throws IOException {
+        HttpsServer server = HttpsServer.create(address, 0);
+        server.setHttpsConfigurator(new HttpsConfigurator(tls));
+        return server;
     }
 
     private static Thread daemon(Runnable task, int port) {
@@ -88,11 +117,20 @@ public final class RegistryServer implements AutoCloseable {
         return List.copyOf(refusals);
     }
 
-    public synchronized void forgetRefusals() {
+    /** Returns whether a client has called Apicurio's API. */
+    public boolean hasApicurioClients() {
+        return hasApicurioClients;
+    }
+
+    /** Forgets the requests so far. */
+    public synchronized void reset() {
+        hasApicurioClients = false;
         refusals.clear();
     }
 
-    private synchronized void remember(String refusal) {
+    private synchronized void remember(HttpExchange exchange, int code, RuntimeException e) {
+        String refusal =
+                exchange.getRequestMethod() + " " + exchange.getRequestURI() + " with " + code + ": " + e.getMessage();
         refusals.addLast(refusal.substring(0, Math.min(refusal.length(), MOST_REFUSAL_CHARS)));
         if (refusals.size() > MOST_REFUSALS) {
             refusals.removeFirst();
@@ -101,11 +139,21 @@ public final class RegistryServer implements AutoCloseable {
 
     private void handle(HttpExchange exchange) throws IOException {
         try {
-            String body = body(exchange);
+            byte[] body = RequestBody.read(exchange);
+            String foreign = guard.refusal(exchange);
+            if (foreign != null) {
+                throw Denial.forbidden(foreign);
+            }
             for (HttpFault fault : faults) {
                 fault.beforeRequest();
             }
-            send(exchange, OK, routes.answer(RestCall.of(exchange.getRequestMethod(), exchange.getRequestURI(), body)));
+            login.check(exchange.getRequestHeaders().getFirst("Authorization"));
+            if (isApicurio(exchange)) {
+                hasApicurioClients = true;
+            }
+            send(exchange, OK, answer(exchange, body));
+        } catch (Denial e) {
+            deny(exchange, e);
         } catch (RegistryException e) {
             refuse(exchange, e);
         } catch (RuntimeException | StackOverflowError e) {
@@ -122,33 +170,48 @@ public final class RegistryServer implements AutoCloseable {
         }
     }
 
-    private static String body(HttpExchange exchange) throws IOException {
-        byte[] body = exchange.getRequestBody().readNBytes(MOST_BODY_BYTES);
-        // A client reads the error only after it has sent everything.
-        if (exchange.getRequestBody().transferTo(OutputStream.nullOutputStream()) > 0) {
-            throw RegistryError.TOO_LARGE.exception(
-                    "The request has more than " + MOST_BODY_BYTES + " bytes; split the schema with references");
+    private String answer(HttpExchange exchange, byte[] body) {
+        Supplier<String> answer = () -> routes.answer(
+                RestCall.of(exchange.getRequestMethod(), exchange.getRequestURI(), RequestBody.text(exchange, body)));
+        if (body.length <= SMALL_BODY_BYTES) {
+            return answer.get();
         }
-        return new String(body, StandardCharsets.UTF_8);
+        synchronized (largeBodyLock) {
+            return answer.get();
+        }
+    }
+
+    private void deny(HttpExchange exchange, Denial e) throws IOException {
+        boolean isForbidden = e.status() == HttpGuard.FORBIDDEN;
+        if (!isForbidden) {
+            String scheme = login.scheme().isEmpty() ? "Basic" : login.scheme();
+            exchange.getResponseHeaders().set("WWW-Authenticate", scheme + " realm=\"SchemaRegistry\"");
+        }
+        remember(exchange, e.code(), e);
+        String name = isForbidden ? "ForbiddenException" : "NotAuthorizedException";
+        send(
+                exchange,
+                e.status(),
+                isApicurio(exchange) ? ApicurioApi.problem(e.status(), name, e).toString() : error(e.code(), e));
     }
 
     private void refuse(HttpExchange exchange, RegistryException e) throws IOException {
         int code = usesPlain409 && e.error() == RegistryError.INCOMPATIBLE
                 ? e.error().status()
                 : e.error().code();
-        remember(
-                exchange.getRequestMethod() + " " + exchange.getRequestURI() + " with " + code + ": " + e.getMessage());
+        remember(exchange, code, e);
         if (isApicurio(exchange)) {
             send(exchange, ApicurioApi.status(e), ApicurioApi.problem(e).toString());
         } else {
-            send(
-                    exchange,
-                    e.error().status(),
-                    Json.object()
-                            .put("error_code", code)
-                            .put("message", e.getMessage())
-                            .toString());
+            send(exchange, e.error().status(), error(code, e));
         }
+    }
+
+    private static String error(int code, RuntimeException e) {
+        return Json.object()
+                .put("error_code", code)
+                .put("message", e.getMessage())
+                .toString();
     }
 
     private static boolean isApicurio(HttpExchange exchange) {

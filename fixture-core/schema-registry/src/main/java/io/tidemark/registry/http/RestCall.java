@@ -3,16 +3,21 @@ package io.tidemark.registry.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import io.tidemark.registry.format.Json;
+import io.tidemark.registry.format.SchemaLimits;
 import io.tidemark.registry.schema.RegistryError;
 import io.tidemark.registry.schema.SchemaReference;
 import io.tidemark.registry.store.SubjectName;
 import java.net.URI;
 import java.net.URLDecoder;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -21,7 +26,7 @@ import java.util.stream.Stream;
  * @param path the decoded segments; for a handler, only those at the wildcards of its route
  * @param context the context for subjects that name none
  */
-record RestCall(String method, List<String> path, Map<String, String> query, String body, String context) {
+record RestCall(String method, List<String> path, Map<String, List<String>> query, String body, String context) {
     static RestCall of(String method, URI uri, String body) {
         List<String> path = Stream.of(uri.getRawPath().split("/"))
                 .filter(segment -> !segment.isEmpty())
@@ -35,21 +40,40 @@ record RestCall(String method, List<String> path, Map<String, String> query, Str
             context = "." + path.get(1).replaceAll("^:?\\.|:", "");
             path = path.subList(2, path.size());
         }
-        Map<String, String> query = new HashMap<>();
+        Map<String, List<String>> query = new HashMap<>();
         for (String pair : Objects.requireNonNullElse(uri.getRawQuery(), "").split("&")) {
             String[] parts = pair.split("=", 2);
-            query.put(decode(parts[0]), parts.length == 1 ? "" : decode(parts[1]));
+            query.computeIfAbsent(decode(parts[0]), name -> new ArrayList<>())
+                    .add(parts.length == 1 ? "" : decode(parts[1]));
         }
         return new RestCall(method, path, query, body, context);
     }
 
     private static String decode(String text) {
-        return URLDecoder.decode(text, StandardCharsets.UTF_8);
+        // The JDK's server turns each byte that has no escape into one character.
+        byte[] bytes = URLDecoder.decode(text, StandardCharsets.ISO_8859_1).getBytes(StandardCharsets.ISO_8859_1);
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
+        } catch (CharacterCodingException e) {
+            throw RegistryError.BAD_REQUEST.exception("The part [" + text + "] of the URL is not in UTF-8", e);
+        }
     }
 
     /** Returns a query parameter; empty if it is missing. */
     String parameter(String name) {
-        return query.getOrDefault(name, "");
+        return parameter(name, "");
+    }
+
+    String parameter(String name, String ifMissing) {
+        List<String> values = parameters(name);
+        return values.isEmpty() ? ifMissing : values.get(values.size() - 1);
+    }
+
+    List<String> parameters(String name) {
+        return query.getOrDefault(name, List.of());
     }
 
     boolean flag(String name) {
@@ -86,14 +110,15 @@ record RestCall(String method, List<String> path, Map<String, String> query, Str
 
     /** Returns the part of a list that the parameters {@code offset} and {@code limit} select. */
     List<?> page(Stream<?> all) {
-        int offset = number(query.getOrDefault("offset", "0"), RegistryError.BAD_REQUEST, "offset");
-        int limit = number(query.getOrDefault("limit", "-1"), RegistryError.BAD_REQUEST, "limit");
+        int offset = number(parameter("offset", "0"), RegistryError.BAD_REQUEST, "offset");
+        int limit = number(parameter("limit", "-1"), RegistryError.BAD_REQUEST, "limit");
         return all.skip(Math.max(0, offset))
                 .limit(limit < 1 ? Integer.MAX_VALUE : limit)
                 .toList();
     }
 
     JsonNode json() {
+        SchemaLimits.requireJson(body, Set.of());
         try {
             return Json.parse(body);
         } catch (IllegalArgumentException e) {
@@ -114,8 +139,11 @@ record RestCall(String method, List<String> path, Map<String, String> query, Str
     }
 
     private static boolean isSet(JsonNode value) {
-        return value.isContainerNode()
-                ? Json.elements(value).stream().anyMatch(RestCall::isSet)
-                : !value.isNull() && !value.equals(BooleanNode.FALSE);
+        for (JsonNode element : value) {
+            if (isSet(element)) {
+                return true;
+            }
+        }
+        return value.isValueNode() && !value.isNull() && !value.equals(BooleanNode.FALSE);
     }
 }

@@ -48,6 +48,6 @@ final class Routes {
                 .toList();
         Object answer = route.handler()
                 .apply(new RestCall(call.method(), variables, call.query(), call.body(), call.context()));
-        return answer instanceof String text ? text : Json.of(answer).toString();
+        return answer instanceof String text ? text : Json.write(answer);
     }
 }

@@ -1,13 +1,8 @@
 package io.tidemark.registry.schema;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Locale;
 
 /**
  * The text of a schema, and its references. The registry checks it when it is used.
@@ -27,14 +22,15 @@ public record SchemaSource(SchemaType type, String text, List<SchemaReference> r
     }
 
     /**
-     * Reads a schema in UTF-8 from the class path, or else from the file system.
+     * Reads a schema from the class path, or else from the file system. It may be in UTF-8, UTF-16 or UTF-32, with any
+     * line ends, and have up to 4 MiB.
      *
      * @param file a path that ends with {@code .avsc}, {@code .json} (JSON Schema) or {@code .proto}
      * @throws IllegalArgumentException if the file has another ending or cannot be read
      */
     public static SchemaSource file(String file) {
         SchemaType type =
-                switch (file.substring(file.lastIndexOf('.') + 1)) {
+                switch (file.substring(file.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT)) {
                     case "avsc" -> SchemaType.AVRO;
                     case "json" -> SchemaType.JSON;
                     case "proto" -> SchemaType.PROTOBUF;
@@ -42,20 +38,7 @@ public record SchemaSource(SchemaType type, String text, List<SchemaReference> r
                         throw new IllegalArgumentException("The type of schema file [" + file
                                 + "] is unknown: its name must end with .avsc, .json or .proto");
                 };
-        ClassLoader loader = Objects.requireNonNullElse(
-                Thread.currentThread().getContextClassLoader(), SchemaSource.class.getClassLoader());
-        try (InputStream resource = loader.getResourceAsStream(file.startsWith("/") ? file.substring(1) : file)) {
-            return of(
-                    type,
-                    resource == null
-                            ? Files.readString(Path.of(file))
-                            : new String(resource.readAllBytes(), StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            throw new IllegalArgumentException(
-                    "Cannot read schema file [" + file + "] from the class path or from ["
-                            + Path.of(file).toAbsolutePath() + "]: " + e,
-                    e);
-        }
+        return of(type, SchemaFile.read(file));
     }
 
     /** Returns this schema with one more {@link SchemaReference}. */

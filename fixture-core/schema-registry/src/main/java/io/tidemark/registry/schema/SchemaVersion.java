@@ -16,7 +16,10 @@ import java.util.UUID;
  * @param isDeleted true after a soft deletion
  */
 public record SchemaVersion(String subject, int version, int id, int globalId, SchemaSource schema, boolean isDeleted) {
-    /** Returns the id for the headers of records, which depends only on the schema. */
+    /**
+     * Returns an id for the headers of records, which depends only on the schema. The registry knows it, but gives its
+     * clients another one if the version has metadata or rules.
+     */
     public UUID guid() {
         return UUID.nameUUIDFromBytes(schema.toString().getBytes(StandardCharsets.UTF_8));
     }

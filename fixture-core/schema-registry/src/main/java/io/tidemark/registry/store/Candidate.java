@@ -3,6 +3,7 @@ package io.tidemark.registry.store;
 import io.tidemark.registry.format.Formats;
 import io.tidemark.registry.format.ParsedSchema;
 import io.tidemark.registry.schema.Compatibility;
+import io.tidemark.registry.schema.RegistryException;
 import io.tidemark.registry.schema.SchemaSource;
 import io.tidemark.registry.schema.SchemaVersion;
 import java.util.ArrayList;
@@ -19,26 +20,50 @@ import java.util.function.Function;
  */
 public record Candidate(
         String subject, SchemaSource schema, ParsedSchema parsed, Function<SchemaVersion, ParsedSchema> parser) {
-    /** Returns the latest of some versions that is this schema. A schema without references also finds its equal with them. */
+    /**
+     * Returns the latest of some versions that is this schema. A schema without references also finds its equal with them.
+     * With {@code normalize}, a version that differs only in details is found if there is no better one.
+     */
     public Optional<SchemaVersion> findIn(List<SchemaVersion> versions, boolean normalize) {
+        return registeredIn(versions, normalize).or(() -> versions.stream()
+                .filter(version -> normalize && isOtherNotationOf(version))
+                .reduce((older, newer) -> newer));
+    }
+
+    /** Returns the latest of some versions that makes it unnecessary to add this schema. */
+    Optional<SchemaVersion> registeredIn(List<SchemaVersion> versions, boolean normalize) {
         return versions.stream()
                 .filter(version -> isSame(version, normalize) || isResolvedFormOf(version))
                 .reduce((older, newer) -> newer);
     }
 
     boolean isSame(SchemaVersion version, boolean normalize) {
+        return schema.equals(version.schema())
+                || normalize && isOtherNotationOf(version) && parsed.isServedBy(parser.apply(version));
+    }
+
+    private boolean isOtherNotationOf(SchemaVersion version) {
         SchemaSource other = version.schema();
-        return schema.equals(other)
-                || normalize
-                        && schema.type() == other.type()
-                        && Set.copyOf(schema.references()).equals(Set.copyOf(other.references()))
-                        && parsed.normalized().equals(parser.apply(version).normalized());
+        return schema.type() == other.type()
+                && Set.copyOf(schema.references()).equals(Set.copyOf(other.references()))
+                && readable(version)
+                        .filter(stored -> parsed.normalized().equals(stored.normalized()))
+                        .isPresent();
     }
 
     private boolean isResolvedFormOf(SchemaVersion version) {
         return schema.references().isEmpty()
                 && parsed.resolved().isPresent()
-                && parsed.resolved().equals(parser.apply(version).resolved());
+                && parsed.resolved().equals(readable(version).flatMap(ParsedSchema::resolved));
+    }
+
+    /** A stored schema that cannot be read must not hide the others. */
+    private Optional<ParsedSchema> readable(SchemaVersion version) {
+        try {
+            return Optional.of(parser.apply(version));
+        } catch (RegistryException unreadable) {
+            return Optional.empty();
+        }
     }
 
     /**

@@ -1,10 +1,14 @@
 package io.tidemark.registry.store;
 
+import io.tidemark.registry.format.Formats;
 import io.tidemark.registry.schema.RegistryError;
+import io.tidemark.registry.schema.SchemaSource;
 import io.tidemark.registry.schema.SchemaVersion;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The options of a request to register a schema, and the decision on it.
@@ -13,22 +17,64 @@ import java.util.Optional;
  * @param id the id in mode IMPORT; negative for none
  * @param version the version that the schema must get; less than 1 for the next
  * @param isForced true to skip the check of compatibility
+ * @param contract null if the client knows no contracts: a version with any contract then counts as the same
+ * @param propagatesTags true to add the inline tags of the latest version
  */
-public record Registration(boolean normalize, int id, int version, boolean isForced) {
-    public static final Registration PLAIN = new Registration(false, -1, 0, false);
-    public static final Registration FORCED = new Registration(false, -1, 0, true);
+public record Registration(
+        boolean normalize,
+        int id,
+        int version,
+        boolean isForced,
+        @Nullable Contract contract,
+        boolean propagatesTags) {
+    public static final Registration PLAIN = new Registration(false, -1, 0, false, null, false);
+    public static final Registration FORCED = new Registration(false, -1, 0, true, null, false);
 
-    /** Returns the version that the subject already has, or the one to add. */
-    SchemaVersion decide(RegistryState state, Candidate candidate) {
+    /** Returns the schema that the request stands for. */
+    Candidate candidate(RegistryState state, ParsedSchemas schemas, String subject, SchemaSource schema) {
+        Optional<SchemaVersion> latest =
+                state.versions(subject, false).stream().filter(any -> id < 0).reduce((older, newer) -> newer);
+        boolean changesOnlyContract = schema.text().isBlank() && contract != null && !contract.equals(Contract.NONE);
+        Candidate candidate = schemas.candidate(
+                state,
+                subject,
+                changesOnlyContract ? latest.map(SchemaVersion::schema).orElse(schema) : schema);
+        if (propagatesTags && latest.isPresent()) {
+            candidate = schemas.rewritten(
+                    state,
+                    candidate,
+                    Formats.withTags(candidate.schema().type(), candidate.parsed(), schemas.of(state, latest.get())));
+        }
+        return normalize && id < 0
+                ? schemas.rewritten(state, candidate, candidate.parsed().canonicalForNormalizing())
+                : candidate;
+    }
+
+    /**
+     * Returns the version that the subject already has, or the one to add.
+     *
+     * @param checksDefaults true to refuse a new schema with an invalid default
+     */
+    StoredVersion decide(RegistryState state, Candidate candidate, boolean checksDefaults) {
         String subject = candidate.subject();
         List<SchemaVersion> versions = state.versions(subject, false);
+        Contract wanted = Objects.requireNonNullElse(contract, Contract.NONE)
+                .inheriting(id < 0 ? state.latestContract(subject) : Contract.NONE);
         Optional<SchemaVersion> existing = candidate
-                .findIn(versions, normalize)
+                .registeredIn(
+                        versions.stream()
+                                .filter(old -> contract == null
+                                        || wanted.finds(state.stored(old).contract()))
+                                .toList(),
+                        normalize)
                 .filter(same -> (id < 0 || id == same.id()) && (version < 1 || version == same.version()));
         if (existing.isPresent()) {
-            return existing.get();
+            return state.stored(existing.get());
         }
         requirePermitted(state, subject);
+        if (checksDefaults && id < 0) {
+            Formats.withValidDefaults(candidate.schema().type(), candidate.parsed());
+        }
         List<String> violations =
                 isForced || id >= 0 ? List.of() : candidate.violations(state.level(subject), versions);
         if (!violations.isEmpty()) {
@@ -36,16 +82,23 @@ public record Registration(boolean normalize, int id, int version, boolean isFor
                     + "] at level " + state.level(subject) + ": " + String.join("; ", violations));
         }
         SubjectName name = SubjectName.of(subject);
+        int number = newVersion(state, subject);
+        Contract numbered = id < 0 ? wanted.numbered(number) : wanted;
         Optional<SchemaVersion> same = state.all(true)
-                .filter(other -> name.isInContext(other) && candidate.isSame(other, normalize))
+                .filter(other -> name.isInContext(other)
+                        && numbered.isSameAs(state.stored(other).contract())
+                        && candidate.isSame(other, normalize))
                 .findFirst();
-        return new SchemaVersion(
+        SchemaVersion added = new SchemaVersion(
                 subject,
-                newVersion(state, subject),
+                number,
                 same.map(this::sharedId).orElseGet(() -> newId(state, name)),
                 state.nextGlobalId(),
                 same.map(SchemaVersion::schema).orElse(candidate.schema()),
                 false);
+        return same.map(state::stored)
+                .map(other -> new StoredVersion(added, other.contract(), other.guid()))
+                .orElseGet(() -> StoredVersion.of(added, numbered));
     }
 
     private void requirePermitted(RegistryState state, String subject) {

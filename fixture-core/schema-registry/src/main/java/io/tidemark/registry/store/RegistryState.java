@@ -2,17 +2,21 @@ package io.tidemark.registry.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.names.KnownNames;
+import io.tidemark.registry.format.Formats;
 import io.tidemark.registry.format.Json;
 import io.tidemark.registry.schema.Compatibility;
 import io.tidemark.registry.schema.RegistryError;
 import io.tidemark.registry.schema.SchemaReference;
+import io.tidemark.registry.schema.SchemaSource;
 import io.tidemark.registry.schema.SchemaVersion;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +27,7 @@ public final class RegistryState {
     private static final int GLOBAL_ID_BASE = 100_000;
 
     private final SortedMap<String, SortedMap<Integer, SchemaVersion>> subjects = new TreeMap<>();
+    private final Map<SchemaVersion, StoredVersion> stored = new HashMap<>();
     private final Map<String, Compatibility> levels = new HashMap<>();
     private final Map<String, Mode> modes = new HashMap<>();
     private final SortedMap<String, Integer> lastIdByContext = new TreeMap<>(Map.of(SubjectName.DEFAULT_CONTEXT, 0));
@@ -36,6 +41,7 @@ public final class RegistryState {
     RegistryState after(List<StoreRecord> records) {
         RegistryState next = new RegistryState(defaultLevel);
         subjects.forEach((subject, versions) -> next.subjects.put(subject, new TreeMap<>(versions)));
+        next.stored.putAll(stored);
         next.levels.putAll(levels);
         next.modes.putAll(modes);
         next.lastIdByContext.putAll(lastIdByContext);
@@ -77,8 +83,8 @@ public final class RegistryState {
 
     private void replaySchema(String subject, int number, @Nullable JsonNode value) {
         SortedMap<Integer, SchemaVersion> versions = subjects.computeIfAbsent(subject, name -> new TreeMap<>());
+        stored.remove(versions.remove(number));
         if (value == null) {
-            versions.remove(number);
             return;
         }
         SchemaVersion version = new SchemaVersion(
@@ -86,11 +92,51 @@ public final class RegistryState {
                 number,
                 value.path("id").asInt(),
                 value.path("globalId").asInt(),
-                SchemaJson.source(value),
+                schemaOf(value),
                 value.path("deleted").asBoolean());
         versions.put(number, version);
+        UUID guid =
+                value.hasNonNull("guid") ? UUID.fromString(value.path("guid").asText()) : version.guid();
+        stored.put(version, new StoredVersion(version, Contract.of(value), guid));
         lastIdByContext.merge(SubjectName.of(subject).context(), version.id(), Math::max);
         lastGlobalId = Math.max(lastGlobalId, version.globalId());
+    }
+
+    private static SchemaSource schemaOf(JsonNode value) {
+        SchemaSource schema = SchemaJson.source(value);
+        int format = value.path("format").asInt(1);
+        if (format > StoreRecord.FORMAT) {
+            throw new IllegalArgumentException("it has format " + format + ", which needs a later release of Tidemark");
+        }
+        // Confluent's registry writes the same records without a global id.
+        return format == 1 && value.has("globalId")
+                ? new SchemaSource(schema.type(), Formats.repair(schema.type(), schema.text()), schema.references())
+                : schema;
+    }
+
+    /** Returns a version of this state with its contract and GUID. */
+    public StoredVersion stored(SchemaVersion version) {
+        return Objects.requireNonNull(stored.get(version), "the version is of another state");
+    }
+
+    /** Returns the contract of the latest version, which a new one inherits. */
+    Contract latestContract(String subject) {
+        List<SchemaVersion> versions = versions(subject, false);
+        return versions.isEmpty()
+                ? Contract.NONE
+                : stored(versions.get(versions.size() - 1)).contract();
+    }
+
+    /** Returns the versions that have a GUID, or else those whose schema alone has it. */
+    public List<SchemaVersion> withGuid(String guid) {
+        List<SchemaVersion> found = all(true)
+                .filter(version -> stored(version).guid().toString().equals(guid))
+                .toList();
+        return found.isEmpty()
+                ? all(true)
+                        .filter(version -> version.guid().toString().equals(guid))
+                        .toList()
+                : found;
     }
 
     /** Returns the versions of all subjects, ordered by subject and version. */

@@ -14,21 +14,26 @@ import java.util.List;
 public final class SchemaJson {
     private SchemaJson() {}
 
-    public static ObjectNode of(SchemaVersion version) {
+    public static ObjectNode of(StoredVersion stored) {
+        SchemaVersion version = stored.version();
         SchemaSource schema = version.schema();
         ObjectNode json = Json.object()
                 .put("subject", version.subject())
                 .put("version", version.version())
                 .put("id", version.id())
-                .put("guid", version.guid().toString())
+                .put("guid", stored.guid().toString())
                 .put("schemaType", schema.type().name());
         if (!schema.references().isEmpty()) {
             json.set("references", Json.of(schema.references()));
         }
+        stored.contract().addTo(json);
         return json.put("schema", schema.text()).put("deleted", version.isDeleted());
     }
 
     public static SchemaSource source(JsonNode json) {
+        if (json.path("schema").isContainerNode()) {
+            throw RegistryError.INVALID_SCHEMA.exception("The field [schema] is no string; send its text as a string");
+        }
         List<SchemaReference> references = Json.elements(json.path("references")).stream()
                 .map(reference -> new SchemaReference(
                         reference.path("name").asText(),

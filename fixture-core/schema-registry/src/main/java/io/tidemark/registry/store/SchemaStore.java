@@ -1,5 +1,6 @@
 package io.tidemark.registry.store;
 
+import io.tidemark.registry.format.Formats;
 import io.tidemark.registry.format.ParsedSchema;
 import io.tidemark.registry.schema.Compatibility;
 import io.tidemark.registry.schema.RegistryError;
@@ -7,6 +8,7 @@ import io.tidemark.registry.schema.SchemaReference;
 import io.tidemark.registry.schema.SchemaSource;
 import io.tidemark.registry.schema.SchemaVersion;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Changes the state of the registry. A refused or failed change throws a {@code RegistryException}. Thread-safe. */
@@ -14,12 +16,15 @@ public final class SchemaStore {
     private final StoreLog log;
     private final RegistryState empty;
     private final ParsedSchemas schemas = new ParsedSchemas();
+    private final boolean checksDefaults;
     private volatile RegistryState state;
 
     /** True if the log may have a record that the state does not. */
     private boolean isInDoubt;
 
-    public SchemaStore(StoreLog log, Compatibility defaultLevel) {
+    /** @param checksDefaults false to refuse an invalid default only if the client asks for normalization */
+    public SchemaStore(StoreLog log, Compatibility defaultLevel, boolean checksDefaults) {
+        this.checksDefaults = checksDefaults;
         this.log = log;
         this.empty = new RegistryState(defaultLevel);
         this.state = empty;
@@ -35,6 +40,37 @@ public final class SchemaStore {
 
     public Candidate candidate(String subject, SchemaSource schema) {
         return schemas.candidate(state, subject, schema);
+    }
+
+    /** Returns a schema whose compatibility is to be checked. Like a new version, it must have valid defaults. */
+    public Candidate newCandidate(String subject, SchemaSource schema, boolean normalize) {
+        Candidate candidate = candidate(subject, schema);
+        if (checksDefaults || normalize) {
+            Formats.withValidDefaults(schema.type(), candidate.parsed());
+        }
+        return candidate;
+    }
+
+    /** Finds a schema with the given contract, or else with the one that a registration would inherit. */
+    public StoredVersion lookUp(
+            String subject, SchemaSource schema, Contract contract, boolean normalize, boolean withDeleted) {
+        RegistryState seen = state;
+        List<SchemaVersion> versions = seen.existingVersions(subject, withDeleted);
+        Candidate sent = schemas.candidate(seen, subject, schema);
+        Candidate candidate =
+                normalize ? schemas.rewritten(seen, sent, sent.parsed().canonicalForNormalizing()) : sent;
+        for (Contract wanted : List.of(contract, contract.inheriting(seen.latestContract(subject)))) {
+            List<SchemaVersion> possible = versions.stream()
+                    .filter(version -> wanted.finds(seen.stored(version).contract()))
+                    .toList();
+            Optional<SchemaVersion> found = candidate.findIn(possible, normalize);
+            if (found.isPresent()) {
+                return seen.stored(found.get());
+            }
+        }
+        boolean hasOtherContract = candidate.findIn(versions, normalize).isPresent();
+        throw RegistryError.SCHEMA_NOT_FOUND.exception("No version of subject [" + subject + "] has this schema"
+                + (hasOtherContract ? " with this metadata and rule set" : ""));
     }
 
     /** Replaces the state with that in the log. */
@@ -54,21 +90,28 @@ public final class SchemaStore {
     }
 
     /** Returns the new version, or the one that has this schema. The latter does not need the log. */
-    public SchemaVersion register(String subject, SchemaSource schema, Registration registration) {
+    public StoredVersion register(String subject, SchemaSource schema, Registration registration) {
         RegistryState seen = state;
-        SchemaVersion version = registration.decide(seen, schemas.candidate(seen, subject, schema));
-        return seen.versions(subject, false).contains(version) ? version : add(subject, schema, registration);
+        StoredVersion stored = decide(seen, subject, schema, registration);
+        return seen.versions(subject, false).contains(stored.version()) ? stored : add(subject, schema, registration);
     }
 
-    private synchronized SchemaVersion add(String subject, SchemaSource schema, Registration registration) {
+    private StoredVersion decide(RegistryState seen, String subject, SchemaSource schema, Registration registration) {
+        return registration.decide(
+                seen,
+                registration.candidate(seen, schemas, subject, schema),
+                checksDefaults || registration.normalize());
+    }
+
+    private synchronized StoredVersion add(String subject, SchemaSource schema, Registration registration) {
         catchUp();
-        SchemaVersion added = registration.decide(state, candidate(subject, schema));
+        StoredVersion added = decide(state, subject, schema, registration);
         List<SchemaVersion> before = state.versions(subject, true);
-        if (!before.contains(added)) {
+        if (!before.contains(added.version())) {
             write(StoreRecord.schema(added, false));
             before.stream()
                     .filter(old -> old.isDeleted()
-                            && old.id() == added.id()
+                            && old.id() == added.version().id()
                             && state.referencing(old, true).isEmpty())
                     .forEach(old -> write(StoreRecord.tombstone(old)));
         }
@@ -114,8 +157,8 @@ public final class SchemaStore {
                         "Cannot delete " + version + ": first delete the schemas that reference it, " + users);
             }
         }
-        versions.forEach(
-                version -> write(isPermanent ? StoreRecord.tombstone(version) : StoreRecord.schema(version, true)));
+        versions.forEach(version ->
+                write(isPermanent ? StoreRecord.tombstone(version) : StoreRecord.schema(state.stored(version), true)));
         if (!isPermanent && state.versions(subject, false).isEmpty()) {
             write(StoreRecord.level(subject, null));
             write(StoreRecord.mode(subject, null));

@@ -14,16 +14,19 @@ import org.jspecify.annotations.Nullable;
  * @param value JSON, or null for a tombstone
  */
 public record StoreRecord(String key, @Nullable String value) {
+    /** The format of a schema's record. Format 1 has no such field, no metadata or rules, and no escapes in Protobuf. */
+    static final int FORMAT = 2;
+
     static final StoreRecord NOOP =
             new StoreRecord(Json.object().put("keytype", "NOOP").put("magic", 0).toString(), null);
 
-    static StoreRecord schema(SchemaVersion version, boolean isDeleted) {
+    static StoreRecord schema(StoredVersion stored, boolean isDeleted) {
         return new StoreRecord(
-                tombstone(version).key,
-                SchemaJson.of(version)
+                tombstone(stored.version()).key,
+                Json.write(SchemaJson.of(stored)
                         .put("deleted", isDeleted)
-                        .put("globalId", version.globalId())
-                        .toString());
+                        .put("globalId", stored.version().globalId())
+                        .put("format", FORMAT)));
     }
 
     static StoreRecord tombstone(SchemaVersion version) {
