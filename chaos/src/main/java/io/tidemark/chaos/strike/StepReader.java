@@ -1,6 +1,5 @@
 package io.tidemark.chaos.strike;
 
-import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.Records;
@@ -9,7 +8,9 @@ import io.tidemark.broker.protocol.message.FetchResponse;
 import io.tidemark.broker.protocol.message.OffsetCommitRequest;
 import io.tidemark.broker.protocol.message.ProduceRequest;
 import io.tidemark.broker.protocol.message.ShareFetchResponse;
+import io.tidemark.broker.record.CorruptBatchException;
 import io.tidemark.broker.record.RecordBatch;
+import io.tidemark.broker.record.RecordBatches;
 import io.tidemark.chaos.gateway.Exchange;
 import io.tidemark.chaos.gateway.Gateways;
 import io.tidemark.chaos.strike.Step.Role;
@@ -147,16 +148,15 @@ final class StepReader {
             return false;
         }
         try {
-            ByteBuf bytes = batches.toByteBuf();
-            int at = bytes.readerIndex();
-            while (at + RecordBatch.HEADER_BYTES <= bytes.writerIndex()) {
-                RecordBatch batch = new RecordBatch(bytes, at);
+            for (RecordBatch batch : RecordBatches.of(batches.toByteBuf())) {
                 if (!batch.isControl()) {
                     return true;
                 }
-                at += batch.sizeInBytes();
             }
             return false;
+        } catch (CorruptBatchException e) {
+            // A test has damaged the log. The application gets these bytes and has to deal with them.
+            return true;
         } catch (IOException e) {
             throw new UncheckedIOException("Records in memory could not be read", e);
         }

@@ -20,7 +20,7 @@ public record CoordinatorKind(
     /** The key type of transactional ids. */
     public static final byte TRANSACTION = 1;
 
-    private static final byte SHARE = 2;
+    static final byte SHARE = 2;
 
     /** The coordinators of groups of all types, by group id. */
     public static CoordinatorKind ofGroups(CoordinatorAccess<?> groups) {

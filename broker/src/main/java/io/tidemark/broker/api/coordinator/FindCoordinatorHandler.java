@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequest> {
     private static final short KEYS_VERSION = 4;
     private static final short SHARE_VERSION = 6;
-    private static final byte SHARE_KEY_TYPE = 2;
     private static final int NO_NODE = -1;
 
     /** The longest wait for a new topic. Meanwhile, the client's next requests on this connection wait too. */
@@ -64,7 +63,7 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
 
     @Override
     public void handle(RequestContext context, FindCoordinatorRequest request) {
-        if (request.keyType() == SHARE_KEY_TYPE && context.apiVersion() < SHARE_VERSION) {
+        if (request.keyType() == CoordinatorKind.SHARE && context.apiVersion() < SHARE_VERSION) {
             context.respond(errorResponse(request, context.apiVersion(), ErrorCode.INVALID_REQUEST));
             return;
         }
