@@ -62,8 +62,7 @@ final class ExactlyOnceChecker {
             checkOrder();
         }
         if (findings.isEmpty() && observation.coverage().isCutShort()) {
-            unknown.add(
-                    "the output became right only when the application was stopped, so not all was tried; see patience()");
+            unknown.add(ExactlyOnceVerdict.CUT_SHORT);
         }
         findings.sort(Comparator.comparing(Finding::kind).thenComparing(Finding::number));
         long there = inputs.values().stream()

@@ -23,6 +23,9 @@ import java.util.stream.Collectors;
  */
 public record ExactlyOnceVerdict(
         String summary, int kills, int killsAtWork, List<Finding> findings, List<String> unknown) {
+    /** The line of {@link #unknown} for a run whose kills and disturbances ended early, without a finding. */
+    static final String CUT_SHORT = "the output became right only when the application was stopped";
+
     private static final int MOST_OF_A_KIND = 3;
     private static final int MOST_NUMBERS = 30;
 
@@ -32,14 +35,14 @@ public record ExactlyOnceVerdict(
     }
 
     /**
-     * Returns BROKEN if there is a finding, SHOWN_NOTHING if no kill interrupted work in progress, INDETERMINATE if the
-     * outcome of an input record is unknown, and HOLDS otherwise.
+     * Returns BROKEN if there is a finding, SHOWN_NOTHING if no kill interrupted work in progress or the run had to end
+     * early, INDETERMINATE if the outcome of an input record is unknown, and HOLDS otherwise.
      */
     public Conclusion conclusion() {
         if (!findings.isEmpty()) {
             return Conclusion.BROKEN;
         }
-        if (killsAtWork == 0) {
+        if (killsAtWork == 0 || unknown.contains(CUT_SHORT)) {
             return Conclusion.SHOWN_NOTHING;
         }
         return unknown.isEmpty() ? Conclusion.HOLDS : Conclusion.INDETERMINATE;
@@ -57,14 +60,24 @@ public record ExactlyOnceVerdict(
 
     /**
      * Fails if the application did not process each record exactly once. Also fails if no kill interrupted work in
-     * progress, because then an application that loses records in a crash would pass too. Unknown outcomes are not
-     * failures.
+     * progress, or if the run had to end early, because then an application that loses records in a crash would pass
+     * too. Unknown outcomes are not failures.
      *
      * @throws AssertionError if the conclusion is BROKEN or SHOWN_NOTHING; the message contains {@link #report()}
      */
     public ExactlyOnceVerdict assertHolds() {
         if (conclusion() == Conclusion.BROKEN) {
             throw new AssertionError("\nExpecting each record to be processed as promised, but:\n\n" + report());
+        }
+        if (unknown.contains(CUT_SHORT)) {
+            throw new AssertionError("""
+
+                    Expecting the application to meet all kills and disturbances, but they had to end early, because \
+                    some output came only when the application was stopped. No record was lost or repeated until then.
+                    - If the application or the machine is slow, raise patience(duration).
+                    - If the application holds output back until more input comes, let it also write by a timer.
+
+                    %s""".formatted(report()));
         }
         if (conclusion() == Conclusion.SHOWN_NOTHING) {
             throw new AssertionError("""

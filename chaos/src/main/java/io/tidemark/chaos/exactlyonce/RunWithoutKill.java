@@ -4,9 +4,11 @@ import io.tidemark.Cluster;
 import io.tidemark.chaos.gateway.Gateways;
 import io.tidemark.chaos.kills.GroupProgress;
 import io.tidemark.chaos.kills.RequestLog;
+import io.tidemark.names.KnownNames;
 import io.tidemark.spi.TestRepeater.Settings;
 import io.tidemark.spi.TestRun;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** The first run of a test. It records the requests that the application sends, and the state at the end. */
@@ -45,6 +47,7 @@ final class RunWithoutKill implements TestRun {
             gateways.requireAlive();
             requireRequests(application, gateways, log);
         }
+        requireComparedTopics(cluster.topics());
         onPassed.accept(new ExpectedResult(
                 settings,
                 log.requests(),
@@ -53,6 +56,22 @@ final class RunWithoutKill implements TestRun {
                 isProcess,
                 durationNanos));
         return "";
+    }
+
+    /** A topic may be missing beside others, as a dead letter topic is, unless its name looks like a typo. */
+    private void requireComparedTopics(List<String> topics) {
+        List<String> others = topics.stream()
+                .filter(topic -> !settings.sameRecords().contains(topic))
+                .toList();
+        for (String compared : new TreeSet<>(settings.sameRecords())) {
+            if (!topics.contains(compared)
+                    && (others.size() == topics.size() || KnownNames.nearest(others, compared) != null)) {
+                throw new IllegalStateException("The records of topic [" + compared
+                        + "] cannot be compared, because it does not exist after the run without a kill. "
+                        + new KnownNames("topics", others).insteadOf(compared)
+                        + " If the topic is to stay empty, declare it.");
+            }
+        }
     }
 
     private void requireRequests(TestedApplication application, Gateways gateways, RequestLog log) {

@@ -29,6 +29,7 @@ class ExactlyOnceCheckerTest {
     private final List<Output> inLogs = new ArrayList<>();
     private final List<OffsetCommit> commits = new ArrayList<>();
     private final Promise promise = new Promise();
+    private final Coverage coverage = new Coverage();
     private Kills kills = new Kills(3, 2);
     private long committed;
 
@@ -246,6 +247,16 @@ class ExactlyOnceCheckerTest {
     }
 
     @Test
+    void nothingIsShownWhereLateOutputEndedTheStrikes() {
+        input(0, InputFate.THERE);
+        coverage.blame(0, "instance 0 killed after END_TXN");
+        out(0, 0, 5, TransactionOutcome.COMMITTED);
+
+        assertThat(verdict().conclusion()).isEqualTo(Conclusion.SHOWN_NOTHING);
+        assertThatThrownBy(() -> verdict().assertHolds()).hasMessageContainingAll("had to end early", "patience(");
+    }
+
+    @Test
     void commitThatGoesBackIsNamedAsTheCauseOfADuplicate() {
         input(0, InputFate.THERE);
         input(1, InputFate.THERE);
@@ -354,7 +365,7 @@ class ExactlyOnceCheckerTest {
                         commits,
                         Map.of("in-0", committed),
                         List.of(new Event(NOW_MS - 40, "instance 0 is killed"), new Event(NOW_MS - 5_000, "long ago")),
-                        new Coverage(),
+                        coverage,
                         kills,
                         0));
     }

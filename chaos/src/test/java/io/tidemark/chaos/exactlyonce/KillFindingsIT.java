@@ -1,6 +1,7 @@
 package io.tidemark.chaos.exactlyonce;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.Cluster;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that {@link KillTest} does not blame a correct application for what its test does. */
 @Tag("slow")
@@ -32,19 +35,7 @@ class KillFindingsIT {
 
     @Test
     void ignoresThatAKilledApplicationFailsToClose() throws Exception {
-        KillVerdict verdict = KillTest.on(cluster)
-                .verdict(application -> application.start(servers -> {
-                    Producer<String, String> bills = cluster.clients()
-                            .producer(
-                                    String.class,
-                                    String.class,
-                                    Map.of("bootstrap.servers", servers, "enable.idempotence", "false"));
-                    Future<?> sent = bills.send(new ProducerRecord<>("bills", "order-0"));
-                    return () -> {
-                        bills.close();
-                        sent.get();
-                    };
-                }));
+        KillVerdict verdict = KillTest.on(cluster).verdict(this::writeOneBill);
 
         assertThat(verdict.assertHolds().kills()).hasSize(2);
     }
@@ -76,6 +67,37 @@ class KillFindingsIT {
         });
 
         assertThat(verdict.assertHolds().kills()).contains("killed after END_TXN 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bils, orders, Did you mean [bills]?", "invoices, letters, The topics are"})
+    void refusesToCompareATopicThatDoesNotExist(String missing, String other, String hint) {
+        KillTest test = KillTest.on(cluster).sameRecordsIn(missing, other);
+
+        assertThatThrownBy(() -> test.verdict(this::writeOneBill)).hasMessageContainingAll("[" + missing + "]", hint);
+    }
+
+    @Test
+    void comparesATopicThatOnlyAFailureWouldCreate() throws Exception {
+        KillVerdict verdict =
+                KillTest.on(cluster).sameRecordsIn("orders", "letters").verdict(this::writeOneBill);
+
+        assertThat(verdict.assertHolds().kills()).isNotEmpty();
+    }
+
+    private void writeOneBill(TestedApplication application) {
+        application.start(servers -> {
+            Producer<String, String> bills = cluster.clients()
+                    .producer(
+                            String.class,
+                            String.class,
+                            Map.of("bootstrap.servers", servers, "enable.idempotence", "false"));
+            Future<?> sent = bills.send(new ProducerRecord<>("bills", "order-0"));
+            return () -> {
+                bills.close();
+                sent.get();
+            };
+        });
     }
 
     @Test
