@@ -235,7 +235,7 @@ final class Instances implements Fleet, AutoCloseable {
     }
 
     /**
-     * Restarts the instances that have died, as a supervisor does.
+     * Restarts the instances that have died, as a supervisor does, and spares the others the wait for a session timeout.
      *
      * @throws IllegalStateException if one ends again and again
      */
@@ -245,6 +245,9 @@ final class Instances implements Fleet, AutoCloseable {
                 process.requireRunning();
             }
             boolean isDisturbed = disturbed.contains(life.instance());
+            if (isDisturbed && traffic.isJoining(life.instance())) {
+                life.expireClosedMembers();
+            }
             boolean hasEnded = life.pipeline().hasEnded()
                     || (isDisturbed && traffic.isDisconnected(life.instance(), DISCONNECTED));
             if (hasEnded && !life.isCut()) {

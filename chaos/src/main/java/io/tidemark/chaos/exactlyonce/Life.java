@@ -24,6 +24,9 @@ record Life(int instance, Pipeline pipeline, Gateway gateway, Gateways gateways)
         Pipeline pipeline = gateway.threads()
                 .call(() -> factory.create(
                         instance(cluster, gateway.bootstrapServers(), instance, work, gateway::addressOf)));
+        if (!pipeline.isProcess()) {
+            gateway.failRequestsAtCut();
+        }
         return new Life(instance, pipeline, gateway, gateways);
     }
 
@@ -51,6 +54,13 @@ record Life(int instance, Pipeline pipeline, Gateway gateway, Gateways gateways)
     void cut() {
         gateways.call(() -> {
             gateway.cut();
+            return "";
+        });
+    }
+
+    void expireClosedMembers() {
+        gateways.call(() -> {
+            gateway.expireClosedMembers();
             return "";
         });
     }

@@ -23,9 +23,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -50,6 +50,7 @@ import org.jspecify.annotations.Nullable;
 public final class Gateway {
     static final String HOST = "127.0.0.1";
 
+    /** Longer than the default of {@code retry.backoff.ms}, so that a retry still finds its connection. */
     private static final long IDLE_AFTER_CUT_MS = 300;
 
     final HeldTraffic held = new HeldTraffic();
@@ -58,7 +59,9 @@ public final class Gateway {
     private final int instance;
     private final Map<String, Integer> ports = new TreeMap<>();
     private final Map<Link, GatewayLink> links = new LinkedHashMap<>();
-    private final Set<Member> members = new LinkedHashSet<>();
+    /** The members that have joined a group, each with the {@code client.id} of its consumer. */
+    private final Map<Member, String> members = new LinkedHashMap<>();
+
     private final Map<String, ProducerIdentity> producers = new HashMap<>();
     private final Map<Link, Timer> idleAfterCut = new HashMap<>();
     private final ServicePorts services = new ServicePorts(this);
@@ -66,6 +69,7 @@ public final class Gateway {
     private final String bootstrapServers;
     private @Nullable MetadataResponse lastMetadata;
     private @Nullable SessionCleanup endings;
+    private volatile boolean failsRequestsAtCut;
     private boolean isCut;
     private boolean isReachable = true;
 
@@ -142,12 +146,23 @@ public final class Gateway {
         }
     }
 
+    /**
+     * Makes {@link #cut} answer the open requests with errors, which spares the clients the backoff of a new connection before
+     * they can be closed. Not for a process, which could act on an error before it is killed. Thread-safe.
+     */
+    public void failRequestsAtCut() {
+        failsRequestsAtCut = true;
+    }
+
     /** Cuts all connections of the instance. Requests without an answer may or may not have been handled. */
     public void cut() {
         if (isCut) {
             return;
         }
         isCut = true;
+        if (failsRequestsAtCut && !all.security().protocol().hasLogin()) {
+            failOpenRequests();
+        }
         resetLinks();
         services.cut();
         held.release();
@@ -175,19 +190,46 @@ public final class Gateway {
 
     /** Returns the groups that the instance has joined so far. */
     public Set<String> groups() {
-        return members.stream().map(Member::group).collect(Collectors.toSet());
+        return members.keySet().stream().map(Member::group).collect(Collectors.toSet());
     }
 
     /** Removes the instance's members from their groups, as a session timeout does. They may join again. */
     public CompletableFuture<Void> expireMembers() {
-        return leaveGroups().answered();
+        return leaveGroups(members.keySet()).answered();
     }
 
-    private SessionCleanup leaveGroups() {
+    /**
+     * Removes the members whose consumers were closed without leaving their group, as a session timeout does. Kafka Streams
+     * leaves one behind when it replaces a thread, and a rebalance waits for it.
+     */
+    public void expireClosedMembers() {
+        Set<String> connected = links.entrySet().stream()
+                .filter(link -> link.getKey().isOpen())
+                .map(link -> link.getValue().clientId())
+                .collect(Collectors.toSet());
+        List<Member> closed = members.keySet().stream()
+                .filter(member -> !connected.contains(members.get(member)))
+                .toList();
+        if (!closed.isEmpty()) {
+            leaveGroups(closed);
+            closed.forEach(members::remove);
+        }
+    }
+
+    private SessionCleanup leaveGroups(Collection<Member> leaving) {
         SessionCleanup ending =
                 new SessionCleanup(all.loop(), all.network(), all.adminAddresses(), all.transactionVersion());
-        members.forEach(ending::leave);
+        leaving.forEach(ending::leave);
         return ending;
+    }
+
+    private void failOpenRequests() {
+        Map<Link, GatewayLink> open = new LinkedHashMap<>(links);
+        links.clear();
+        open.forEach((client, link) -> {
+            link.leaveBroker().forEach(request -> answerAfterCut(client, request));
+            closeWhenIdle(client);
+        });
     }
 
     private void resetLinks() {
@@ -205,7 +247,7 @@ public final class Gateway {
         if (endings != null) {
             return endings.answered();
         }
-        SessionCleanup ending = leaveGroups();
+        SessionCleanup ending = leaveGroups(members.keySet());
         endings = ending;
         producers.forEach(ending::abort);
         return ending.answered();
@@ -222,7 +264,7 @@ public final class Gateway {
      *
      * @param subject the group or the transactional id of the request; empty for other requests
      */
-    void learn(String subject, short version, ApiMessage answer) {
+    void learn(String clientId, String subject, short version, ApiMessage answer) {
         if (answer instanceof MetadataResponse metadata) {
             lastMetadata = metadata;
             for (MetadataResponseTopic topic : metadata.topics()) {
@@ -235,13 +277,13 @@ public final class Gateway {
             all.apiVersions.put(version, versions);
         } else if (answer instanceof JoinGroupResponse joined
                 && !joined.memberId().isEmpty()) {
-            join(subject, joined.memberId(), ApiKey.LEAVE_GROUP);
+            join(clientId, subject, joined.memberId(), ApiKey.LEAVE_GROUP);
         } else if (answer instanceof ConsumerGroupHeartbeatResponse alive && alive.memberEpoch() > 0) {
-            join(subject, alive.memberId(), ApiKey.LEAVE_GROUP);
+            join(clientId, subject, alive.memberId(), ApiKey.LEAVE_GROUP);
         } else if (answer instanceof ShareGroupHeartbeatResponse alive && alive.memberEpoch() > 0) {
-            join(subject, alive.memberId(), ApiKey.SHARE_GROUP_HEARTBEAT);
+            join(clientId, subject, alive.memberId(), ApiKey.SHARE_GROUP_HEARTBEAT);
         } else if (answer instanceof StreamsGroupHeartbeatResponse alive && alive.memberEpoch() > 0) {
-            join(subject, alive.memberId(), ApiKey.STREAMS_GROUP_HEARTBEAT);
+            join(clientId, subject, alive.memberId(), ApiKey.STREAMS_GROUP_HEARTBEAT);
         } else if (answer instanceof InitProducerIdResponse producer && producer.errorCode() == 0) {
             producers.put(subject, new ProducerIdentity(producer.producerId(), producer.producerEpoch()));
         } else if (answer instanceof EndTxnResponse ended && ended.errorCode() == 0 && ended.producerId() >= 0) {
@@ -249,12 +291,12 @@ public final class Gateway {
         }
     }
 
-    private void join(String group, @Nullable String memberId, ApiKey leavesBy) {
+    private void join(String clientId, String group, @Nullable String memberId, ApiKey leavesBy) {
         if (memberId == null) {
             return;
         }
         Member member = new Member(group, memberId, leavesBy);
-        members.add(member);
+        members.put(member, clientId);
         SessionCleanup ending = endings;
         if (ending != null) {
             ending.leave(member);

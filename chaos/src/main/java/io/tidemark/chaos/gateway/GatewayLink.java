@@ -15,7 +15,9 @@ import io.tidemark.broker.transport.Network.FrameHandler;
 import io.tidemark.broker.transport.Network.Link;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,10 @@ final class GatewayLink implements Exchange.Connection {
     private final Link client;
     private final Link broker;
     private final Deque<Sent> unanswered = new ArrayDeque<>();
+    /** The requests whose answers the client still expects, held ones too, by correlation id. */
+    private final Map<Integer, ByteBuf> expected = new LinkedHashMap<>();
+
+    private String clientId = "";
     private boolean isReset;
 
     /**
@@ -44,9 +50,18 @@ final class GatewayLink implements Exchange.Connection {
                 .connect(gateway.all().security().broker(host, port, client.principal()), new FromBroker());
     }
 
+    /** Returns the {@code client.id} of the last request; empty before the first. */
+    String clientId() {
+        return clientId;
+    }
+
     void onRequest(ByteBuf frame) {
         ByteBuf kept = copyOf(frame);
-        pass(() -> handleRequest(kept));
+        RequestHeader header = RequestParser.header(kept);
+        if (header != null) {
+            expected.put(header.correlationId(), kept);
+        }
+        pass(() -> handleRequest(header, kept));
     }
 
     /** Returns a copy that can be held or dropped without being released. */
@@ -63,8 +78,7 @@ final class GatewayLink implements Exchange.Connection {
         });
     }
 
-    private void handleRequest(ByteBuf frame) {
-        RequestHeader header = RequestParser.header(frame);
+    private void handleRequest(@Nullable RequestHeader header, ByteBuf frame) {
         ApiKey apiKey = header == null ? null : ApiKey.forId(header.requestApiKey());
         if (header == null || apiKey == null) {
             // Let the broker reject an invalid request.
@@ -72,6 +86,7 @@ final class GatewayLink implements Exchange.Connection {
             return;
         }
         Exchange exchange = new Exchange(gateway, this, apiKey, header, frame);
+        clientId = exchange.clientId();
         boolean hasAnswer = !(exchange.request() instanceof ProduceRequest produce && produce.acks() == 0);
         Sent sent = new Sent(
                 apiKey,
@@ -85,6 +100,8 @@ final class GatewayLink implements Exchange.Connection {
         pass(() -> {
             if (hasAnswer) {
                 unanswered.add(sent);
+            } else {
+                expected.remove(sent.correlationId());
             }
             if (exchange.refusal() == null) {
                 forward(broker, frame);
@@ -106,6 +123,7 @@ final class GatewayLink implements Exchange.Connection {
     }
 
     private void answer(Sent sent, ApiMessage answer) {
+        expected.remove(sent.correlationId());
         client.send(ResponseFrames.encode(sent.apiKey(), sent.version(), sent.correlationId(), answer));
     }
 
@@ -122,7 +140,7 @@ final class GatewayLink implements Exchange.Connection {
         }
         ApiMessage answer = read(sent, frame);
         if (answer != null) {
-            gateway.learn(sent.subject(), sent.version(), answer);
+            gateway.learn(clientId, sent.subject(), sent.version(), answer);
         }
         if (isReset) {
             endIfDone();
@@ -141,6 +159,7 @@ final class GatewayLink implements Exchange.Connection {
         if (answer != null && GatewayAddresses.replace(answer, gateway::portTo)) {
             answer(sent, answer);
         } else {
+            expected.remove(sent.correlationId());
             forward(client, frame);
         }
     }
@@ -166,9 +185,15 @@ final class GatewayLink implements Exchange.Connection {
     /** Cuts the client off from the cluster. */
     @Override
     public void reset() {
-        isReset = true;
+        leaveBroker();
         client.reset();
+    }
+
+    /** Forwards nothing more, and returns the requests whose answers the client still expects. */
+    List<ByteBuf> leaveBroker() {
+        isReset = true;
         endIfDone();
+        return List.copyOf(expected.values());
     }
 
     /**

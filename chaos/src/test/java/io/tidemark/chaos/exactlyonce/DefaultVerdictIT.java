@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
@@ -84,6 +85,25 @@ class DefaultVerdictIT {
                         "not tried",
                         "takes over: needs 2 instances",
                         "a kill after PRODUCE to bills: kills(1)");
+    }
+
+    @Test
+    void applicationThatReplacesItsConsumerWithoutLeavingGoesOnWithoutARestart() throws Exception {
+        AtomicInteger consumers = new AtomicInteger();
+        test.kills(1);
+
+        ExactlyOnceVerdict verdict = verdict(1, life -> {
+            // A static member does not leave its group when it is closed.
+            String name = "billing-" + consumers.incrementAndGet();
+            Consumer<String, String> consumer =
+                    life.consumer(Map.of("client.id", name, "group.instance.id", name, "session.timeout.ms", "600000"));
+            Producer<String, String> producer = life.transactional();
+            while (!life.isOver()) {
+                WrongPipelines.copy(life, consumer, producer, records -> {});
+            }
+        });
+
+        assertThat(verdict.assertHolds().report()).contains("had to abort").doesNotContain("then restarted");
     }
 
     @Test
