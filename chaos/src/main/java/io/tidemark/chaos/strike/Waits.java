@@ -5,15 +5,16 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Waits for conditions, and prints every ten seconds what a verdict is doing. */
 public final class Waits implements AutoCloseable {
-    private static final long PRINT_SECONDS = 10;
+    private static final Duration PRINT_INTERVAL = Duration.ofSeconds(10);
     private static final long LEAST_PAUSE_MS = 5;
     private static final long MOST_PAUSE_MS = 100;
     /** The pause between two looks is this part of the time waited so far, so that long waits cost little. */
-    private static final int PAUSE_DIVISOR = 15;
+    private static final int PAUSE_DIVISOR = 100;
 
     private final Supplier<List<Integer>> joining;
     private final Runnable supervision;
@@ -26,9 +27,14 @@ public final class Waits implements AutoCloseable {
      * @param supervision runs before each pause, and throws if waiting makes no sense any more
      */
     public Waits(Supplier<List<Integer>> joining, Runnable supervision) {
+        // Not a log line: tests often have no logger, or one that shows only warnings.
+        this(joining, supervision, PRINT_INTERVAL, line -> System.err.println(line));
+    }
+
+    Waits(Supplier<List<Integer>> joining, Runnable supervision, Duration interval, Consumer<String> progress) {
         this.joining = joining;
         this.supervision = supervision;
-        Thread printer = new Thread(this::print, "exactly-once-progress");
+        Thread printer = new Thread(() -> print(interval, progress), "exactly-once-progress");
         printer.setDaemon(true);
         printer.start();
     }
@@ -73,14 +79,13 @@ public final class Waits implements AutoCloseable {
         }
     }
 
-    private void print() {
+    private void print(Duration interval, Consumer<String> progress) {
         try {
-            for (long seconds = PRINT_SECONDS;
-                    !closed.await(PRINT_SECONDS, TimeUnit.SECONDS);
-                    seconds += PRINT_SECONDS) {
+            for (Duration passed = interval;
+                    !closed.await(interval.toMillis(), TimeUnit.MILLISECONDS);
+                    passed = passed.plus(interval)) {
                 List<Integer> waiting = joining.get();
-                // Not a log line: tests often have no logger, or one that shows only warnings.
-                System.err.println("ExactlyOnce after " + seconds + " s: " + doing
+                progress.accept("ExactlyOnce after " + passed.toSeconds() + " s: " + doing
                         + (outstanding == 0 ? "" : "; " + outstanding + " outputs to come")
                         + (waiting.isEmpty()
                                 ? ""

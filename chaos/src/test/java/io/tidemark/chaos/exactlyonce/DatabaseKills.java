@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.tidemark.Cluster;
+import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.gateway.Gateways;
 import io.tidemark.chaos.kills.RequestLog;
 import java.sql.Connection;
@@ -21,11 +22,15 @@ import java.util.Map;
 import java.util.concurrent.FutureTask;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests kills between a database and Kafka. A subclass provides the database. */
 @Timeout(300)
@@ -121,6 +126,32 @@ abstract class DatabaseKills {
         }
     }
 
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource({"true, HOLDS", "false, BROKEN"})
+    void judgesTheTotalsInATable(boolean isAtomic, Conclusion expected) throws Exception {
+        ExactlyOnceVerdict verdict = ExactlyOnce.on(cluster)
+                .from("orders")
+                .group("ledger")
+                .finalValues(orders -> Map.of("orders", orders.size()), () -> Map.of("orders", countLedger()))
+                .withoutDisturbances()
+                .pipeline(
+                        1,
+                        instance -> ledger(instance.bootstrapServers(), instance.jdbcUrl("ledger-db", url()), isAtomic))
+                .verdict();
+
+        assertThat(verdict.conclusion()).as(verdict.report()).isEqualTo(expected);
+        assertThat(verdict.kinds()).isSubsetOf(Finding.Kind.WRONG_VALUE);
+    }
+
+    private int countLedger() {
+        try {
+            return directly("select id from ledger").size();
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
     private Life lifeOf(HikariDataSource pool, Gateways gateways) {
         return Life.open(cluster, gateways, 0, Life.Work.UNKNOWN, instance -> {
             pool.setJdbcUrl(instance.jdbcUrl("ledger-db", url()));
@@ -150,7 +181,8 @@ abstract class DatabaseKills {
                         Consumer<String, String> consumer =
                                 life.consumer(Map.of("session.timeout.ms", "60000", "fetch.max.wait.ms", "50"));
                         while (!life.isOver()) {
-                            for (ConsumerRecord<String, String> order : life.poll(consumer)) {
+                            ConsumerRecords<String, String> orders = life.poll(consumer);
+                            for (ConsumerRecord<String, String> order : orders) {
                                 if (run(database, "select id from seen where id = ?", order.value())
                                         .isEmpty()) {
                                     run(database, MARK, order.value());
@@ -159,6 +191,8 @@ abstract class DatabaseKills {
                                 if (isAtomic) {
                                     database.commit();
                                 }
+                            }
+                            if (!orders.isEmpty()) {
                                 consumer.commitSync();
                             }
                         }
