@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.broker.text.UserText;
 import io.tidemark.junit5.nested.ClientVersion;
 import io.tidemark.junit5.report.BuildFolder;
 import java.io.IOException;
@@ -21,6 +22,7 @@ record ClientJars(Path folder) {
 
     static ClientJars of(ExtensionContext context) {
         return new ClientJars(context.getConfigurationParameter(DIRECTORY)
+                .map(UserText::strip)
                 .map(Path::of)
                 .orElseGet(() -> BuildFolder.find().orElse(Path.of("target")).resolve("kafka-clients")));
     }

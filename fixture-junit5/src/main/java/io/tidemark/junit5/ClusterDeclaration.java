@@ -4,6 +4,7 @@ import io.tidemark.Cluster;
 import io.tidemark.ClusterPage;
 import io.tidemark.broker.acl.ResourceType;
 import io.tidemark.schemas.SchemaRegistryProvider;
+import io.tidemark.security.Security;
 import io.tidemark.settings.BackendType;
 import io.tidemark.settings.NearMisses;
 import io.tidemark.settings.TopicSpec;
@@ -198,8 +199,11 @@ record ClusterDeclaration(
             builder.seed(annotation.seed());
         }
         eachPair(annotation.config(), placeholders, builder::config);
-        if (annotation.schemaRegistry() || annotation.schemas().length > 0) {
-            builder.service(SchemaRegistryProvider.find().spec(List.of(annotation.schemas())));
+        if (annotation.schemaRegistry()
+                || annotation.schemas().length > 0
+                || annotation.schemaRegistrySecurity() != Security.NONE) {
+            builder.service(SchemaRegistryProvider.find()
+                    .spec(List.of(annotation.schemas()), annotation.schemaRegistrySecurity()));
         }
         if (annotation.page()) {
             builder.service(ClusterPage.spec());

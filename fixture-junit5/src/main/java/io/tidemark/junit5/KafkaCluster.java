@@ -122,6 +122,12 @@ public @interface KafkaCluster {
     Schema[] schemas() default {};
 
     /**
+     * How clients connect to the schema registry: {@code PLAIN} is a basic login, {@code OAUTHBEARER} a bearer token, and a
+     * name that ends with {@code TLS} means HTTPS. Any but {@code NONE} implies {@link #schemaRegistry()}.
+     */
+    Security schemaRegistrySecurity() default Security.NONE;
+
+    /**
      * The rights of users. With at least one, or with {@code authorizer.class.name} in {@link #config()}, clients may do
      * only what ACLs allow. By default they may do everything.
      */

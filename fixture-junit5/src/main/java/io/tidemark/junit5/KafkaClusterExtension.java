@@ -359,6 +359,7 @@ final class KafkaClusterExtension extends UnsupportedTestExtension
 
     private static BackendType backendOf(ExtensionContext context) {
         return context.getConfigurationParameter(BackendType.PROPERTY)
+                .filter(id -> !id.isBlank())
                 .map(BackendType::of)
                 .orElse(BackendType.DEFAULT);
     }

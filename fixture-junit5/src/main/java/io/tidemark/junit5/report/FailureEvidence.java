@@ -2,6 +2,7 @@ package io.tidemark.junit5.report;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterRecording;
+import io.tidemark.broker.text.UserText;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.evidence.Evidence;
 import io.tidemark.html.Html;
@@ -105,8 +106,8 @@ public final class FailureEvidence {
         String told = (findings.isEmpty() ? "" : "What stands out:\n" + findings)
                 + Html.shortened(evidence.description(), LONGEST_DESCRIPTION) + "\nWhat happened last:\n"
                 + evidence.lastEvents();
-        String directory = settings.apply(DIRECTORY).orElseGet(FailureEvidence::besideTheReports);
-        if (directory.equals(OFF)) {
+        String directory = settings.apply(DIRECTORY).map(UserText::strip).orElseGet(FailureEvidence::besideTheReports);
+        if (directory.equalsIgnoreCase(OFF)) {
             return told;
         }
         try {
@@ -124,8 +125,10 @@ public final class FailureEvidence {
     private String record(Cluster cluster, Path file) {
         try {
             Files.deleteIfExists(file);
-            long mostBytes =
-                    settings.apply(RECORDING_BYTES).map(Long::parseLong).orElse(DEFAULT_RECORDING_BYTES);
+            long mostBytes = settings.apply(RECORDING_BYTES)
+                    .map(UserText::strip)
+                    .map(Long::parseLong)
+                    .orElse(DEFAULT_RECORDING_BYTES);
             return mostBytes == 0 || cluster.isClosed()
                     ? ""
                     : ClusterRecording.saveUpTo(mostBytes, cluster, file)
