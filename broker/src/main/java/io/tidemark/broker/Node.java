@@ -4,8 +4,6 @@ import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.BrokerConfig.ListenerConfig;
 import io.tidemark.broker.api.RequestGate;
 import io.tidemark.broker.api.RequestRouter;
-import io.tidemark.broker.api.access.AccessControl;
-import io.tidemark.broker.api.quorum.EnvelopeHandler;
 import io.tidemark.broker.api.quota.ConnectionRates;
 import io.tidemark.broker.api.quota.QuotaControl;
 import io.tidemark.broker.api.security.LoginFilter;
@@ -32,9 +30,7 @@ import io.tidemark.broker.transport.Network.FrameHandler;
 import io.tidemark.broker.transport.Network.Listener;
 import io.tidemark.broker.transport.NodeHost;
 import io.tidemark.broker.types.Endpoint;
-import io.tidemark.broker.types.KafkaPrincipal;
 import io.tidemark.broker.types.Metric;
-import io.tidemark.broker.types.SecurityProtocol;
 import io.tidemark.broker.types.ShareDeliveries;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.broker.types.Uuid;
@@ -58,16 +54,11 @@ import org.jspecify.annotations.Nullable;
 final class Node {
     private static final NodeLog LOG = NodeLog.of(Node.class);
 
-    /**
-     * The principal of requests from this process. Every authorizer must allow it everything, as a super user. No client
-     * can have it, because the principals of clients have the type User.
-     */
-    private static final KafkaPrincipal IN_PROCESS = new KafkaPrincipal("InProcess", "tidemark");
-
     private final BrokerConfig config;
     private final BrokerEnvironment environment;
     private final NodeHost host;
     private final NodePlugins plugins;
+    private final NodeGuards guards;
     private final Clock clock;
     private final RandomGenerator random;
     private final NodePeers peers;
@@ -114,31 +105,9 @@ final class Node {
         this.brokerRouter = new RequestRouter(RequestGate.OPEN, host.loop(), clock, requests, looksAhead);
         this.controllerRouter = new RequestRouter(RequestGate.OPEN, host.loop(), clock, requests);
         QuotaControl quotas = new QuotaControl(config.values(), clock, this::image);
-        brokerRouter.guardWith(quotas::guard);
-        if (AccessControl.isEnabled(config.values())) {
-            AccessControl ofBroker =
-                    AccessControl.ofBroker(config.values(), IN_PROCESS, unprotectedListener(config), this::image);
-            brokerRouter.guardWith(handler -> EnvelopeHandler.isForwarded(handler.apiKey())
-                    ? quotas.guard(ofBroker.trust(handler))
-                    : quotas.guard(ofBroker.guard(handler)));
-            controllerRouter.guardWith(
-                    AccessControl.ofController(config.values(), IN_PROCESS, this::controllerImage)::guard);
-        }
-    }
-
-    /**
-     * Returns the listener between brokers if clients have another one and nodes do not log in on it, else an empty
-     * name.
-     */
-    private static String unprotectedListener(BrokerConfig config) {
-        String interBroker = config.interBrokerListenerName();
-        boolean clientsHaveAnother = config.listeners().stream()
-                .map(ListenerConfig::name)
-                .anyMatch(name -> !name.equals(interBroker)
-                        && !config.controllerListenerNames().contains(name));
-        return clientsHaveAnother && config.securityProtocol(interBroker) == SecurityProtocol.PLAINTEXT
-                ? interBroker
-                : "";
+        this.guards = new NodeGuards(config, plugins, quotas, host.loop(), this::image, this::controllerImage);
+        brokerRouter.guardWith(guards::guardOnBroker);
+        controllerRouter.guardWith(guards::guardOnController);
     }
 
     /**
@@ -223,6 +192,7 @@ final class Node {
                     config.voters().stream().map(this::quorumVoter).toList(),
                     config.values());
             NodeContext context = new NodeContext(config, quorum, environment, host, peers, random, opened, plugins);
+            Runnable onRolesStarted = guards.start(clusterId, endpoints(false), endpoints(true), onStarted, onFailure);
             if (config.isController()) {
                 controller = new ControllerRole(context, controllerRouter, endpoints(true));
                 controller.quorum().addListener(certificates);
@@ -241,9 +211,9 @@ final class Node {
                     broker.metadata().addListener(connectionRates);
                     broker.metadata().addListener(connectionLimits);
                 }
-                broker.start(onStarted);
+                broker.start(onRolesStarted);
             } else {
-                onStarted.run();
+                onRolesStarted.run();
             }
         } catch (IOException | RuntimeException e) {
             onFailure.accept(e);
@@ -345,10 +315,13 @@ final class Node {
 
     void call(ApiMessage request, Consumer<@Nullable ApiMessage> done) {
         if (config.isBroker()) {
-            brokerRouter.call(request, IN_PROCESS, config.interBrokerListenerName(), done);
+            brokerRouter.call(request, NodeGuards.IN_PROCESS, config.interBrokerListenerName(), done);
         } else {
             controllerRouter.call(
-                    request, IN_PROCESS, config.controllerListenerNames().get(0), done);
+                    request,
+                    NodeGuards.IN_PROCESS,
+                    config.controllerListenerNames().get(0),
+                    done);
         }
     }
 

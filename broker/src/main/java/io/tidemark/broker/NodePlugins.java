@@ -1,5 +1,8 @@
 package io.tidemark.broker;
 
+import io.tidemark.broker.api.access.AuthorizerPlugin;
+import io.tidemark.broker.api.security.PrincipalPlugin;
+import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.InvalidConfigException;
 import io.tidemark.broker.config.PluginConfigs;
 import io.tidemark.broker.config.TieringConfigs;
@@ -13,12 +16,15 @@ import java.util.ServiceLoader;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The policies, assignors and remote store of one start of a node. A node whose configs name no class loads nothing. */
+/** The plugins of one start of a node. A node whose configs name no class loads nothing. */
 final class NodePlugins {
     private final BrokerConfig config;
     private final Map<String, PartitionAssignor> customAssignors = new TreeMap<>();
     private Policies policies = Policies.NONE;
     private @Nullable RemoteStore remoteStore;
+    private final Map<String, PrincipalPlugin> principalBuilders = new TreeMap<>();
+    private @Nullable AuthorizerPlugin brokerAuthorizer;
+    private @Nullable AuthorizerPlugin controllerAuthorizer;
     private volatile @Nullable PluginLoader loader;
 
     NodePlugins(BrokerConfig config) {
@@ -31,6 +37,7 @@ final class NodePlugins {
      * @throws InvalidConfigException if one cannot be loaded
      */
     void load() {
+        loadSecurity();
         if (config.isController()) {
             String ofTopics = given(PluginConfigs.CREATE_TOPIC_POLICY);
             String ofConfigs = given(PluginConfigs.ALTER_CONFIG_POLICY);
@@ -48,6 +55,26 @@ final class NodePlugins {
                                 store,
                                 given(PluginConfigs.REMOTE_STORE_PATH),
                                 TieringSettings.ofStore(config.values(), config.nodeId()));
+            }
+        }
+    }
+
+    /** As in Kafka, each role has its own authorizer. */
+    private void loadSecurity() {
+        String authorizer = given(BrokerConfigs.AUTHORIZER_CLASS_NAME);
+        if (PluginConfigs.isOfUser(authorizer)) {
+            controllerAuthorizer =
+                    config.isController() ? loader(authorizer).authorizer(authorizer, properties()) : null;
+            brokerAuthorizer = config.isBroker() ? loader(authorizer).authorizer(authorizer, properties()) : null;
+        }
+        for (BrokerConfig.ListenerConfig listener : config.listeners()) {
+            Map<String, String> own = config.securityOf(listener.name()).own();
+            String builder = own.getOrDefault(PluginConfigs.PRINCIPAL_BUILDER, given(PluginConfigs.PRINCIPAL_BUILDER))
+                    .strip();
+            if (PluginConfigs.isOfUser(builder)) {
+                Map<String, String> properties = properties();
+                properties.putAll(own);
+                principalBuilders.put(listener.name(), loader(builder).principalBuilder(builder, properties));
             }
         }
     }
@@ -84,6 +111,25 @@ final class NodePlugins {
     @Nullable
     RemoteStore remoteStore() {
         return remoteStore;
+    }
+
+    @Nullable
+    AuthorizerPlugin brokerAuthorizer() {
+        return brokerAuthorizer;
+    }
+
+    @Nullable
+    AuthorizerPlugin controllerAuthorizer() {
+        return controllerAuthorizer;
+    }
+
+    boolean hasPrincipalBuilder() {
+        return !principalBuilders.isEmpty();
+    }
+
+    @Nullable
+    PrincipalPlugin principalBuilder(String listener) {
+        return principalBuilders.get(listener);
     }
 
     Policies policies() {

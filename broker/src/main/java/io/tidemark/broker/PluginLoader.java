@@ -1,5 +1,7 @@
 package io.tidemark.broker;
 
+import io.tidemark.broker.api.access.AuthorizerPlugin;
+import io.tidemark.broker.api.security.PrincipalPlugin;
 import io.tidemark.broker.controller.Policies;
 import io.tidemark.broker.group.assignment.PartitionAssignor;
 import io.tidemark.broker.log.remote.RemoteStore;
@@ -22,6 +24,10 @@ public interface PluginLoader extends AutoCloseable {
 
     /** @param classPath jars and folders for a class loader of the store's own; empty for the node's class loader */
     RemoteStore remoteStore(String className, String classPath, Map<String, ?> properties);
+
+    AuthorizerPlugin authorizer(String className, Map<String, String> properties);
+
+    PrincipalPlugin principalBuilder(String className, Map<String, String> properties);
 
     /** Closes the plugins. Thread-safe; calling it again has no effect. */
     @Override

@@ -166,20 +166,11 @@ class BrokerConfigTest {
         assertRefused("Nodes cannot log in to each other on listener [CONTROLLER:SASL_SSL] by [GSSAPI]");
     }
 
-    @Test
-    void refusesEveryAuthorizerButThatOfKafka() {
-        properties.put("authorizer.class.name", "com.example.Authorizer");
-
-        assertRefused("Config authorizer.class.name has the invalid value [com.example.Authorizer]; expected"
-                + " org.apache.kafka.metadata.authorizer.StandardAuthorizer or nothing");
-    }
-
     @ParameterizedTest
     @CsvSource({
         "client.quota.callback.class, com.example.Quotas, Admin.alterClientQuotas",
         "remote.log.metadata.manager.class.name, com.example.Metadata, remove it",
         "config.providers, file, write the values themselves",
-        "principal.builder.class, com.example.Names, ssl.principal.mapping.rules",
         "cordoned.log.dirs, /tmp/one, leave the folder out of log.dirs",
     })
     void refusesWhatItCannotDoAndSaysWhatToDoInstead(String name, String value, String remedy) {
@@ -191,7 +182,6 @@ class BrokerConfigTest {
 
     @ParameterizedTest
     @CsvSource({
-        "authorizer.class.name, ''",
         "create.topic.policy.class.name, ''",
         "config.providers, ''",
         "cordoned.log.dirs, ''",

@@ -109,7 +109,7 @@ class MainIT {
         Process process =
                 start(nodeProperties("authorizer.class.name=com.example.Acls").toString());
 
-        assertThat(errors(process)).contains("Config authorizer.class.name has the invalid value [com.example.Acls]");
+        assertThat(errors(process)).contains("cannot load the class [com.example.Acls]");
         assertThat(process.exitValue()).isEqualTo(2);
     }
 

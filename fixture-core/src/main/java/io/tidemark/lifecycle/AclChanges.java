@@ -67,6 +67,14 @@ public final class AclChanges {
                 .setPermissionType(acl.permission().code());
     }
 
+    /** Deletes all ACLs. An authorizer of the user that fails to list any is taken to have none. */
+    void deleteAll() {
+        DescribeAclsResponse listed = describe(nodes.runningBroker());
+        if (listed.errorCode() != ErrorCode.UNKNOWN_SERVER_ERROR.code()) {
+            delete(acl -> true);
+        }
+    }
+
     /** Deletes the ACLs that match a condition, and returns them. */
     public List<Acl> delete(Predicate<Acl> condition) {
         List<Acl> deleted = all().stream().filter(condition).toList();
@@ -118,7 +126,7 @@ public final class AclChanges {
         return aclsOf(nodes.runningBroker());
     }
 
-    private static List<Acl> aclsOf(Node broker) {
+    private static DescribeAclsResponse describe(Node broker) {
         DescribeAclsRequest everything = new DescribeAclsRequest()
                 .setResourceTypeFilter(ResourceType.ANY.code())
                 .setResourceNameFilter(null)
@@ -127,7 +135,11 @@ public final class AclChanges {
                 .setHostFilter(null)
                 .setOperation(AclOperation.ANY.code())
                 .setPermissionType(Permission.ANY.code());
-        DescribeAclsResponse response = broker.call(everything, DescribeAclsResponse.class, "describe the ACLs");
+        return broker.call(everything, DescribeAclsResponse.class, "describe the ACLs");
+    }
+
+    private static List<Acl> aclsOf(Node broker) {
+        DescribeAclsResponse response = describe(broker);
         check(response.errorCode(), response.errorMessage());
         List<Acl> all = new ArrayList<>();
         for (DescribeAclsResource resource : response.resources()) {

@@ -1,6 +1,10 @@
 package io.tidemark.plugins;
 
 import io.tidemark.broker.PluginLoader;
+import io.tidemark.broker.acl.StandardAuthorizer;
+import io.tidemark.broker.api.access.AuthorizerPlugin;
+import io.tidemark.broker.api.security.PrincipalPlugin;
+import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.InvalidConfigException;
 import io.tidemark.broker.config.PluginConfigs;
 import io.tidemark.broker.controller.Policies;
@@ -27,6 +31,9 @@ public final class KafkaPlugins implements PluginLoader {
     private static final String POLICIES = "org.apache.kafka.server.policy.";
     private static final String REMOTE_STORE = "org.apache.kafka.server.log.remote.storage.RemoteStorageManager";
     private static final String ASSIGNORS = "org.apache.kafka.coordinator.group.api.assignor.";
+    private static final String AUTHORIZER = "org.apache.kafka.server.authorizer.Authorizer";
+    private static final String METADATA_AUTHORIZER = "org.apache.kafka.metadata.authorizer.ClusterMetadataAuthorizer";
+    private static final String PRINCIPALS = "org.apache.kafka.common.security.auth.";
 
     private final Queue<AutoCloseable> open = new ConcurrentLinkedQueue<>();
 
@@ -64,6 +71,38 @@ public final class KafkaPlugins implements PluginLoader {
         }
     }
 
+    @Override
+    public AuthorizerPlugin authorizer(String className, Map<String, String> properties) {
+        if (className.startsWith("kafka.security.")) {
+            throw new InvalidConfigException("Config " + BrokerConfigs.AUTHORIZER_CLASS_NAME + " names the class ["
+                    + className + "], which needs ZooKeeper; use " + StandardAuthorizer.CLASS_NAME);
+        }
+        Object plugin = create(BrokerConfigs.AUTHORIZER_CLASS_NAME, className, AUTHORIZER, properties);
+        return new KafkaAuthorizer(plugin, isInstance(plugin, METADATA_AUTHORIZER));
+    }
+
+    @Override
+    public PrincipalPlugin principalBuilder(String className, Map<String, String> properties) {
+        Object plugin =
+                create(PluginConfigs.PRINCIPAL_BUILDER, className, PRINCIPALS + "KafkaPrincipalBuilder", properties);
+        if (!isInstance(plugin, PRINCIPALS + "KafkaPrincipalSerde")) {
+            throw new InvalidConfigException(
+                    "Config " + PluginConfigs.PRINCIPAL_BUILDER + " names the class [" + className
+                            + "], which must also implement KafkaPrincipalSerde, because brokers forward requests to controllers");
+        }
+        return new KafkaPrincipals(plugin, properties.getOrDefault("sasl.oauthbearer.scope.claim.name", "scope"));
+    }
+
+    /** @param type the name of an interface that the user's jars of Kafka may lack */
+    private static boolean isInstance(Object plugin, String type) {
+        try {
+            return Class.forName(type, false, plugin.getClass().getClassLoader())
+                    .isInstance(plugin);
+        } catch (ClassNotFoundException e) {
+            return false;
+        }
+    }
+
     /** @param type the name of Kafka's interface, whose jar may be missing */
     private Object create(String config, String className, String type, Map<String, ?> properties) {
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
@@ -90,6 +129,9 @@ public final class KafkaPlugins implements PluginLoader {
         }
         if (plugin instanceof Configurable configurable) {
             configurable.configure(properties);
+        }
+        if (isInstance(plugin, "org.apache.kafka.common.metrics.Monitorable")) {
+            KafkaPluginMetrics.giveTo(plugin);
         }
         return plugin;
     }

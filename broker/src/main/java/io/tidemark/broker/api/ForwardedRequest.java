@@ -32,8 +32,12 @@ public final class ForwardedRequest extends PendingRequest {
      * The client that has sent the request to the broker.
      *
      * @param address null if the broker itself has created the request
+     * @param built null if the broker has no principal builder for the client
      */
-    public record Sender(KafkaPrincipal principal, @Nullable InetSocketAddress address) {}
+    public record Sender(
+            KafkaPrincipal principal,
+            @Nullable InetSocketAddress address,
+            @Nullable BuiltPrincipal built) {}
 
     @Override
     public int correlationId() {
@@ -48,6 +52,11 @@ public final class ForwardedRequest extends PendingRequest {
     @Override
     public KafkaPrincipal principal() {
         return sender.principal();
+    }
+
+    @Override
+    public @Nullable BuiltPrincipal builtPrincipal() {
+        return sender.built();
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.tidemark.broker.metrics.RequestCounter;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.ResponseFrames;
+import io.tidemark.broker.transport.Authentication;
 import io.tidemark.broker.transport.Network.Link;
 import io.tidemark.broker.types.KafkaPrincipal;
 import java.net.InetSocketAddress;
@@ -55,6 +56,11 @@ final class LinkRequest extends PendingRequest {
     @Override
     public KafkaPrincipal principal() {
         return link.principal();
+    }
+
+    @Override
+    public Authentication authentication() {
+        return link.authentication();
     }
 
     @Override

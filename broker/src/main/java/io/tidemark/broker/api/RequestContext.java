@@ -5,6 +5,7 @@ import io.tidemark.broker.acl.AclOperation;
 import io.tidemark.broker.acl.ResourceType;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
+import io.tidemark.broker.transport.Authentication;
 import io.tidemark.broker.types.KafkaPrincipal;
 import io.tidemark.broker.types.Uuid;
 import java.net.InetSocketAddress;
@@ -25,6 +26,16 @@ public interface RequestContext {
 
     /** The authenticated principal of the client. */
     KafkaPrincipal principal();
+
+    /** Returns what the client has presented on its connection. */
+    default Authentication authentication() {
+        return Authentication.NONE;
+    }
+
+    /** Returns the principal as a builder of the user has made it; null without one. */
+    default @Nullable BuiltPrincipal builtPrincipal() {
+        return null;
+    }
 
     /**
      * Returns whether the client may read a topic that the request does not name, such as one that an earlier request

@@ -5,6 +5,7 @@ import io.tidemark.broker.acl.AclOperation;
 import io.tidemark.broker.acl.ResourceType;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
+import io.tidemark.broker.transport.Authentication;
 import io.tidemark.broker.types.KafkaPrincipal;
 import io.tidemark.broker.types.Uuid;
 import java.net.InetSocketAddress;
@@ -42,6 +43,16 @@ public abstract class WrappedRequest implements RequestContext {
     @Override
     public KafkaPrincipal principal() {
         return original.principal();
+    }
+
+    @Override
+    public @Nullable BuiltPrincipal builtPrincipal() {
+        return original.builtPrincipal();
+    }
+
+    @Override
+    public Authentication authentication() {
+        return original.authentication();
     }
 
     @Override

@@ -78,11 +78,6 @@ public sealed interface ConfigRule {
         return new OffsetReset();
     }
 
-    /** Accepts the name of one class of Kafka, or nothing. */
-    static ConfigRule onlyClass(String className) {
-        return new OnlyClass(className);
-    }
-
     /** Accepts the same values as another rule, except an empty list or a blank text. */
     record NotEmpty(ConfigRule other) implements ConfigRule {
         @Override
@@ -229,16 +224,6 @@ public sealed interface ConfigRule {
                 }
             }
             return false;
-        }
-    }
-
-    /** Accepts the name of one class of Kafka, or nothing. */
-    record OnlyClass(String className) implements ConfigRule {
-        @Override
-        public @Nullable String broken(Object value) {
-            return value.equals("") || value.equals(className)
-                    ? null
-                    : className + " or nothing, because other classes are not loaded";
         }
     }
 

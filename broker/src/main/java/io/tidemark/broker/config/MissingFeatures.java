@@ -31,9 +31,6 @@ final class MissingFeatures {
 
     static final Refused SECURITY_CLASSES = new Refused(
             "custom classes are not loaded", "remove it; logins and certificates are checked as by default");
-    static final Refused PRINCIPAL_BUILDER = new Refused(
-            "custom classes are not loaded",
-            "remove it, and map the names in certificates with ssl.principal.mapping.rules");
     static final Refused TASK_ASSIGNORS =
             new Refused("custom classes are not loaded", "remove it; streams groups use the assignor sticky");
     static final Refused TOPOLOGY_PLUGIN = new Refused(

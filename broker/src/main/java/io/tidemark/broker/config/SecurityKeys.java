@@ -4,7 +4,6 @@ import static io.tidemark.broker.config.ConfigRule.atLeast;
 import static io.tidemark.broker.config.ConfigRule.between;
 import static io.tidemark.broker.config.ConfigRule.oneOf;
 import static io.tidemark.broker.config.ConfigRule.oneOfIgnoringCase;
-import static io.tidemark.broker.config.ConfigRule.onlyClass;
 import static io.tidemark.broker.config.ConfigType.BOOLEAN;
 import static io.tidemark.broker.config.ConfigType.CLASS;
 import static io.tidemark.broker.config.ConfigType.DOUBLE;
@@ -21,7 +20,6 @@ import static io.tidemark.broker.config.ConfigType.STRING;
  */
 final class SecurityKeys {
     /** Kafka's authorizer, which this broker implements itself. */
-    private static final String STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
     /** Kafka's class that checks signed tokens, which this broker does itself. */
     private static final String TOKEN_VALIDATOR =
@@ -49,11 +47,7 @@ final class SecurityKeys {
         keys.add("delegation.token.expiry.time.ms", LONG, "86400000", atLeast(1));
         keys.add("delegation.token.max.lifetime.ms", LONG, "604800000", atLeast(1));
         keys.add("delegation.token.secret.key", PASSWORD, null);
-        keys.add(
-                        "principal.builder.class",
-                        CLASS,
-                        "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder")
-                .with(MissingFeatures.PRINCIPAL_BUILDER);
+        keys.add(PluginConfigs.PRINCIPAL_BUILDER, CLASS, PluginConfigs.DEFAULT_PRINCIPAL_BUILDER);
         keys.add("sasl.enabled.mechanisms", LIST, "GSSAPI");
         keys.add("sasl.jaas.config", PASSWORD, null);
         keys.add("sasl.kerberos.kinit.cmd", STRING, "/usr/bin/kinit").with(MissingFeatures.KERBEROS);
@@ -153,7 +147,7 @@ final class SecurityKeys {
     }
 
     private static void addAuthorizer(ConfigKeys keys) {
-        keys.add(BrokerConfigs.AUTHORIZER_CLASS_NAME, STRING, "", onlyClass(STANDARD_AUTHORIZER));
+        keys.add(BrokerConfigs.AUTHORIZER_CLASS_NAME, STRING, "");
         keys.add(BrokerConfigs.SUPER_USERS, STRING, "");
         keys.add(BrokerConfigs.ALLOW_EVERYONE_IF_NO_ACL_FOUND, BOOLEAN, "false");
     }

@@ -10,6 +10,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.socket.SocketChannelConfig;
+import io.netty.handler.ssl.SslHandler;
 import io.tidemark.broker.journal.NodeLog;
 import io.tidemark.broker.protocol.BufferRecords;
 import io.tidemark.broker.protocol.OutboundFrame;
@@ -17,6 +18,7 @@ import io.tidemark.broker.protocol.OutboundFrame.Bytes;
 import io.tidemark.broker.protocol.OutboundFrame.Part;
 import io.tidemark.broker.protocol.OutboundFrame.RecordBytes;
 import io.tidemark.broker.protocol.Records;
+import io.tidemark.broker.transport.Authentication;
 import io.tidemark.broker.transport.Network.FrameHandler;
 import io.tidemark.broker.transport.Network.Link;
 import io.tidemark.broker.types.KafkaPrincipal;
@@ -431,6 +433,14 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link, Fram
     @Override
     public KafkaPrincipal principal() {
         return principal.get();
+    }
+
+    @Override
+    public Authentication authentication() {
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        return tls == null
+                ? Authentication.NONE
+                : new Authentication(tls.engine().getSession(), null, null);
     }
 
     @Override

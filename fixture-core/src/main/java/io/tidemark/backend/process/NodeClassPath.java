@@ -49,7 +49,11 @@ final class NodeClassPath {
     static final List<String> PLUGIN_INTERFACES = List.of(
             "org.apache.kafka.common.Configurable",
             "org.apache.kafka.coordinator.group.api.assignor.GroupSpec",
-            "org.apache.kafka.server.log.remote.storage.RemoteStorageManager");
+            "org.apache.kafka.server.log.remote.storage.RemoteStorageManager",
+            // StandardAuthorizer, which a plugin may extend, and its libraries.
+            "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+            "org.apache.kafka.server.immutable.ImmutableMap",
+            "org.pcollections.PMap");
 
     private NodeClassPath() {}
 

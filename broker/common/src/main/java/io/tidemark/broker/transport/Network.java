@@ -95,6 +95,11 @@ public interface Network {
         /** Returns the authenticated principal of the other end. Known when the first frame has arrived. */
         KafkaPrincipal principal();
 
+        /** Returns what the other end has presented to prove its principal. */
+        default Authentication authentication() {
+            return Authentication.NONE;
+        }
+
         /** Returns the address of the other end, or null if it is unknown. */
         @Nullable
         InetSocketAddress remoteAddress();

@@ -1,7 +1,10 @@
 package io.tidemark.broker.api.access;
 
+import io.tidemark.broker.acl.AclOperation;
 import io.tidemark.broker.acl.AclSet;
+import io.tidemark.broker.acl.ResourceType;
 import io.tidemark.broker.acl.StandardAuthorizer;
+import io.tidemark.broker.acl.Verdict;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.RequestContext;
 import io.tidemark.broker.config.BrokerConfigs;
@@ -16,6 +19,7 @@ import io.tidemark.broker.types.KafkaPrincipal;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Guards the request handlers of a node by the ACLs in its metadata. A broker leaves requests that it forwards to the
@@ -28,10 +32,12 @@ public final class AccessControl {
     private static final int MAX_LOGGED_REFUSALS = 1000;
 
     private final StandardAuthorizer authorizer;
+    private final @Nullable PluginAccess plugin;
     private final AccessRules rules;
     private final Supplier<MetadataImage> metadata;
     private final KafkaPrincipal node;
     private final String nodesListener;
+    private final boolean isController;
     private final Set<String> loggedRefusals = new LinkedHashSet<>();
     private RetainedRecords source = RetainedRecords.EMPTY;
     private AclSet acls = AclSet.EMPTY;
@@ -39,16 +45,20 @@ public final class AccessControl {
     private AccessControl(
             ConfigValues values,
             AccessRules rules,
+            boolean isController,
             KafkaPrincipal node,
             String nodesListener,
-            Supplier<MetadataImage> metadata) {
+            Supplier<MetadataImage> metadata,
+            @Nullable PluginAccess plugin) {
         Set<KafkaPrincipal> superUsers = superUsers(values);
         superUsers.add(node);
         this.authorizer =
                 new StandardAuthorizer(superUsers, values.booleanValue(BrokerConfigs.ALLOW_EVERYONE_IF_NO_ACL_FOUND));
+        this.plugin = plugin;
         this.rules = rules;
         this.metadata = metadata;
         this.node = node;
+        this.isController = isController;
         this.nodesListener = nodesListener;
     }
 
@@ -58,17 +68,22 @@ public final class AccessControl {
      * @param node the principal of requests from this process, which is a super user
      * @param nodesListener the name of a listener that only nodes use, and without a login, or an empty name. Its
      *     requests are not checked
+     * @param plugin the authorizer of the user; null for Kafka's standard one
      */
     public static AccessControl ofBroker(
-            ConfigValues values, KafkaPrincipal node, String nodesListener, Supplier<MetadataImage> metadata) {
+            ConfigValues values,
+            KafkaPrincipal node,
+            String nodesListener,
+            Supplier<MetadataImage> metadata,
+            @Nullable PluginAccess plugin) {
         AccessRules rules = new AccessRules(values.booleanValue(BrokerConfigs.AUTO_CREATE_TOPICS_ENABLE));
-        return new AccessControl(values, rules, node, nodesListener, metadata);
+        return new AccessControl(values, rules, false, node, nodesListener, metadata, plugin);
     }
 
     /** Creates the access control for the listeners of a controller with an authorizer. */
     public static AccessControl ofController(
-            ConfigValues values, KafkaPrincipal node, Supplier<MetadataImage> metadata) {
-        return new AccessControl(values, AccessRules.ofController(), node, "", metadata);
+            ConfigValues values, KafkaPrincipal node, Supplier<MetadataImage> metadata, @Nullable PluginAccess plugin) {
+        return new AccessControl(values, AccessRules.ofController(), true, node, "", metadata, plugin);
     }
 
     /** Returns true if the configs select an authorizer. */
@@ -76,7 +91,8 @@ public final class AccessControl {
         return !values.stringValue(BrokerConfigs.AUTHORIZER_CLASS_NAME).isEmpty();
     }
 
-    private static Set<KafkaPrincipal> superUsers(ConfigValues values) {
+    /** Returns the principals in {@code super.users}. */
+    public static Set<KafkaPrincipal> superUsers(ConfigValues values) {
         Set<KafkaPrincipal> users = new LinkedHashSet<>();
         // A limit of 0 drops trailing empty entries, as Kafka does.
         for (String text : values.stringValue(BrokerConfigs.SUPER_USERS).split(";", 0)) {
@@ -95,7 +111,8 @@ public final class AccessControl {
 
     /** Returns a handler that serves what the client may do, and refuses the rest. */
     public <Q extends ApiMessage> ApiHandler<Q> guard(ApiHandler<Q> handler) {
-        return new GuardedHandler<>(this, handler, rules.of(handler.apiKey()));
+        return new GuardedHandler<>(
+                this, plugin == null ? handler : plugin.serving(handler), rules.of(handler.apiKey()));
     }
 
     /**
@@ -109,7 +126,24 @@ public final class AccessControl {
 
     /** Returns true if the client may do everything, so that its request needs no check. */
     boolean isUnlimited(RequestContext context) {
-        return context.listenerName().equals(nodesListener) || authorizer.isSuperUser(context.principal());
+        if (context.listenerName().equals(nodesListener)) {
+            return true;
+        }
+        // A plugin decides on super users too, except where nodes log in to a controller as one.
+        return plugin == null || (isController && !context.isForwarded())
+                ? authorizer.isSuperUser(context.principal())
+                : context.principal().equals(node);
+    }
+
+    /** Returns true if the authorizer is a plugin, which may fail to decide. */
+    boolean mayFail() {
+        return plugin != null;
+    }
+
+    /** Returns false while the authorizer of the user is starting, or cannot take the current ACLs. */
+    boolean isReady() {
+        return plugin == null
+                || (plugin.isReady() && plugin.update(metadata.get().carried()));
     }
 
     Client client(RequestContext context) {
@@ -119,7 +153,23 @@ public final class AccessControl {
             acls = AclSet.of(source.accessControlEntries());
             loggedRefusals.clear();
         }
-        return new Client(authorizer, acls, image, context, this::log);
+        Rights rights = plugin == null
+                ? new ByAcls(authorizer, acls, context.principal(), Client.host(context.clientAddress()))
+                : plugin.rightsOf(context);
+        return new Client(rights, image, context, this::log);
+    }
+
+    private record ByAcls(StandardAuthorizer authorizer, AclSet acls, KafkaPrincipal principal, String host)
+            implements Rights {
+        @Override
+        public Verdict decide(AclOperation operation, ResourceType type, String name, boolean isRequested) {
+            return authorizer.decide(acls, principal, host, operation, type, name);
+        }
+
+        @Override
+        public boolean allowsAny(AclOperation operation, ResourceType type) {
+            return authorizer.allowsAny(acls, principal, host, operation, type);
+        }
     }
 
     /** Logs a refusal once, because clients often repeat refused requests. */

@@ -1,9 +1,7 @@
 package io.tidemark.broker.api.access;
 
 import io.tidemark.broker.acl.AclOperation;
-import io.tidemark.broker.acl.AclSet;
 import io.tidemark.broker.acl.ResourceType;
-import io.tidemark.broker.acl.StandardAuthorizer;
 import io.tidemark.broker.acl.Verdict;
 import io.tidemark.broker.api.RequestContext;
 import io.tidemark.broker.metadata.MetadataImage;
@@ -18,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The client that sent a request, and its rights at that moment. */
 final class Client {
-    private final StandardAuthorizer authorizer;
-    private final AclSet acls;
+    private final Rights rights;
     private final MetadataImage image;
     private final KafkaPrincipal principal;
     private final String host;
@@ -27,14 +24,8 @@ final class Client {
     private final Consumer<String> log;
 
     /** @param log receives a sentence for each operation that is refused */
-    Client(
-            StandardAuthorizer authorizer,
-            AclSet acls,
-            MetadataImage image,
-            RequestContext context,
-            Consumer<String> log) {
-        this.authorizer = authorizer;
-        this.acls = acls;
+    Client(Rights rights, MetadataImage image, RequestContext context, Consumer<String> log) {
+        this.rights = rights;
         this.image = image;
         this.principal = context.principal();
         this.host = host(context.clientAddress());
@@ -42,7 +33,7 @@ final class Client {
         this.log = log;
     }
 
-    private static String host(@Nullable InetSocketAddress address) {
+    static String host(@Nullable InetSocketAddress address) {
         return address == null || address.getAddress() == null
                 ? ""
                 : address.getAddress().getHostAddress();
@@ -55,7 +46,7 @@ final class Client {
 
     /** Returns whether the client may carry out an operation that it has requested. A refusal is logged. */
     boolean may(AclOperation operation, ResourceType type, String name) {
-        Verdict verdict = decide(operation, type, name);
+        Verdict verdict = rights.decide(operation, type, name, true);
         if (!verdict.isAllowed()) {
             String resource = type == ResourceType.CLUSTER
                     ? "the cluster"
@@ -72,7 +63,7 @@ final class Client {
 
     /** Returns whether the client may carry out an operation that it has not requested by name. Logs nothing. */
     boolean mayQuietly(AclOperation operation, ResourceType type, String name) {
-        return decide(operation, type, name).isAllowed();
+        return rights.decide(operation, type, name, false).isAllowed();
     }
 
     boolean mayQuietlyOnCluster(AclOperation operation) {
@@ -81,11 +72,12 @@ final class Client {
 
     /** Returns whether the client may carry out the operation on at least one resource of the type. */
     boolean mayOnAny(AclOperation operation, ResourceType type) {
-        return authorizer.allowsAny(acls, principal, host, operation, type);
+        return rights.allowsAny(operation, type);
     }
 
-    private Verdict decide(AclOperation operation, ResourceType type, String name) {
-        return authorizer.decide(acls, principal, host, operation, type, name);
+    /** Returns true if the authorizer has failed to decide on one of the operations so far. */
+    boolean isUndecided() {
+        return rights.hasFailed();
     }
 
     /**

@@ -23,9 +23,24 @@ final class GuardedHandler<Q extends ApiMessage> extends ForwardingHandler<Q> {
             handler.handle(context, request);
             return;
         }
+        if (!access.isReady()) {
+            // Kafka does not accept connections yet. In both cases, the client tries again.
+            context.closeConnection();
+            return;
+        }
+        // Prepared now, because the check removes parts of the request.
+        ApiMessage ifUndecided = access.mayFail() && handler.hasResponse(request)
+                ? handler.errorResponse(request, context.apiVersion(), ErrorCode.UNKNOWN_SERVER_ERROR)
+                : null;
         Check<Q> check = new Check<>(handler, access.client(context), request, context.apiVersion());
         rule.apply(check);
-        if (check.refusal() != ErrorCode.NONE) {
+        if (check.client().isUndecided()) {
+            if (ifUndecided == null) {
+                context.closeConnection();
+            } else {
+                context.respond(ifUndecided);
+            }
+        } else if (check.refusal() != ErrorCode.NONE) {
             refuse(context, request, check.refusal());
         } else if (!check.isEmptied()) {
             handler.handle(new GuardedRequest(context, check), request);

@@ -3,6 +3,7 @@ package io.tidemark.broker.api.security;
 import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.protocol.OutboundFrame;
 import io.tidemark.broker.security.sasl.SaslSession;
+import io.tidemark.broker.transport.Authentication;
 import io.tidemark.broker.transport.Network.Link;
 import io.tidemark.broker.types.KafkaPrincipal;
 import java.net.InetSocketAddress;
@@ -26,6 +27,11 @@ final class SaslLink implements Link {
     @Override
     public KafkaPrincipal principal() {
         return session.principal();
+    }
+
+    @Override
+    public Authentication authentication() {
+        return session.authentication(real.authentication().tls());
     }
 
     @Override

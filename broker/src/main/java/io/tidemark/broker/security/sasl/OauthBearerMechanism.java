@@ -1,5 +1,6 @@
 package io.tidemark.broker.security.sasl;
 
+import io.tidemark.broker.transport.Authentication.BearerToken;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -36,12 +37,14 @@ record OauthBearerMechanism(TokenCheck tokens) implements SaslMechanism {
         if (credentials.isEmpty() || !header.startsWith("n,") || !header.endsWith(",")) {
             throw SaslRefusal.ofCredentials("the first message is malformed");
         }
-        WebToken token = WebToken.parse(credentials.substring(BEARER.length()).trim());
+        String text = credentials.substring(BEARER.length()).trim();
+        WebToken token = WebToken.parse(text);
         SaslExchange.Login login = tokens.check(token, nowMs);
         if (!header.equals("n,,") && !header.equals("n,a=" + login.user() + ",")) {
             throw SaslRefusal.told("The login asks for the rights of another user than that of the token");
         }
-        return login;
+        return new SaslExchange.Login(
+                login.user(), login.expiresAtMs(), false, new BearerToken(text, token.claims(), login.expiresAtMs()));
     }
 
     /**

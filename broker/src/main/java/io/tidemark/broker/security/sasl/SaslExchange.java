@@ -1,5 +1,6 @@
 package io.tidemark.broker.security.sasl;
 
+import io.tidemark.broker.transport.Authentication.BearerToken;
 import org.jspecify.annotations.Nullable;
 
 /** The tokens of one login, which the client and this node send in turns. */
@@ -26,9 +27,18 @@ interface SaslExchange {
      * @param user the user's name
      * @param expiresAtMs the wall time at which the credentials expire; {@link #NEVER} if they do not
      * @param isByToken whether the client has logged in with a delegation token (KIP-48)
+     * @param bearer the token of an OAUTHBEARER login
      */
-    record Login(String user, long expiresAtMs, boolean isByToken) {
+    record Login(
+            String user,
+            long expiresAtMs,
+            boolean isByToken,
+            @Nullable BearerToken bearer) {
         static final long NEVER = Long.MAX_VALUE;
+
+        Login(String user, long expiresAtMs, boolean isByToken) {
+            this(user, expiresAtMs, isByToken, null);
+        }
 
         Login(String user, long expiresAtMs) {
             this(user, expiresAtMs, false);

@@ -7,7 +7,10 @@ import io.tidemark.broker.protocol.message.SaslHandshakeResponse;
 import io.tidemark.broker.security.sasl.SaslExchange.Login;
 import io.tidemark.broker.security.sasl.SaslExchange.Step;
 import io.tidemark.broker.security.sasl.SaslSettings.Mechanism;
+import io.tidemark.broker.transport.Authentication;
+import io.tidemark.broker.transport.Authentication.BearerToken;
 import io.tidemark.broker.types.KafkaPrincipal;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +59,7 @@ public final class SaslSession {
     private @Nullable SaslExchange exchange;
     private boolean hasBareTokens;
     private KafkaPrincipal principal = KafkaPrincipal.ANONYMOUS;
+    private @Nullable BearerToken bearer;
     private long expiresAtMs = Long.MAX_VALUE;
     private long reloginStartMs = Long.MIN_VALUE;
     private String problem = "";
@@ -85,6 +89,12 @@ public final class SaslSession {
     /** Returns the principal of the client, which is anonymous until it has logged in. */
     public KafkaPrincipal principal() {
         return principal;
+    }
+
+    /** Returns how the client has logged in, on a link with this session of TLS or without one. */
+    public Authentication authentication(@Nullable SSLSession tls) {
+        return new Authentication(
+                tls, mechanism == null ? null : mechanism.logic().name(), bearer);
     }
 
     /** Returns why the login failed, for the log. */
@@ -207,6 +217,7 @@ public final class SaslSession {
                 chosen.maxSessionMs() > 0 ? chosen.maxSessionMs() : Long.MAX_VALUE);
         mechanism = chosen;
         principal = user;
+        bearer = login.bearer();
         exchange = null;
         state = State.LOGGED_IN;
         // A lifetime near the largest number would overflow.

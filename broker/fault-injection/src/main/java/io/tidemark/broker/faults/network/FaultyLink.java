@@ -3,6 +3,7 @@ package io.tidemark.broker.faults.network;
 import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.protocol.OutboundFrame;
 import io.tidemark.broker.time.Loop;
+import io.tidemark.broker.transport.Authentication;
 import io.tidemark.broker.transport.Network.FrameHandler;
 import io.tidemark.broker.transport.Network.Link;
 import io.tidemark.broker.types.KafkaPrincipal;
@@ -243,6 +244,11 @@ final class FaultyLink implements Link, FrameHandler {
     @Override
     public KafkaPrincipal principal() {
         return real == null ? KafkaPrincipal.ANONYMOUS : real.principal();
+    }
+
+    @Override
+    public Authentication authentication() {
+        return real == null ? Authentication.NONE : real.authentication();
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.faults.network.ClientActivity.Connection;
 import io.tidemark.broker.protocol.OutboundFrame;
 import io.tidemark.broker.time.Loop;
+import io.tidemark.broker.transport.Authentication;
 import io.tidemark.broker.transport.Network.FrameHandler;
 import io.tidemark.broker.transport.Network.Link;
 import io.tidemark.broker.types.KafkaPrincipal;
@@ -188,6 +189,11 @@ final class InterceptedLink implements Link {
     @Override
     public KafkaPrincipal principal() {
         return real.principal();
+    }
+
+    @Override
+    public Authentication authentication() {
+        return real.authentication();
     }
 
     @Override
