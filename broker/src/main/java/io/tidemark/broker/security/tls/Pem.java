@@ -14,10 +14,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.crypto.Cipher;
-import javax.crypto.EncryptedPrivateKeyInfo;
-import javax.crypto.SecretKeyFactory;
-import javax.crypto.spec.PBEKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /** Reads certificates and private keys in PEM format (KIP-651). Text between the blocks is ignored. */
@@ -101,13 +97,7 @@ final class Pem {
         if (password == null) {
             throw new GeneralSecurityException("the private key is encrypted; set ssl.key.password");
         }
-        EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(encrypted.get(0));
-        Cipher cipher = Cipher.getInstance(info.getAlgName());
-        cipher.init(
-                Cipher.DECRYPT_MODE,
-                SecretKeyFactory.getInstance(info.getAlgName()).generateSecret(new PBEKeySpec(password.toCharArray())),
-                info.getAlgParameters());
-        return factory.generatePrivate(info.getKeySpec(cipher));
+        return factory.generatePrivate(EncryptedKey.decrypt(encrypted.get(0), password));
     }
 
     private static List<byte[]> blocks(String text, String type) {
