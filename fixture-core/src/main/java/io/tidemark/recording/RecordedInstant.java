@@ -13,7 +13,6 @@ import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.broker.types.Uuid;
 import io.tidemark.files.ClusterFolder;
 import io.tidemark.files.ReplicaFiles;
-import io.tidemark.journal.HighWatermarks;
 import io.tidemark.settings.ClusterSpec;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -42,7 +41,9 @@ public final class RecordedInstant {
         this.file = file;
         this.timeMs = timeMs;
         this.target = target;
-        this.metadata = RecordedMetadata.at(timeMs, file.batches(RecordingFile.METADATA));
+        List<RecordBatch> log = file.batches(RecordingFile.METADATA);
+        file.requirePartitions(RecordedMetadata.at(Long.MAX_VALUE, log).partitionNames());
+        this.metadata = RecordedMetadata.at(timeMs, log);
     }
 
     public int brokerCount() {
@@ -95,7 +96,7 @@ public final class RecordedInstant {
             missing.put(name, "its topic was deleted later");
             return;
         }
-        long highWatermark = HighWatermarks.of(file.read(entry + RecordingFile.WATERMARKS))
+        long highWatermark = file.highWatermarks(entry + RecordingFile.WATERMARKS)
                 .highest(metadata.createdMs().getOrDefault(topic.id(), 0L), timeMs)
                 .orElseThrow(
                         () -> new IOException("it has only the newest changes of " + name + "; choose a later time"));

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -35,7 +36,10 @@ record RecordedMetadata(MetadataImage image, Map<Uuid, Long> createdMs) {
     static RecordedMetadata at(long timeMs, Iterable<RecordBatch> log) throws IOException {
         List<RecordBatch> batches = new ArrayList<>();
         log.forEach(batches::add);
-        if (batches.isEmpty() || batches.get(0).baseOffset() != 0) {
+        if (batches.isEmpty()) {
+            throw RecordingFile.damaged(RecordingFile.METADATA, "it is empty");
+        }
+        if (batches.get(0).baseOffset() != 0) {
             throw new IOException(
                     "retention has deleted the beginning of the metadata log; raise its limits metadata.max.retention.*");
         }
@@ -43,6 +47,15 @@ record RecordedMetadata(MetadataImage image, Map<Uuid, Long> createdMs) {
             batches.remove(batches.size() - 1);
         }
         batches.removeIf(RecordBatch::isControl);
+        try {
+            return replay(batches);
+        } catch (RuntimeException e) {
+            throw (IOException) RecordingFile.damaged(RecordingFile.METADATA, "its records cannot be applied: " + e)
+                    .initCause(e);
+        }
+    }
+
+    private static RecordedMetadata replay(List<RecordBatch> batches) {
         MetadataDelta delta = new MetadataDelta(MetadataImage.EMPTY);
         Map<Uuid, Long> createdMs = new HashMap<>();
         for (RecordBatch batch : batches) {
@@ -56,6 +69,15 @@ record RecordedMetadata(MetadataImage image, Map<Uuid, Long> createdMs) {
             }
         }
         return new RecordedMetadata(delta.apply(), createdMs);
+    }
+
+    /** Returns the names that the partitions have in a {@link RecordingFile}. */
+    Set<String> partitionNames() {
+        Set<String> names = new TreeSet<>();
+        for (TopicImage topic : image.topics().byName().values()) {
+            topic.partitions().keySet().forEach(number -> names.add(RecordingFile.nameOf(topic.id(), number)));
+        }
+        return names;
     }
 
     /** Returns the brokers that are registered or have replicas. */

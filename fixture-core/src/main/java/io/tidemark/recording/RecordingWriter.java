@@ -68,24 +68,35 @@ public final class RecordingWriter {
         try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
             zip.putNextEntry(new ZipEntry(RecordingFile.PROPERTIES));
             header.writeTo(zip);
-            zip.putNextEntry(new ZipEntry(RecordingFile.METADATA));
+            List<ZipEntry> entries = new ArrayList<>();
+            begin(RecordingFile.METADATA, zip, entries);
             batches.forEach(batch -> write(batch, zip));
             for (TopicImage topic : topics) {
-                writeTopic(topic, zip);
+                writeTopic(topic, zip, entries);
             }
+            zip.putNextEntry(new ZipEntry(RecordingFile.CHECKSUMS));
+            Checksums checksums = new Checksums();
+            entries.forEach(checksums::add);
+            zip.write(checksums.toBytes());
         }
         return true;
     }
 
-    private void writeTopic(TopicImage topic, ZipOutputStream zip) throws IOException {
+    private static void begin(String name, ZipOutputStream zip, List<ZipEntry> entries) throws IOException {
+        ZipEntry entry = new ZipEntry(name);
+        zip.putNextEntry(entry);
+        entries.add(entry);
+    }
+
+    private void writeTopic(TopicImage topic, ZipOutputStream zip, List<ZipEntry> entries) throws IOException {
         for (Map.Entry<Integer, PartitionRegistration> entry :
                 topic.partitions().entrySet()) {
             TopicPartition partition = new TopicPartition(topic.name(), entry.getKey());
             String name = RecordingFile.nameOf(topic.id(), partition.partition());
             // First, so that the log has all records below them.
-            zip.putNextEntry(new ZipEntry(name + RecordingFile.WATERMARKS));
+            begin(name + RecordingFile.WATERMARKS, zip, entries);
             zip.write(journal.highWatermarks(partition).toBytes());
-            zip.putNextEntry(new ZipEntry(name + RecordingFile.LOG));
+            begin(name + RecordingFile.LOG, zip, entries);
             int leader = entry.getValue().leader();
             Path folder = nodes.brokerIds().contains(leader)
                     ? nodes.broker(leader).file(partition.toString())

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -131,6 +132,19 @@ class ClusterRecordingIT {
         assertThat(ClusterRecording.saveUpTo(1_000, cluster, file)).isEmpty();
         assertThat(file).doesNotExist();
         assertThat(ClusterRecording.saveUpTo(2_000, cluster, file)).isPresent();
+    }
+
+    @Test
+    void logThatWasCutBetweenBatchesIsRefused() throws Exception {
+        send(cluster, "one");
+        send(cluster, "two");
+        ClusterRecording.save(cluster, file);
+        Map<String, byte[]> entries = Entries.of(Files.newInputStream(file));
+        entries.replaceAll((name, log) -> name.endsWith("-0.log") && log.length > 0
+                ? Arrays.copyOf(log, DamagedRecordingTest.sizeOfFirstBatch(log))
+                : log);
+
+        DamagedRecordingTest.assertRefused(Entries.pack(entries, file), "-0.log] is damaged", "but was saved with");
     }
 
     @Test
