@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -84,6 +85,35 @@ class SavedClusterIT {
                 .withMessage("Folder [" + kept + "] has the data of the nodes [broker-1, broker-2], but the cluster is"
                         + " to have [broker-1, controller-1001]: set brokers(), controllers() and combined() to"
                         + " match the data");
+    }
+
+    @Test
+    void aFolderWhoseTextFilesGotCrlfOpensAndOneOfALaterFormatDoesNot() throws Exception {
+        Path saved = temp.resolve("saved");
+        try (Cluster cluster = Cluster.builder().topic("orders").start()) {
+            prepare(cluster);
+            cluster.saveTo(saved);
+        }
+        Path format = saved.resolve("tidemark.properties");
+        assertThat(format).hasContent("format=2\ncomplete=true");
+        try (Stream<Path> files = Files.walk(saved)) {
+            for (Path file : files.filter(each -> each.toString().matches(".*(properties|metadata|-checkpoint|-state)"))
+                    .toList()) {
+                Files.writeString(file, Files.readString(file).replace("\n", "\r\n"));
+            }
+        }
+        try (Cluster another = Cluster.builder().from(saved).start()) {
+            assertPrepared(another);
+        }
+
+        Files.writeString(format, "format=3\n");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Cluster.builder().from(saved).start())
+                .withMessageContaining("has the format [3]");
+        Files.writeString(format, "format=2\ncomplete=false\n");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Cluster.builder().from(saved).start())
+                .withMessageContaining("is incomplete");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.tidemark.files;
 
 import io.tidemark.broker.config.TieringConfigs;
+import io.tidemark.broker.types.ReplicaSnapshot;
 import io.tidemark.errors.ClusterException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,9 +34,10 @@ public record ClusterFolder(Path root) {
      * Copies the data folders of nodes into this folder. The nodes must not run meanwhile. Files that vanish during the
      * copy are skipped: they were about to be deleted.
      *
+     * @param replicas the state of the replicas just before the nodes were paused
      * @throws IllegalArgumentException if this folder is not empty
      */
-    public void copyFrom(Collection<Path> nodeFolders) {
+    public void copyFrom(Collection<Path> nodeFolders, Collection<ReplicaSnapshot> replicas) {
         try {
             Files.createDirectories(root);
             try (Stream<Path> inside = Files.list(root)) {
@@ -44,13 +46,21 @@ public record ClusterFolder(Path root) {
                             + "]: there is something in it; name an empty folder");
                 }
             }
+            FolderFormat.write(root, false);
             for (Path folder : nodeFolders) {
                 copy(folder, root.resolve(folder.getFileName()));
+                LogStarts.raise(root.resolve(folder.getFileName()), replicas);
             }
+            FolderFormat.write(root, true);
         } catch (IOException e) {
             throw new ClusterException(
                     "Could not save the cluster to [" + root + "]: " + e + "; is it writable, and is there space?", e);
         }
+    }
+
+    /** Copies the data folders of nodes without raising their log start offsets. */
+    public void copyFrom(Collection<Path> nodeFolders) {
+        copyFrom(nodeFolders, List.of());
     }
 
     /**
@@ -127,6 +137,7 @@ public record ClusterFolder(Path root) {
         if (!Files.isDirectory(root)) {
             return List.of();
         }
+        FolderFormat.check(root);
         try (Stream<Path> inside = Files.list(root)) {
             return inside.filter(folder -> Files.exists(folder.resolve(META)))
                     .map(folder -> folder.getFileName().toString())

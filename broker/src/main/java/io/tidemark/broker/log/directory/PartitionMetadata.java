@@ -1,6 +1,7 @@
 package io.tidemark.broker.log.directory;
 
 import io.tidemark.broker.disk.Disk;
+import io.tidemark.broker.text.UserText;
 import io.tidemark.broker.types.Uuid;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -47,7 +48,8 @@ public final class PartitionMetadata {
         if (!disk.exists(file)) {
             return Uuid.ZERO;
         }
-        String text = new String(disk.readAll(file), StandardCharsets.UTF_8);
+        // Git may have changed the line ends of a saved cluster.
+        String text = UserText.clean(new String(disk.readAll(file), StandardCharsets.UTF_8));
         if (isTorn(text)) {
             return Uuid.ZERO;
         }
