@@ -46,6 +46,10 @@ final class LocalCluster implements Closeable {
         if (brokers < 1) {
             throw new InvalidConfigException("A cluster of [" + brokers + "] brokers; expected at least 1");
         }
+        if (brokers >= CONTROLLER_ID) {
+            throw new InvalidConfigException(
+                    "A cluster of [" + brokers + "] brokers; expected at most " + (CONTROLLER_ID - 1));
+        }
         if (firstPort < 0 || firstPort + brokers > 65_536) {
             throw new InvalidConfigException("Port [" + firstPort + "]; expected 0 to " + (65_536 - brokers));
         }

@@ -4,10 +4,12 @@ import io.tidemark.broker.config.ConfigValues;
 import io.tidemark.broker.config.InvalidConfigException;
 import io.tidemark.broker.config.SecurityConfigs;
 import io.tidemark.broker.disk.Disk;
+import io.tidemark.broker.disk.SmallFile;
 import io.tidemark.broker.journal.NodeLog;
 import io.tidemark.broker.network.HttpDownload;
 import io.tidemark.broker.security.sasl.KeySet;
 import io.tidemark.broker.security.sasl.KeySets;
+import io.tidemark.broker.text.UserText;
 import io.tidemark.broker.time.Loop;
 import java.io.IOException;
 import java.net.URI;
@@ -71,8 +73,11 @@ final class TokenKeys implements KeySets {
         });
     }
 
-    private byte[] read(URI address) throws IOException {
-        return "file".equals(address.getScheme()) ? disk.readAll(Path.of(address)) : HttpDownload.get(address);
+    private String read(URI address) throws IOException {
+        return UserText.decode(
+                "file".equals(address.getScheme())
+                        ? SmallFile.read(disk, Path.of(address))
+                        : HttpDownload.get(address));
     }
 
     private final class Source implements KeySource {

@@ -17,6 +17,8 @@ import java.util.stream.IntStream;
 
 /** Creates topics through a node's request router, so that no client is needed. */
 final class TopicCreation {
+    private static final int MAX_PLACED_PARTITIONS = 10_000;
+
     private TopicCreation() {}
 
     /**
@@ -39,7 +41,10 @@ final class TopicCreation {
         for (TopicSpec topic : topics) {
             CreateTopicsRequest.CreatableTopic wanted =
                     new CreateTopicsRequest.CreatableTopic().setName(Objects.requireNonNull(topic.name()));
-            if (topic.replicas().isEmpty()) {
+            if (topic.partitions() > MAX_PLACED_PARTITIONS) {
+                // The controller refuses so many, and their places might not fit into the heap.
+                wanted.setNumPartitions(topic.partitions()).setReplicationFactor((short) -1);
+            } else if (topic.replicas().isEmpty()) {
                 place(wanted, topic.partitions(), topic.replicationFactorAmong(brokers), running);
             } else {
                 assign(wanted, topic.replicas());

@@ -7,6 +7,7 @@ import io.tidemark.backend.apache.ApacheKafkaBackend;
 import io.tidemark.backend.existing.ExistingClusterBackend;
 import io.tidemark.backend.process.ProcessBackend;
 import io.tidemark.broker.config.BrokerConfigs;
+import io.tidemark.broker.text.UserText;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -72,7 +73,7 @@ public enum BackendType {
         List<BackendType> named =
                 Arrays.stream(values()).filter(type -> type != DEFAULT).toList();
         return named.stream()
-                .filter(type -> type.id.equals(id.strip()))
+                .filter(type -> type.id.equalsIgnoreCase(UserText.strip(id).replace('_', '-')))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
                         "There is no backend [" + id + "]: set " + PROPERTY + " to one of " + named));

@@ -1,6 +1,7 @@
 package io.tidemark.settings;
 
 import io.tidemark.broker.config.BrokerConfigs;
+import io.tidemark.broker.text.UserText;
 import java.util.Locale;
 import java.util.Map;
 
@@ -12,7 +13,7 @@ final class Departures {
 
     /** @throws IllegalArgumentException if the value is neither {@code on} nor {@code off} */
     static boolean parse(String value) {
-        return switch (value.strip().toLowerCase(Locale.ROOT)) {
+        return switch (UserText.strip(value).toLowerCase(Locale.ROOT)) {
             case "on", "" -> true;
             case "off" -> false;
             default -> throw new IllegalArgumentException(SETTING + " cannot be [" + value + "]: set it to on or off");

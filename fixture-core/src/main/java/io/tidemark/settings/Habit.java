@@ -1,5 +1,6 @@
 package io.tidemark.settings;
 
+import io.tidemark.broker.text.UserText;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -46,7 +47,8 @@ public enum Habit {
      */
     public static Set<Habit> parse(String list) {
         Set<Habit> habits = EnumSet.noneOf(Habit.class);
-        for (String item : list.strip().split("\\s*,\\s*", -1)) {
+        for (String typed : list.split(",", -1)) {
+            String item = UserText.strip(typed).toLowerCase(Locale.ROOT).replace('_', '-');
             if (item.equals("worst")) {
                 habits.addAll(EnumSet.allOf(Habit.class));
             } else if (item.startsWith("-")) {

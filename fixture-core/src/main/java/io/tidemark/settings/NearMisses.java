@@ -1,5 +1,6 @@
 package io.tidemark.settings;
 
+import io.tidemark.broker.text.UserText;
 import java.util.stream.Stream;
 
 /**
@@ -29,7 +30,7 @@ public enum NearMisses {
      */
     public static NearMisses of(String name) {
         return Stream.of(IGNORE, REPORT, FAIL)
-                .filter(each -> each.name().equalsIgnoreCase(name.strip()))
+                .filter(each -> each.name().equalsIgnoreCase(UserText.strip(name)))
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalArgumentException(PROPERTY + " is [" + name + "]; expected ignore, report or fail"));

@@ -42,6 +42,16 @@ public record ClientCondition(String property, BoundedPattern pattern) {
         }
     }
 
+    /** Returns what is wrong with the pattern of a condition, as a remark in parentheses; empty if it is valid. */
+    static String remarkOnPattern(String text) {
+        try {
+            BoundedPattern.ofJava(text.substring(text.indexOf('=') + 1).trim());
+            return "";
+        } catch (PatternSyntaxException e) {
+            return " (" + e.getDescription() + ")";
+        }
+    }
+
     /** Returns whether a value of the property fulfils the condition. A client without the property does not. */
     public boolean isFulfilledBy(@Nullable String value) {
         return value != null && pattern.matches(value);

@@ -18,7 +18,7 @@ enum ArgumentType {
     BROKER("a broker's id", "\\d{1,9}"),
     /** The id of a controller that is added or removed. */
     CONTROLLER("a controller's id", "\\d{1,9}"),
-    GROUPS("two groups of nodes or more, such as 1/2,3", "\\d{1,9}(,\\d{1,9})*(/\\d{1,9}(,\\d{1,9})*)+"),
+    GROUPS("two groups of nodes or more, such as 1/2,3", "\\d{1,9}(,\\d{1,9})*+(/\\d{1,9}(,\\d{1,9})*+)++"),
     API("an API by Kafka's name, such as PRODUCE", isOneOf(ApiKey.values())),
     ERROR("an error by Kafka's name, such as NOT_LEADER_OR_FOLLOWER", isOneOf(ErrorCode.values())),
     TIMES("a number of times, 1 or more", "[1-9]\\d{0,8}"),

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.schedule;
 
+import io.tidemark.broker.text.UserText;
 import io.tidemark.chaos.schedule.Schedule.Step;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,14 +10,15 @@ import java.util.regex.Pattern;
 /** Parses the text that {@link Schedule#toString()} returns. */
 final class ScheduleText {
     private static final Pattern STEP =
-            Pattern.compile("(?:at (\\d{1,18}) ms|when ([\\w-]+))( maybe)? (\\w+)((?: \\S+)*)");
+            Pattern.compile("(?:at (\\d{1,18}) ms|when ([\\w-]+))( maybe)? (\\w+)((?: \\S+)*+)");
+    private static final Pattern SPACES = Pattern.compile("[ \\t]+");
 
     private ScheduleText() {}
 
     static Schedule parse(String text) {
         List<Step> steps = new ArrayList<>();
         int number = 0;
-        for (String line : text.lines().map(String::strip).toList()) {
+        for (String line : text.lines().map(UserText::strip).toList()) {
             number++;
             if (!line.isEmpty() && !line.startsWith("#")) {
                 steps.add(step(line, number));
@@ -26,7 +28,7 @@ final class ScheduleText {
     }
 
     private static Step step(String line, int number) {
-        Matcher step = STEP.matcher(line);
+        Matcher step = STEP.matcher(SPACES.matcher(line).replaceAll(" "));
         if (!step.matches()) {
             throw new IllegalArgumentException("Line " + number + " is not a step of a schedule: [" + line
                     + "]; expected for example [at 200 ms kill 2] or [when half-is-out maybe cut 1 2]");

@@ -2,6 +2,7 @@ package io.tidemark.containers;
 
 import io.tidemark.backend.apache.KafkaNodeProgram;
 import io.tidemark.backend.process.NodeProgram;
+import io.tidemark.broker.text.UserText;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.GenericContainer;
@@ -32,14 +33,22 @@ public record ContainerOptions(
 
     /** Uses Eclipse Temurin, unless the system property {@value #IMAGE_PROPERTY} names another image. */
     public static final ContainerOptions DEFAULT = new ContainerOptions(
-            System.getProperty(IMAGE_PROPERTY, "eclipse-temurin:17-jre"), false, null, "tidemark", container -> {});
+            UserText.strip(System.getProperty(IMAGE_PROPERTY, "eclipse-temurin:17-jre")),
+            false,
+            null,
+            "tidemark",
+            container -> {});
 
     /** The system property with the image of Apache Kafka for all tests. */
     public static final String KAFKA_IMAGE_PROPERTY = "tidemark.kafka.image";
 
     /** Runs Apache Kafka, from the image that the system property {@value #KAFKA_IMAGE_PROPERTY} names. */
     public static final ContainerOptions APACHE_KAFKA = new ContainerOptions(
-            System.getProperty(KAFKA_IMAGE_PROPERTY, "apache/kafka:4.4.0"), true, null, "kafka", container -> {});
+            UserText.strip(System.getProperty(KAFKA_IMAGE_PROPERTY, "apache/kafka:4.4.0")),
+            true,
+            null,
+            "kafka",
+            container -> {});
 
     public ContainerOptions withImage(String other) {
         return new ContainerOptions(other, isApacheKafka, network, alias, change);

@@ -1,5 +1,6 @@
 package io.tidemark.containers;
 
+import io.tidemark.broker.text.UserText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ enum FolderSharing {
     /** Parses the value of {@link #PROPERTY}. */
     static FolderSharing of(String value) {
         return Arrays.stream(values())
-                .filter(sharing -> sharing.name().equalsIgnoreCase(value.strip()))
+                .filter(sharing -> sharing.name().equalsIgnoreCase(UserText.strip(value)))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
                         "The system property " + PROPERTY + " is [" + value + "]; expected auto, always or never"));

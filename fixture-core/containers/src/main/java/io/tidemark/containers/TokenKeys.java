@@ -2,12 +2,14 @@ package io.tidemark.containers;
 
 import io.tidemark.backend.NodeSpec;
 import io.tidemark.broker.config.SecurityConfigs;
+import io.tidemark.broker.text.UserText;
 import io.tidemark.errors.ClusterException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -28,7 +30,8 @@ final class TokenKeys {
         }
         URI file;
         try (InputStream keys = URI.create(url).toURL().openStream()) {
-            file = new URI("file", "", storage.write(FILE + spec.nodeId() + ".json", keys.readAllBytes()), null);
+            byte[] text = UserText.read(keys).getBytes(StandardCharsets.UTF_8);
+            file = new URI("file", "", storage.write(FILE + spec.nodeId() + ".json", text), null);
         } catch (IOException | URISyntaxException e) {
             throw new ClusterException(
                     "Cannot copy the keys for OAuth tokens at [" + url + "], which is "

@@ -1,5 +1,6 @@
 package io.tidemark.backend.apache;
 
+import io.tidemark.broker.text.UserText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -74,7 +75,7 @@ public record KafkaJars(List<Path> jars, int major, int minor) {
     static Path folder() {
         String configured = System.getProperty(FOLDER);
         if (configured != null) {
-            return Path.of(configured);
+            return Path.of(UserText.strip(configured));
         }
         Path gradle = Path.of("build", DEFAULT_NAME);
         return Files.isDirectory(gradle) ? gradle : Path.of("target", DEFAULT_NAME);

@@ -13,6 +13,7 @@ import io.tidemark.broker.protocol.message.SaslHandshakeResponse;
 import io.tidemark.broker.security.sasl.ClientExchange;
 import io.tidemark.broker.security.sasl.PeerLogin;
 import io.tidemark.broker.security.tls.TlsContext;
+import io.tidemark.broker.text.UserText;
 import io.tidemark.broker.types.SecurityProtocol;
 import io.tidemark.requests.NodeConnection;
 import java.io.IOException;
@@ -54,7 +55,7 @@ record ClientSecurity(@Nullable TlsContext tls, @Nullable PeerLogin login) imple
      * @throws InvalidConfigException if a setting is wrong or not supported
      */
     static ClientSecurity of(Map<String, String> settings) {
-        SecurityProtocol protocol = protocol(settings.getOrDefault(PROTOCOL, "PLAINTEXT"));
+        SecurityProtocol protocol = protocol(UserText.strip(settings.getOrDefault(PROTOCOL, "PLAINTEXT")));
         for (String name : CLASSES) {
             if (settings.containsKey(name)) {
                 throw new InvalidConfigException("Client setting " + name + " is [" + settings.get(name)
@@ -62,7 +63,7 @@ record ClientSecurity(@Nullable TlsContext tls, @Nullable PeerLogin login) imple
                         + " listener with TLS, or with a login by " + MECHANISMS.subList(0, 3));
             }
         }
-        String mechanism = settings.getOrDefault(MECHANISM, "GSSAPI");
+        String mechanism = UserText.strip(settings.getOrDefault(MECHANISM, "GSSAPI"));
         if (protocol.hasLogin() && !MECHANISMS.contains(mechanism)) {
             throw new InvalidConfigException("Client setting " + MECHANISM + " is [" + mechanism
                     + "], by which the assertions cannot log in; use a listener with one of " + MECHANISMS);

@@ -11,18 +11,19 @@ import io.tidemark.broker.faults.event.NodeListener;
 import io.tidemark.broker.protocol.message.MetadataRequest;
 import io.tidemark.broker.protocol.message.MetadataResponse;
 import io.tidemark.broker.protocol.message.MetadataResponse.MetadataResponseBroker;
+import io.tidemark.broker.text.UserText;
 import io.tidemark.errors.ClusterException;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -72,20 +73,18 @@ public final class ExistingClusterBackend implements Backend {
 
     /** @param file the path of a properties file, or an empty text for no settings */
     static Map<String, String> clientConfigIn(String file) {
-        Map<String, String> settings = new HashMap<>();
-        if (!file.isBlank()) {
-            Properties read = new Properties();
-            try (Reader content = Files.newBufferedReader(Path.of(file))) {
-                read.load(content);
-            } catch (IOException e) {
-                throw new IllegalArgumentException(
-                        "Cannot read the file [" + file + "] with the settings of clients, which the system property "
-                                + CLIENT_CONFIG_PROPERTY + " names",
-                        e);
-            }
-            read.stringPropertyNames().forEach(name -> settings.put(name, read.getProperty(name)));
+        if (file.isBlank()) {
+            return Map.of();
         }
-        return settings;
+        try (InputStream in = Files.newInputStream(Path.of(UserText.strip(file)))) {
+            return UserText.properties(in);
+        } catch (IOException | InvalidPathException e) {
+            throw new IllegalArgumentException(
+                    "Cannot read the file [" + file + "] with the settings of clients, which the system property "
+                            + CLIENT_CONFIG_PROPERTY + " names: "
+                            + (e instanceof NoSuchFileException ? "it does not exist" : e.getMessage()),
+                    e);
+        }
     }
 
     /**
@@ -116,7 +115,9 @@ public final class ExistingClusterBackend implements Backend {
     @Override
     public Optional<ExistingCluster> existing() {
         List<String> addresses = Arrays.stream(bootstrapServers.split(","))
-                .map(String::strip)
+                .map(UserText::strip)
+                // Kafka's clients accept the address of a listener too.
+                .map(address -> address.replaceFirst("^\\w+://", ""))
                 .filter(address -> !address.isEmpty())
                 .toList();
         ClientSecurity security = ClientSecurity.of(clientConfig);

@@ -2,6 +2,7 @@ package io.tidemark.standalone;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterRecording;
+import io.tidemark.broker.text.UserText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +29,7 @@ record OpenedRecording(Path file, @Nullable Duration at, List<String> arguments)
     }
 
     static Duration time(String value) {
-        Matcher time = TIME.matcher(value);
+        Matcher time = TIME.matcher(UserText.strip(value));
         if (!time.matches()) {
             throw new IllegalArgumentException("Option --at has the value [" + value
                     + "]; expected a time as in the evidence, for example [+1240ms] or [+3s]");

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,7 +53,9 @@ class StandaloneIT {
                 "--config",
                 "min.insync.replicas=2",
                 "--config",
-                "compression.type=gzip");
+                "compression.type=gzip",
+                "--schema-registry",
+                "0");
         bootstrapServers = program.awaitBootstrapServers();
     }
 
@@ -93,6 +98,30 @@ class StandaloneIT {
                         .get("highWatermark")
                         .asLong())
                 .isEqualTo(1);
+    }
+
+    @Test
+    void refusesForeignWebPagesAndServesOtherContainers() throws Exception {
+        URI control = URI.create(program.printed().get("control.url"));
+        URI registry = URI.create(program.printed().get("schema.registry.url"));
+
+        assertThat(raw(control, "POST /brokers/1/kill", "Host: localhost\r\nOrigin: https://evil.example"))
+                .contains(" 403 ", "{\"error\":\"The header Origin is [https://evil.example]");
+        assertThat(raw(control, "GET /clients/billing", "Host: evil.example:8080"))
+                .contains(" 403 ");
+        assertThat(raw(registry, "GET /subjects", "Host: evil.example:8081")).contains(" 403 ");
+        assertThat(raw(control, "GET /brokers/1", "Host: kafka:8080")).contains(" 200 ", "running");
+        assertThat(raw(registry, "GET /subjects", "Host: kafka:8081")).contains(" 200 ");
+    }
+
+    /** Uses a socket, because the JDK's clients do not let a caller set the header Host. */
+    private static String raw(URI server, String request, String headers) throws IOException {
+        try (Socket socket = new Socket(server.getHost(), server.getPort())) {
+            socket.getOutputStream()
+                    .write((request + " HTTP/1.1\r\n" + headers + "\r\nConnection: close\r\n\r\n")
+                            .getBytes(StandardCharsets.UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     @Test

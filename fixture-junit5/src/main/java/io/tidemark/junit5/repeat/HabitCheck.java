@@ -2,6 +2,7 @@ package io.tidemark.junit5.repeat;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterHabits;
+import io.tidemark.broker.text.UserText;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.junit5.repeat.HabitSearch.Outcome;
 import io.tidemark.settings.Habit;
@@ -78,11 +79,11 @@ public final class HabitCheck {
     }
 
     private static Duration parseLimit(String seconds) {
-        if (!seconds.strip().matches("\\d{1,9}")) {
+        if (!UserText.strip(seconds).matches("\\d{1,9}")) {
             throw new ExtensionConfigurationException(
                     HabitSearch.LIMIT + " must be a number of seconds, or 0 for no search, but is [" + seconds + "]");
         }
-        return Duration.ofSeconds(Long.parseLong(seconds.strip()));
+        return Duration.ofSeconds(Long.parseLong(UserText.strip(seconds)));
     }
 
     /** The failure of the test. JUnit has it before the repetitions, and reports it after them. */

@@ -23,6 +23,8 @@ public final class MessageReader {
 
     private final ByteBuf buffer;
     private final int start;
+    private long maxElements = Long.MAX_VALUE;
+    private long elements;
 
     /** Creates a reader that starts at the buffer's reader index. It does not retain the buffer. */
     public MessageReader(ByteBuf buffer) {
@@ -36,6 +38,11 @@ public final class MessageReader {
      */
     public static <T> List<T> newList(int count) {
         return new ArrayList<>(Math.min(count, MAX_INITIAL_CAPACITY));
+    }
+
+    /** Limits the elements of all arrays together, because an element of two bytes becomes objects of a hundred. */
+    void limitElements(int max) {
+        maxElements = max;
     }
 
     /** Returns the number of bytes read so far. */
@@ -222,6 +229,10 @@ public final class MessageReader {
                     "a count of at most " + remaining() / leastElementBytes + ", each element having "
                             + leastElementBytes + " bytes or more of the " + remaining() + " left",
                     Integer.toString(count));
+        }
+        elements += count;
+        if (elements > maxElements) {
+            throw unexpected(field, at, "at most " + maxElements + " elements in all arrays", Long.toString(elements));
         }
         return count;
     }

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * the buffer from the writer.
  */
 public final class MessageWriter {
+    /** What is kept of each end of an error message that is too long for the protocol. */
+    private static final int KEPT_CHARS = 1_000;
+
     private static final int INITIAL_BYTES = 256;
 
     private final ByteBuf buffer;
@@ -118,6 +121,12 @@ public final class MessageWriter {
             return;
         }
         int length = ByteBufUtil.utf8Bytes(value);
+        if (length > Short.MAX_VALUE && field.endsWith("rrorMessage")) {
+            // The message quotes a long value of the client, which must still get its error. The end has the reason.
+            String shortened = value.substring(0, KEPT_CHARS) + " ... " + value.substring(value.length() - KEPT_CHARS);
+            writeString(field, shortened, flexible, nullable);
+            return;
+        }
         if (length > Short.MAX_VALUE) {
             throw new InvalidMessageException(
                     "Field " + field + " has " + length + " bytes of UTF-8; expected at most " + Short.MAX_VALUE);

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  * request's body.
  */
 public final class RequestFrames {
+    private static final int MAX_ELEMENTS = 1_000_000;
+
     private RequestFrames() {}
 
     public static OutboundFrame encode(
@@ -51,6 +53,8 @@ public final class RequestFrames {
      * @throws InvalidMessageException if the header is malformed or its API key is unknown
      */
     public static RequestHeader readHeader(MessageReader in) {
+        // Here, because the body of every request is read by the reader of its header.
+        in.limitElements(MAX_ELEMENTS);
         int at = in.position();
         short id = in.peekShort(0, "RequestHeader.requestApiKey");
         short version = in.peekShort(2, "RequestHeader.requestApiVersion");

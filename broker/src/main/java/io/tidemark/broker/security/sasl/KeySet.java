@@ -2,7 +2,6 @@ package io.tidemark.broker.security.sasl;
 
 import io.tidemark.broker.security.sasl.SignatureAlgorithm.Family;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -38,8 +37,8 @@ public record KeySet(List<Key> keys) {
     record Key(@Nullable String id, Family family, @Nullable String algorithm, PublicKey publicKey) {}
 
     /** @throws IllegalArgumentException if the text is no key set */
-    public static KeySet parse(byte[] text) {
-        Object keys = Json.object(new String(text, StandardCharsets.UTF_8)).get("keys");
+    public static KeySet parse(String text) {
+        Object keys = Json.object(text).get("keys");
         if (!(keys instanceof List<?> list)) {
             throw new IllegalArgumentException("the document has no list [keys]");
         }

@@ -5,9 +5,10 @@ import io.tidemark.broker.config.InvalidConfigException;
 import io.tidemark.broker.config.ListenerSecurity;
 import io.tidemark.broker.config.SecurityConfigs;
 import io.tidemark.broker.disk.Disk;
+import io.tidemark.broker.disk.SmallFile;
+import io.tidemark.broker.text.UserText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -118,14 +119,14 @@ final class Stores {
     }
 
     private String text(String location) throws IOException {
-        return new String(disk.readAll(Path.of(location)), StandardCharsets.UTF_8);
+        return UserText.decodeOrLatin1(SmallFile.read(disk, Path.of(location)));
     }
 
     private KeyStore load(String type, String location, @Nullable String password)
             throws GeneralSecurityException, IOException {
         KeyStore store = KeyStore.getInstance(type);
         store.load(
-                new ByteArrayInputStream(disk.readAll(Path.of(location))),
+                new ByteArrayInputStream(SmallFile.read(disk, Path.of(location))),
                 password == null ? null : password.toCharArray());
         return store;
     }

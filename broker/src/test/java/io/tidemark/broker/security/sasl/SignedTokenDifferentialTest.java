@@ -81,7 +81,7 @@ class SignedTokenDifferentialTest {
         return new KeySets.KeySource() {
             @Override
             public KeySet keys() {
-                return KeySet.parse(keySet);
+                return KeySet.parse(new String(keySet, StandardCharsets.UTF_8));
             }
 
             @Override

@@ -1,0 +1,37 @@
+package io.tidemark.limits;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@link BeyondTheLimits} in a JVM with a heap of 256 MB, which ends at its first OutOfMemoryError. */
+class SmallHeapIT {
+    @Test
+    void inputBeyondALimitIsRefusedOnEveryRouteAndTheClusterServesOn(@TempDir Path folder) throws Exception {
+        Path output = folder.resolve("output");
+        ProcessBuilder command = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx256m",
+                        "-XX:+ExitOnOutOfMemoryError",
+                        "-XX:TieredStopAtLevel=1",
+                        "-Djava.io.tmpdir=" + folder,
+                        BeyondTheLimits.class.getName())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        command.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+        Process process = command.start();
+        try {
+            process.waitFor(4, TimeUnit.MINUTES);
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+
+        assertThat(Files.readString(output, StandardCharsets.ISO_8859_1)).contains(BeyondTheLimits.DONE);
+        assertThat(process.exitValue()).isZero();
+    }
+}
