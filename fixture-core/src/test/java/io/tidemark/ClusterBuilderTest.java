@@ -102,8 +102,8 @@ class ClusterBuilderTest {
     @Test
     void refusesAConfigThatWouldDoNothing() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> builder.config("authorizer.class.name", "com.example.Acls"))
-                .withMessageStartingWith("Config authorizer.class.name has the invalid value [com.example.Acls]");
+                .isThrownBy(() -> builder.config("client.quota.callback.class", "com.example.Quotas"))
+                .withMessageStartingWith("Config client.quota.callback.class is [com.example.Quotas]");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> builder.topic("orders", topic -> topic.config("remote.storage.enable", "maybe"))
                         .start())

@@ -362,7 +362,7 @@ public final class RunningCluster {
         new ClusterReset(nodes).run(firstConfigs);
         membership.restore();
         if (spec.hasAuthorizer()) {
-            aclChanges().delete(acl -> true);
+            aclChanges().deleteAll();
         }
         createAccess();
         control.journal().forgetHistories();

@@ -290,7 +290,10 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
      * }</pre>
      */
     public B authorizer() {
-        return config(BrokerConfigs.AUTHORIZER_CLASS_NAME, StandardAuthorizer.CLASS_NAME);
+        // A class of the user stays.
+        return config.getOrDefault(BrokerConfigs.AUTHORIZER_CLASS_NAME, "").isBlank()
+                ? config(BrokerConfigs.AUTHORIZER_CLASS_NAME, StandardAuthorizer.CLASS_NAME)
+                : self();
     }
 
     /**

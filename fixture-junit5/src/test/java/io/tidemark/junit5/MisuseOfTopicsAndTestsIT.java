@@ -101,17 +101,18 @@ class MisuseOfTopicsAndTestsIT {
         assertThat(InnerRun.of(OurOwnConfig.class).failure())
                 .hasMessage("@KafkaCluster on class OurOwnConfig: Config process.roles is [controller], but the configs"
                         + " of a cluster describe its brokers; expected broker or broker,controller");
-        assertThat(InnerRun.of(WithAuthorizer.class).failure())
-                .hasMessageStartingWith("@KafkaCluster on class WithAuthorizer: Config authorizer.class.name has"
-                        + " the invalid value [com.example.Acls]; expected");
+        assertThat(InnerRun.of(WithQuotaCallback.class).failure())
+                .hasMessageStartingWith(
+                        "@KafkaCluster on class WithQuotaCallback: Config client.quota.callback.class is"
+                                + " [com.example.Quotas], which is not supported");
         assertThat(InnerRun.of(CodedWrong.class).failure())
                 .hasMessage(
                         "ClusterExtension in field [KAFKA] of CodedWrong: A cluster cannot have [0] brokers: ask for 1"
                                 + " to 100");
     }
 
-    @KafkaCluster(config = "authorizer.class.name=com.example.Acls")
-    static class WithAuthorizer {
+    @KafkaCluster(config = "client.quota.callback.class=com.example.Quotas")
+    static class WithQuotaCallback {
         @Test
         void neverRuns() {}
     }

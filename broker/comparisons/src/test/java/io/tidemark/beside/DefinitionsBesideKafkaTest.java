@@ -49,7 +49,7 @@ class DefinitionsBesideKafkaTest {
                     "allow.everyone.if.no.acl.found",
                     "Kafka's authorizer reads it, although the broker does not define it"),
             Map.entry("super.users", "Kafka's authorizer reads it, although the broker does not define it"),
-            Map.entry("authorizer.class.name", "custom classes are not loaded"),
+            Map.entry("principal.builder.class", "a missing class is refused when the node starts"),
             Map.entry("controller.listener.names", "Kafka finds no default protocol for a name in small letters"),
             Map.entry(
                     "controller.quorum.auto.join.enable",
