@@ -171,7 +171,6 @@ class BrokerConfigTest {
         "client.quota.callback.class, com.example.Quotas, Admin.alterClientQuotas",
         "remote.log.metadata.manager.class.name, com.example.Metadata, remove it",
         "config.providers, file, write the values themselves",
-        "cordoned.log.dirs, /tmp/one, leave the folder out of log.dirs",
     })
     void refusesWhatItCannotDoAndSaysWhatToDoInstead(String name, String value, String remedy) {
         properties.put(name, value);
@@ -184,7 +183,6 @@ class BrokerConfigTest {
     @CsvSource({
         "create.topic.policy.class.name, ''",
         "config.providers, ''",
-        "cordoned.log.dirs, ''",
     })
     void acceptsTheDefaultOfWhatItCannotDo(String name, String defaultValue) {
         properties.put(name, defaultValue);

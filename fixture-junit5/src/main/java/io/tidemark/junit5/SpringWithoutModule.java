@@ -156,7 +156,10 @@ final class SpringWithoutModule {
         @Override
         public @Nullable ContextCustomizer createContextCustomizer(
                 Class<?> testClass, List<ContextConfigurationAttributes> attributes) {
-            return hasModule() || !SpringContexts.isSpringTest(testClass)
+            // Spring also calls this in suites of JUnit 4 that have excluded Jupiter.
+            return hasModule()
+                            || !ClassUtils.isPresent("org.junit.jupiter.api.extension.ExtendWith", null)
+                            || !SpringContexts.isSpringTest(testClass)
                     ? null
                     : ExposedClusters.sourceOf(testClass).map(CacheKey::new).orElse(null);
         }

@@ -58,6 +58,12 @@ public sealed interface ConfigRule {
         return notEmpty(NONE);
     }
 
+    /** @deprecated No config has this rule. It accepts the name of one class, or nothing. */
+    @Deprecated
+    static ConfigRule onlyClass(String className) {
+        return new OnlyClass(className);
+    }
+
     /** Accepts the same values as another rule, except an empty list or a blank text. */
     static ConfigRule notEmpty(ConfigRule other) {
         return new NotEmpty(other);
@@ -227,6 +233,17 @@ public sealed interface ConfigRule {
         }
     }
 
+    /** @deprecated No config has this rule. It accepts the name of one class, or nothing. */
+    @Deprecated
+    record OnlyClass(String className) implements ConfigRule {
+        @Override
+        public @Nullable String broken(Object value) {
+            return value.equals("") || value.equals(className)
+                    ? null
+                    : className + " or nothing, because other classes are not loaded";
+        }
+    }
+
     /** Accepts a list of valid {@link ClientCondition}s. */
     record ClientConditions() implements ConfigRule {
         @Override
@@ -234,7 +251,7 @@ public sealed interface ConfigRule {
             for (Object item : (List<?>) value) {
                 if (ClientCondition.parse((String) item) == null) {
                     return "conditions like client_id=orders-.*, each with one of " + ClientCondition.PROPERTIES
-                            + " and a regular expression";
+                            + " and a regular expression" + ClientCondition.remarkOnPattern((String) item);
                 }
             }
             return null;
