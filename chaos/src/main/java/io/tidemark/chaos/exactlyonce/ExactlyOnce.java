@@ -400,7 +400,7 @@ public final class ExactlyOnce {
         List<Instances.Stage> stages = new ArrayList<>(laterStages);
         stages.add(0, new Instances.Stage(inputs.isEmpty() ? "" : inputs.get(0), group, instances, made));
         try (ExactlyOnceRun run = new ExactlyOnceRun(this, stages)) {
-            run.startAll();
+            run.begin();
             script.play(run);
             return ExactlyOnceChecker.check(promise, run.finish());
         }

@@ -187,8 +187,9 @@ public final class ExactlyOnceRun implements AutoCloseable {
         return this;
     }
 
-    void startAll() {
+    void begin() {
         instances.startAll();
+        output.open();
     }
 
     /**

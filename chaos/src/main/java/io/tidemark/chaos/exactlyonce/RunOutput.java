@@ -15,14 +15,18 @@ import org.jspecify.annotations.Nullable;
 final class RunOutput implements AutoCloseable {
     private final ExactlyOnce settings;
     private final SeededInput input;
-    private final @Nullable TopicReader reader;
+    private @Nullable TopicReader reader;
 
     RunOutput(ExactlyOnce settings, SeededInput input) {
         this.settings = settings;
         this.input = input;
-        this.reader = settings.sink == null
-                ? new TopicReader(settings.cluster, settings.outputs, "read_committed", settings.format::read)
-                : null;
+    }
+
+    /** Begins to read. Called when the application has started, which may have created its topics or added partitions. */
+    void open() {
+        if (settings.sink == null) {
+            reader = new TopicReader(settings.cluster, settings.outputs, "read_committed", settings.format::read);
+        }
     }
 
     /** Returns the part of the output that consumers with {@code read_committed} can read so far. */

@@ -123,6 +123,21 @@ class DefaultVerdictIT {
     }
 
     @Test
+    void outputInATopicThatTheApplicationCreatesIsRead() throws Exception {
+        test.to("letters").kills(1).withoutDisturbances().patience(Duration.ofSeconds(20));
+
+        test.pipeline(1, instance -> {
+            if (!cluster.topics().contains("letters")) {
+                cluster.createTopic("letters", topic -> topic.partitions(4));
+            }
+            return new Application(instance, RightPipelines.plainTransactionalLoop());
+        });
+
+        test.verdict().assertHolds();
+        assertThat(cluster.partition("letters", 3).readCommittedRecords()).isNotEmpty();
+    }
+
+    @Test
     void abortWithoutSeekingBackLoses() throws Exception {
         // Longer than the test's timeout: later records of the same keys show the loss.
         test.patience(Duration.ofHours(1));
