@@ -59,8 +59,8 @@ final class LoadMeasurement {
                         .get();
             }
             new QuietRounds(rounds)
-                    // Large records follow small ones, and run the same code.
-                    .afterWarmUp(recordBytes == SMALL ? WARM_UP_ROUNDS_PER_COUNTED * rounds : 0)
+                    // Large records follow small ones, so only a part of the code is compiled again.
+                    .afterWarmUp(recordBytes == SMALL ? WARM_UP_ROUNDS_PER_COUNTED * rounds : rounds)
                     .outOf(rounds, ROUNDS_PER_COUNTED * rounds)
                     .eachAfter(() -> touchPageCache(replicas * megabytes))
                     .measure(Figure.PRODUCE_STOLEN, () -> produceRound(producer, value, figure));
