@@ -218,6 +218,19 @@ class LimitsTest {
     }
 
     @Test
+    void protobufThatWireWouldTakeMinutesForIsRefused() {
+        rest.register("wire", proto("syntax = 'proto3';" + joined(5001, "", n -> "message M" + n + "{}")))
+                .hasError(42209, "5000 types");
+        rest.register("wire", proto("oneof o {" + joined(2001, "", n -> "bool f" + n + " = " + (n + 1) + ";") + "}"))
+                .hasError(42209, "2000 fields");
+        rest.register(
+                        "wire",
+                        proto("option (a) = " + "{a:".repeat(95) + "[" + "1,".repeat(240_000) + "1]" + "}".repeat(95)
+                                + ";"))
+                .hasError(42209, "500000 tokens");
+    }
+
+    @Test
     void longNamesAreRefused() {
         String name = "n".repeat(1001);
         rest.register(

@@ -1,11 +1,13 @@
 package io.tidemark.registry;
 
 import static io.tidemark.registry.Schemas.EMPTY;
+import static io.tidemark.registry.Schemas.WITH_DEFAULT;
 import static io.tidemark.registry.Schemas.proto;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.registry.format.Json;
 import io.tidemark.registry.schema.Compatibility;
 import io.tidemark.registry.schema.SchemaSource;
@@ -16,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +75,21 @@ class ReleasedRecordsTest extends ServedInMemory {
                 .isEqualTo(8);
         rest.send("DELETE /subjects/ambiguous/versions/1");
         assertThat(rest.register("ambiguous", proto("")).id()).isEqualTo(8);
+    }
+
+    @Test
+    void secondFormatIsServedAsItIsStored() throws IOException {
+        Map<String, JsonNode> stored = load("format-2-9a580669.txt");
+
+        assertThat(stored).hasSize(8).allSatisfy((subject, value) -> assertThat(
+                        rest.send("GET /subjects/" + subject + "/versions/1?deleted=true")
+                                .at(""))
+                .isEqualTo(((ObjectNode) value).remove(List.of("globalId", "format"))));
+        assertThat(rest.register("mixed", SchemaSource.file("escapes/mixed.proto"))
+                        .id())
+                .isEqualTo(5);
+        assertThat(rest.register("contract", EMPTY).id()).isEqualTo(7);
+        assertThat(rest.register("contract", WITH_DEFAULT).text()).contains("'id':8", "'owner':'shop'", "'type':'CEL'");
     }
 
     @Test

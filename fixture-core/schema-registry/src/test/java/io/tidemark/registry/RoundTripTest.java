@@ -69,8 +69,8 @@ class RoundTripTest extends ServedInMemory {
                 if (type == SchemaType.PROTOBUF) {
                     assertThat(strings(served)).containsExactlyInAnyOrderElementsOf(strings);
                     assertThat(served.replaceAll(STRING.pattern(), "").split("\\W+"))
-                            .containsAll(Pattern.compile("\\bn\\d+")
-                                    .matcher(text.replaceAll("\\\\.", ""))
+                            .containsAll(Pattern.compile("name\\d+")
+                                    .matcher(text)
                                     .results()
                                     .map(name -> name.group())
                                     .toList());
@@ -102,7 +102,7 @@ class RoundTripTest extends ServedInMemory {
     }
 
     private String name() {
-        return "n" + ++nameCount;
+        return "name" + ++nameCount;
     }
 
     private String text() {

@@ -18,6 +18,8 @@ final class ProtobufRepair {
                     + "|[^\"\\n]*+(?<string>\".*?\")(?=(?:];|;|,)?$))",
             Pattern.DOTALL | Pattern.MULTILINE | Pattern.UNIX_LINES);
 
+    private static final Pattern KNOWN_ESCAPE = Pattern.compile("\\\\[\\\\\"'abfnrtvx0-7]");
+
     private ProtobufRepair() {}
 
     static String repair(String stored) {
@@ -47,13 +49,14 @@ final class ProtobufRepair {
         return repaired.equals(stored) || isWrittenWithEscapes(stored) ? stored : repaired;
     }
 
-    /** Later releases of Wire write escapes. The one on the class path has most likely written the topic. */
+    /** Later releases of Wire write escapes. The one on the class path has most likely written a valid file. */
     private static boolean isWrittenWithEscapes(String stored) {
         try {
             return new OptionElement("a", OptionElement.Kind.STRING, "\\", false)
                             .toSchema()
                             .contains("\\\\")
-                    && new ProtobufText(stored, false).print().equals(stored);
+                    && !KNOWN_ESCAPE.matcher(stored).replaceAll("").contains("\\")
+                    && !new ProtobufText(stored, false).print().isEmpty();
         } catch (LinkageError | RuntimeException cannotBeRead) {
             return false;
         }

@@ -18,6 +18,7 @@ final class ProtobufScanner {
     private static final Pattern TOKEN = Pattern.compile("-?[0-9.]++[eE]\\+[0-9]++|[\\w.-]++|.", Pattern.DOTALL);
     private static final Pattern OCTAL = Pattern.compile("-?0[0-7]{1,22}");
     private static final Pattern NEGATIVE_HEX = Pattern.compile("-0[xX]\\p{XDigit}{1,16}");
+    private static final int LEVELS_OF_A_TOKEN = 4;
     private static final Set<String> BEFORE_FILE_NAMES = Set.of("syntax", "import", "public", "weak");
 
     private final String source;
@@ -29,6 +30,7 @@ final class ProtobufScanner {
     private int position;
     private int tokenCount;
     private int declarationCount;
+    private int topLevelCount;
     private int depth;
 
     /** @param isLimited true to refuse a file that is beyond the {@link SchemaLimits} */
@@ -43,7 +45,9 @@ final class ProtobufScanner {
                 scan(token.group());
                 position = token.end();
             }
-            require(++tokenCount, SchemaLimits.MAX_TOKENS, "tokens");
+            // Wire indents a token by its depth, and copies it at each level.
+            tokenCount += 1 + Math.max(0, depth) / LEVELS_OF_A_TOKEN;
+            require(tokenCount, SchemaLimits.MAX_TOKENS, "tokens, of which deeply nested ones count several times");
         }
     }
 
@@ -130,6 +134,9 @@ final class ProtobufScanner {
         }
         if (first == ';' || first == '{') {
             require(++declarationCount, SchemaLimits.MAX_PROTOBUF_DECLARATIONS, "declarations");
+        }
+        if (first == '{' && depth == 1) {
+            require(++topLevelCount, SchemaLimits.MAX_TOP_LEVEL_TYPES, "types at the top level of a file");
         }
         masked.append(plainNumber(token));
     }

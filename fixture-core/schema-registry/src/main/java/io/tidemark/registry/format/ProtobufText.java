@@ -27,6 +27,21 @@ final class ProtobufText {
         this.tree = ProtoParser.Companion.parse(Location.get("schema"), scanner.masked());
         this.strings = scanner.strings();
         this.words = scanner.words();
+        if (isLimited) {
+            tree.getTypes().forEach(ProtobufText::requireSmallOneOfs);
+        }
+    }
+
+    private static void requireSmallOneOfs(TypeElement type) {
+        if (type instanceof MessageElement message) {
+            SchemaLimits.require(
+                    message.getOneOfs().stream()
+                            .mapToInt(oneOf -> Math.max(1, oneOf.getFields().size()))
+                            .sum(),
+                    SchemaLimits.MAX_ONEOF_FIELDS,
+                    "fields in the oneofs of a message");
+            type.getNestedTypes().forEach(ProtobufText::requireSmallOneOfs);
+        }
     }
 
     ProtoFileElement tree() {

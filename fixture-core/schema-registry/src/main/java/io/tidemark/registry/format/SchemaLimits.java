@@ -29,6 +29,11 @@ public final class SchemaLimits {
     static final int MAX_PROTOBUF_DECLARATIONS = 25_000;
     static final int MAX_DESCRIPTOR_BYTES = 1024 * 1024;
 
+    /** Wire's time grows with the square of these two. */
+    static final int MAX_TOP_LEVEL_TYPES = 5000;
+
+    static final int MAX_ONEOF_FIELDS = 2000;
+
     /** A parser copies a name into the full names of all types below it. */
     static final int MAX_NAME_CHARS = 1000;
 
