@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -286,14 +287,15 @@ class LimitsTest {
     }
 
     @Test
+    @Tag("slow")
     void largestSchemasAreCheckedAtTheSameTime() throws Exception {
         SchemaSource large = json("'anyOf':[" + "{},".repeat(240_000) + "{}]");
-        ExecutorService clients = Executors.newFixedThreadPool(6);
+        ExecutorService clients = Executors.newFixedThreadPool(16);
         try {
             Callable<Rest.Reply> check = () -> rest.send("POST /compatibility/subjects/none/versions", large);
 
             for (Future<Rest.Reply> reply :
-                    clients.invokeAll(Stream.generate(() -> check).limit(6).toList())) {
+                    clients.invokeAll(Stream.generate(() -> check).limit(16).toList())) {
                 assertThat(reply.get().text()).contains("true");
             }
         } finally {

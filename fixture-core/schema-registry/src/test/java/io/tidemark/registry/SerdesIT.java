@@ -18,6 +18,7 @@ import io.tidemark.evidence.Evidence;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
 import io.tidemark.registry.schema.SchemaSource;
+import io.tidemark.registry.schema.SchemaType;
 import io.tidemark.registry.schema.SchemaVersion;
 import io.tidemark.schemas.Schema;
 import io.tidemark.state.ReplicaRecord;
@@ -184,6 +185,23 @@ class SerdesIT {
                         "the value cannot be decoded: the registry has no schema with the id 999");
         Evidence.of(cluster, "test", null).writeTo(folder);
         assertThat(folder.resolve("cluster.txt")).content().contains("bytes follow the value");
+    }
+
+    @Test
+    void avroBytesMayHaveALengthOnceApicuriosApiIsUsed(
+            Cluster cluster, SchemaRegistry registry, @Topic String topic, Producer<String, byte[]> producer)
+            throws Exception {
+        int id = registry.subject(topic + "-value")
+                .register(Schemas.whole(SchemaType.AVRO, "'bytes'"))
+                .id();
+        new Rest(registry.url())
+                .send("GET /apis/registry/v3/ids/contentIds/" + id)
+                .text();
+
+        producer.send(new ProducerRecord<>(topic, framed(id, "0278"))).get();
+        producer.send(new ProducerRecord<>(topic, framed(id, "010203"))).get();
+
+        assertThat(cluster.topic(topic)).hasValues("\"eA==\"", "\"AQID\"");
     }
 
     private static byte[] framed(int id, String payload) {
