@@ -25,6 +25,7 @@ import io.tidemark.broker.api.telemetry.PushTelemetryHandler;
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.controller.ControllerFeatures;
 import io.tidemark.broker.controller.EffectiveConfigs;
+import io.tidemark.broker.controller.KafkaRelease;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.quorum.BrokerQuorum;
 import io.tidemark.broker.quorum.MetadataSource;
@@ -63,12 +64,13 @@ final class MetadataHandlers {
         return switch (api) {
             case API_VERSIONS ->
                 new ApiVersionsHandler(
-                        nodeId,
-                        clusterId,
-                        router::handlers,
-                        metadata::image,
-                        ControllerFeatures.supported(context.values()),
-                        quorum::kraftVersion);
+                                nodeId,
+                                clusterId,
+                                router::handlers,
+                                metadata::image,
+                                ControllerFeatures.supported(context.values()),
+                                quorum::kraftVersion)
+                        .limitedTo(KafkaRelease.of(context.values()));
             case METADATA -> new MetadataHandler(clusterId, metadata, topics, context.random());
             case DESCRIBE_CLUSTER -> DescribeClusterHandler.ofBrokers(clusterId, metadata::image, context.random());
             case DESCRIBE_CONFIGS ->

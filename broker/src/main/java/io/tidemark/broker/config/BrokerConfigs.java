@@ -177,6 +177,12 @@ public final class BrokerConfigs {
     public static final String SUPER_USERS = "super.users";
     public static final String ALLOW_EVERYONE_IF_NO_ACL_FOUND = "allow.everyone.if.no.acl.found";
 
+    /** The release of Apache Kafka whose features and API versions a node offers. */
+    public static final String KAFKA_RELEASE = "tidemark.kafka.release";
+
+    /** The release of Apache Kafka that this broker implements. */
+    public static final String OWN_RELEASE = "4.4";
+
     /** All keys. */
     public static final ConfigDefinition DEFINITION = define();
 

@@ -50,6 +50,7 @@ final class InternalKeys {
             "tidemark.crash.notice.enable",
             "tidemark.fetch.early.response.enable",
             "tidemark.group.disconnect.timeout.ms",
+            "tidemark.kafka.release",
             "tidemark.log.eager.files.max.partitions",
             "tidemark.log.segment.bytes",
             "tidemark.max.pipelined.produce.requests",

@@ -49,6 +49,23 @@ final class NodeKeys {
         keys.add("queued.max.request.bytes", LONG, "-1");
         keys.add(BrokerConfigs.CRASH_NOTICE_ENABLE, BOOLEAN, "true");
         keys.add(BrokerConfigs.FETCH_EARLY_RESPONSE_ENABLE, BOOLEAN, "true");
+        keys.add(
+                BrokerConfigs.KAFKA_RELEASE,
+                STRING,
+                BrokerConfigs.OWN_RELEASE,
+                oneOf(
+                        "3.3",
+                        "3.4",
+                        "3.5",
+                        "3.6",
+                        "3.7",
+                        "3.8",
+                        "3.9",
+                        "4.0",
+                        "4.1",
+                        "4.2",
+                        "4.3",
+                        BrokerConfigs.OWN_RELEASE));
         keys.add("tidemark.max.pipelined.produce.requests", INT, "1", between(1, 5))
                 .with(new ConfigEffect.None("a connection has one request in progress, as in Kafka"));
         keys.add("tidemark.replica.fetch.in.memory.enable", BOOLEAN, "false")

@@ -32,6 +32,10 @@ public final class ControllerFeatures {
 
     /** Returns the supported levels of a node, with unstable levels if its configs enable them. */
     public static SortedMap<String, FeatureRange> supported(ConfigValues values) {
+        KafkaRelease older = KafkaRelease.of(values);
+        if (older != null) {
+            return older.features();
+        }
         return values.booleanValue(BrokerConfigs.UNSTABLE_FEATURE_VERSIONS_ENABLE)
                 ? SUPPORTED_WITH_UNSTABLE
                 : SUPPORTED;

@@ -36,8 +36,10 @@ public final class FeatureLevels {
      */
     public static SortedMap<String, Short> ofNewCluster(ConfigValues values) {
         SortedMap<String, Short> given = given(values.listValue(BrokerConfigs.CLUSTER_FEATURES));
-        short metadataVersion =
-                given.getOrDefault(ControllerFeatures.METADATA_VERSION, MetadataVersions.LATEST_PRODUCTION);
+        KafkaRelease older = KafkaRelease.of(values);
+        short metadataVersion = given.getOrDefault(
+                ControllerFeatures.METADATA_VERSION,
+                older == null ? MetadataVersions.LATEST_PRODUCTION : older.metadataVersion());
         SortedMap<String, Short> levels = new TreeMap<>();
         for (Default level : DEFAULTS) {
             if (level.sinceMetadataVersion() <= metadataVersion) {
@@ -47,6 +49,7 @@ public final class FeatureLevels {
         levels.putAll(given);
         levels.put(ControllerFeatures.METADATA_VERSION, metadataVersion);
         SortedMap<String, FeatureRange> supported = ControllerFeatures.supported(values);
+        check(ControllerFeatures.METADATA_VERSION, metadataVersion, levels, supported);
         levels.forEach((feature, level) -> check(feature, level, levels, supported));
         return levels;
     }

@@ -13,6 +13,7 @@ import io.tidemark.broker.quorum.snapshot.BootstrapSnapshot;
 import io.tidemark.broker.quorum.snapshot.SnapshotFiles;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.broker.types.Uuid;
+import io.tidemark.errors.UnsupportedByBackendException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -79,6 +80,16 @@ final class NodeFiles {
             throw new IllegalArgumentException(
                     "Config [log.segment.bytes] is at least 1048576 in Apache Kafka; raise it,"
                             + " or set the config [internal.segment.bytes] of each topic");
+        }
+        String own = kafka.major() + "." + kafka.minor();
+        String release =
+                properties.getOrDefault(BrokerConfigs.KAFKA_RELEASE, own).strip();
+        if (!release.equals(own)) {
+            throw new UnsupportedByBackendException(
+                    "apache-kafka",
+                    "The jars of Apache Kafka are of release " + own + ", but the config " + BrokerConfigs.KAFKA_RELEASE
+                            + " asks for [" + release
+                            + "]: use the jars of that release, or run this test on Tidemark");
         }
         this.isOldRelease = kafka.isBefore(4, 4);
         this.config = BrokerConfig.of(

@@ -4,6 +4,7 @@ import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ClientSoftware;
 import io.tidemark.broker.api.RequestContext;
 import io.tidemark.broker.controller.ControllerFeatures;
+import io.tidemark.broker.controller.KafkaRelease;
 import io.tidemark.broker.metadata.FeatureRange;
 import io.tidemark.broker.metadata.MetadataImage;
 import io.tidemark.broker.protocol.ApiKey;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles ApiVersions requests: returns the APIs that this listener serves, and the supported and finalized features.
@@ -39,6 +41,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
     private final Supplier<MetadataImage> metadata;
     private final SortedMap<String, FeatureRange> supported;
     private final IntSupplier kraftVersion;
+    private @Nullable KafkaRelease release;
 
     /**
      * Creates the handler.
@@ -61,6 +64,16 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
         this.metadata = metadata;
         this.supported = supported;
         this.kraftVersion = kraftVersion;
+    }
+
+    /**
+     * Advertises no more than an older release does. Newer versions are still served, because the nodes use them.
+     *
+     * @param older null for all versions
+     */
+    public ApiVersionsHandler limitedTo(@Nullable KafkaRelease older) {
+        release = older;
+        return this;
     }
 
     @Override
@@ -97,6 +110,12 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
     private ApiVersionsResponse describe(short version) {
         ApiVersionsResponse response = new ApiVersionsResponse();
         for (ApiHandler<?> handler : served.get()) {
+            int max = release == null
+                    ? handler.maxVersion()
+                    : Math.min(handler.maxVersion(), release.maxVersion(handler.apiKey()));
+            if (max < handler.minVersion()) {
+                continue;
+            }
             response.apiKeys()
                     .add(new ApiVersionsResponse.ApiVersion()
                             .setApiKey(handler.apiKey().id())
@@ -104,7 +123,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
                                     handler.apiKey() == ApiKey.PRODUCE
                                             ? ADVERTISED_PRODUCE_VERSION
                                             : handler.minVersion())
-                            .setMaxVersion(handler.maxVersion()));
+                            .setMaxVersion((short) max));
         }
         supported.forEach((name, range) -> {
             if (range.min() > 0 || version >= FIRST_VERSION_WITH_LEVEL_ZERO) {
