@@ -177,9 +177,14 @@ public final class ClusterNode {
         }
     }
 
-    /** Returns the log directory of the node, which contains a folder for each of its replicas. */
+    /** Returns the log directory of the node, which contains a folder for each of its replicas; of several, the first. */
     public Path logDirectory() {
-        return node.readableDirectory();
+        return logDirectories().get(0);
+    }
+
+    /** Returns the log directories of the node: one for each entry of the config {@code log.dirs}, in that order. */
+    public List<Path> logDirectories() {
+        return node.readableDirectories();
     }
 
     /**

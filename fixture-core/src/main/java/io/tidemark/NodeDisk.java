@@ -38,6 +38,18 @@ public final class NodeDisk {
     }
 
     /**
+     * Makes the writes to one log directory fail. The first of them takes it offline, and the broker continues with its
+     * other ones.
+     *
+     * @param position its position in the config {@code log.dirs}, from 0
+     * @throws IllegalArgumentException if the node has no such log directory
+     */
+    public NodeDisk failLogDirectory(int position) {
+        faults.failLogDirectory(position);
+        return this;
+    }
+
+    /**
      * Makes every read of a file fail, including data that is sent to clients directly from the page cache. As in
      * Kafka, fetches then fail but the broker remains the leader. A node that cannot read its files when it starts
      * stops.

@@ -115,6 +115,10 @@ public record BrokerConfig(
                         checkLogins(Objects.requireNonNull(listeners.security().get(listener.name()))));
         List<Voter> voters = VoterConfigs.of(values, roles);
         List<Path> logDirs = logDirs(values);
+        String cordonProblem = CordonedDirectories.problem(values.listValue(BrokerConfigs.CORDONED_LOG_DIRS), values);
+        if (cordonProblem != null) {
+            throw new InvalidConfigException(cordonProblem);
+        }
         String metadataLogDir = values.stringOrNull(BrokerConfigs.METADATA_LOG_DIR);
         return new BrokerConfig(
                 roles.nodeId(),

@@ -131,6 +131,7 @@ final class BrokerRole {
                 context.loop(),
                 directories,
                 this::cleanableLogs);
+        quorum.metadata().addListener(new CordonedDirectories(context, quorum.lifecycle()));
         quorum.metadata().addListener(partitions);
         if (controller == null) {
             quorum.metadata().addListener(certificates);

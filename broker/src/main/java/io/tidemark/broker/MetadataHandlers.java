@@ -25,11 +25,14 @@ import io.tidemark.broker.api.telemetry.PushTelemetryHandler;
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.controller.ControllerFeatures;
 import io.tidemark.broker.controller.EffectiveConfigs;
-import io.tidemark.broker.controller.KafkaRelease;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.quorum.BrokerQuorum;
 import io.tidemark.broker.quorum.MetadataSource;
 import io.tidemark.broker.telemetry.ClientTelemetry;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the handlers of a broker's APIs that answer from its metadata, or that it forwards to the controller. */
@@ -70,7 +73,7 @@ final class MetadataHandlers {
                                 metadata::image,
                                 ControllerFeatures.supported(context.values()),
                                 quorum::kraftVersion)
-                        .limitedTo(KafkaRelease.of(context.values()));
+                        .limitedTo(ControllerFeatures.olderRelease(context.values()));
             case METADATA -> new MetadataHandler(clusterId, metadata, topics, context.random());
             case DESCRIBE_CLUSTER -> DescribeClusterHandler.ofBrokers(clusterId, metadata::image, context.random());
             case DESCRIBE_CONFIGS ->
@@ -96,11 +99,25 @@ final class MetadataHandlers {
                         new CertificateGuard(
                                 nodeId,
                                 ForwardedApis.alterConfigs(quorum.controllerChannel()),
-                                certificates,
+                                this::checkOwnConfigs,
                                 metadata::image));
             case SASL_HANDSHAKE, SASL_AUTHENTICATE -> LoginHandlers.of(api);
             default -> ForwardedApis.handler(api, quorum.controllerChannel());
         };
+    }
+
+    private void checkOwnConfigs(Map<String, String> configs, Consumer<@Nullable String> onChecked) {
+        List<String> cordoned = Stream.of(configs.getOrDefault(BrokerConfigs.CORDONED_LOG_DIRS, "")
+                        .split(",", -1))
+                .map(String::strip)
+                .filter(entry -> !entry.isEmpty())
+                .toList();
+        String problem = CordonedDirectories.problem(cordoned, context.values());
+        if (problem == null) {
+            certificates.check(configs, onChecked);
+        } else {
+            context.loop().execute(() -> onChecked.accept(problem));
+        }
     }
 
     private ClientTelemetry telemetry() {

@@ -55,6 +55,12 @@ public final class ChaosDisk {
                 () -> disk.failWrites(topic, partition));
     }
 
+    /** Makes the writes to one log directory fail. See {@link NodeDisk#failLogDirectory}. */
+    public ChaosDisk failLogDirectory(int position) {
+        return waiting(
+                "fail writes to log directory " + position + " of the disk", () -> disk.failLogDirectory(position));
+    }
+
     /** Makes every read of a file fail. */
     public ChaosDisk failReads() {
         return waiting("fail reads of the disk", disk::failReads);

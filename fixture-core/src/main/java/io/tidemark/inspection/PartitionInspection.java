@@ -63,7 +63,7 @@ public record PartitionInspection(ClusterNodes nodes, TopicPartition partition) 
 
     /** Returns the folder of the replica on one broker. */
     public Path folderOn(int brokerId) {
-        return nodes.broker(brokerId).readableDirectory().resolve(partition.toString());
+        return nodes.broker(brokerId).readableFolder(partition.toString());
     }
 
     /** Returns all records in the log of one broker, committed or not, without transaction markers. */

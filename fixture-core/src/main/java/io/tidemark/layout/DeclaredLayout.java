@@ -13,9 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param firstBrokerId the id of the first broker
  * @param clusterId the id of the cluster; null for a random one
  * @param listeners the listeners for clients that the configs name, by name in upper case
+ * @param logDirectories those of each broker
  */
 public record DeclaredLayout(
-        int firstBrokerId, @Nullable String clusterId, SortedMap<String, DeclaredListener> listeners) {
+        int firstBrokerId,
+        @Nullable String clusterId,
+        SortedMap<String, DeclaredListener> listeners,
+        LogDirectories logDirectories) {
     /** The port of the listener for clients, as in Kafka before 3.0; or a list with the port of each broker. */
     public static final String PORT = "port";
 
@@ -38,6 +42,7 @@ public record DeclaredLayout(
             BrokerConfigs.ADVERTISED_LISTENERS,
             BrokerConfigs.LISTENER_SECURITY_PROTOCOL_MAP,
             BrokerConfigs.CONTROLLER_LISTENER_NAMES,
+            BrokerConfigs.CORDONED_LOG_DIRS,
             BrokerConfigs.LOG_DIRS,
             BrokerConfigs.LOG_DIR);
 
@@ -58,7 +63,8 @@ public record DeclaredLayout(
         return new DeclaredLayout(
                 firstBrokerId(config, brokers),
                 clusterId.isEmpty() ? null : clusterId,
-                new ListenerReader(config, protocol).read(brokers));
+                new ListenerReader(config, protocol).read(brokers),
+                LogDirectories.of(config));
     }
 
     /** Returns the security protocol of a listener for clients, in a cluster with the given one. */

@@ -6,6 +6,7 @@ import io.tidemark.control.ClusterControl;
 import io.tidemark.files.ClusterFiles;
 import io.tidemark.files.ClusterFolder;
 import io.tidemark.layout.DeclaredLayout;
+import io.tidemark.layout.LogDirectories;
 import io.tidemark.node.ClusterListeners;
 import io.tidemark.node.Node;
 import io.tidemark.security.ClusterSecurity;
@@ -30,6 +31,7 @@ final class ClusterLayout implements AutoCloseable {
     private static final String HOST = ClusterListeners.HOST;
 
     private final ClusterSpec spec;
+    private final LogDirectories logDirectories;
     private final int firstId;
     private final BrokerAddresses addresses;
     private final String clusterId;
@@ -45,6 +47,7 @@ final class ClusterLayout implements AutoCloseable {
     ClusterLayout(
             ClusterSpec spec, DeclaredLayout declared, String clusterId, ClusterFiles files, ClusterSecurity security) {
         this.spec = spec;
+        this.logDirectories = declared.logDirectories();
         this.firstId = declared.firstBrokerId();
         this.clusterId = clusterId;
         this.files = files;
@@ -67,6 +70,11 @@ final class ClusterLayout implements AutoCloseable {
     private SortedSet<Integer> idsOf(String kind, List<Integer> asked) {
         List<Integer> present = spec.source() == null ? List.of() : new ClusterFolder(spec.source()).idsOf(kind);
         return new TreeSet<>(present.size() == asked.size() ? present : asked);
+    }
+
+    /** @throws IllegalArgumentException if the saved brokers have another number of log directories */
+    void requireFitting(ClusterFolder saved) {
+        firstBrokerIds.forEach(id -> logDirectories.requireFitting(saved.root().resolve(ClusterFolder.BROKER + id)));
     }
 
     boolean isOfCopiedData() {
@@ -190,10 +198,13 @@ final class ClusterLayout implements AutoCloseable {
         properties.put(BrokerConfigs.LISTENERS, String.join(",", bound));
         properties.put(BrokerConfigs.NODE_ID, Integer.toString(id));
         properties.put(BrokerConfigs.CLUSTER_ID, clusterId);
-        properties.put(
-                BrokerConfigs.LOG_DIRS,
-                files.ofNode((listeners != null ? ClusterFolder.BROKER : ClusterFolder.CONTROLLER) + id)
-                        .toString());
+        if (listeners != null) {
+            logDirectories.addTo(properties, files.ofNode(ClusterFolder.BROKER + id));
+        } else {
+            properties.put(
+                    BrokerConfigs.LOG_DIRS,
+                    files.ofNode(ClusterFolder.CONTROLLER + id).toString());
+        }
         properties.put(BrokerConfigs.CONTROLLER_LISTENER_NAMES, ListenerNames.CONTROLLER);
         // Without a login, nodes would have no other rights on controllers than anonymous clients.
         String ofControllers = spec.hasAuthorizer()

@@ -8,6 +8,7 @@ import io.tidemark.broker.config.TieringConfigs;
 import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.MetadataReport.Resource;
 import io.tidemark.broker.faults.control.NodeReport;
+import io.tidemark.broker.types.ReplicaSnapshot;
 import io.tidemark.broker.types.Uuid;
 import io.tidemark.control.ClusterControl;
 import io.tidemark.errors.Closing;
@@ -138,6 +139,7 @@ public final class RunningCluster {
         }
         if (spec.source() != null) {
             ClusterFolder source = new ClusterFolder(spec.source());
+            layout.requireFitting(source);
             source.copyTo(layout.folders(), files);
             source.timeMs().ifPresent(timeMs -> control.clock().set(timeMs));
         }
@@ -371,7 +373,10 @@ public final class RunningCluster {
     /** Copies the data of all nodes into an empty folder, and pauses the nodes meanwhile. */
     public void saveTo(Path folder) {
         requireOpen();
-        nodes.whilePaused(() -> new ClusterFolder(folder).copyFrom(updateDataFolders()));
+        List<ReplicaSnapshot> replicas = view().snapshots().values().stream()
+                .flatMap(node -> node.partitions().values().stream())
+                .toList();
+        nodes.whilePaused(() -> new ClusterFolder(folder).copyFrom(updateDataFolders(), replicas));
     }
 
     /** Returns the folders of the nodes and of the remote store, with their current content on this machine. */

@@ -20,10 +20,12 @@ import io.tidemark.control.ClusterControl;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.files.SegmentCorruption;
+import io.tidemark.layout.LogDirectories;
 import io.tidemark.requests.FaultListener;
 import io.tidemark.settings.ListenerNames;
 import io.tidemark.state.NodeState;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -50,6 +52,7 @@ public final class Node {
     private final ClusterListeners listeners;
 
     private final Path directory;
+    private final List<Path> logDirectories;
     private final Duration timeout;
     /** The bit flips in its files that have not been reverted. */
     private final List<SegmentCorruption> corruptions = new CopyOnWriteArrayList<>();
@@ -86,6 +89,7 @@ public final class Node {
         this.timeout = timeout;
         NodeSpec first = specs.get();
         this.id = first.nodeId();
+        this.logDirectories = LogDirectories.ofNode(first.properties(), directory);
         this.isTiered = Boolean.parseBoolean(first.properties().get(TieringConfigs.ENABLE));
         this.current = control.create(first);
     }
@@ -172,24 +176,51 @@ public final class Node {
         return type.cast(Outcome.await(current.send(new CallApi(request)), timeout.toMillis(), task, control.halts()));
     }
 
-    /** Returns the folder of the node, which contains a folder for each of its replicas. */
+    /** Returns the folder of the node, which is its log directory or contains several. */
     public Path directory() {
         return directory;
     }
 
+    /** Returns the log directories, whose files need not be on this machine. */
+    public List<Path> logDirectories() {
+        return logDirectories;
+    }
+
     /**
-     * Returns the folder like {@link #directory()}, for reading its files.
+     * Returns the folder of a replica, for reading its files.
+     *
+     * @param partition for example {@code orders-0}
+     * @throws UnsupportedByBackendException if the files of the node cannot be read
+     */
+    public Path readableFolder(String partition) {
+        require(Capability.FILES);
+        return file(partition);
+    }
+
+    /**
+     * Returns the log directories, for reading their files.
      *
      * @throws UnsupportedByBackendException if the files of the node cannot be read
      */
-    public Path readableDirectory() {
+    public List<Path> readableDirectories() {
         require(Capability.FILES);
-        return directory;
+        return logDirectories;
     }
 
-    /** Returns a file or folder of the node for reading it now. It is a copy if the node keeps its files elsewhere. */
+    /**
+     * Returns a file or folder of the node, or of the log directory that has it, for reading it now. It is a copy if the
+     * node keeps its files elsewhere.
+     */
     public Path file(String name) {
-        return control.upToDate(directory.resolve(name));
+        Path own = control.upToDate(directory.resolve(name));
+        if (logDirectories.size() == 1 || Files.exists(own)) {
+            return own;
+        }
+        return logDirectories.stream()
+                .map(logDirectory -> control.upToDate(logDirectory.resolve(name)))
+                .filter(Files::exists)
+                .findFirst()
+                .orElse(own);
     }
 
     /** Returns a folder with the current records of one of its replicas. The node may be down if it has files here. */

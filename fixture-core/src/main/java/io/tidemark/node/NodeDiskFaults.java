@@ -31,6 +31,23 @@ public final class NodeDiskFaults {
     }
 
     /**
+     * Makes the writes to one log directory fail.
+     *
+     * @throws IllegalArgumentException if the node has no log directory at this position
+     */
+    public void failLogDirectory(int position) {
+        List<Path> all = node.logDirectories();
+        if (position < 0 || position >= all.size()) {
+            throw new IllegalArgumentException("The " + node + " has no log directory [" + position + "]: it has "
+                    + all.size() + ", counted from 0. Declare more with the config log.dirs");
+        }
+        String folder = all.size() == 1
+                ? DiskFault.EVERY_FOLDER
+                : String.valueOf(all.get(position).getFileName());
+        inject(new DiskFault.FailingWrites(folder), "writes to log directory " + position + " fail");
+    }
+
+    /**
      * Flips one bit of a record batch.
      *
      * @param partition the partition whose replica is damaged, as in {@code orders-0}
@@ -38,7 +55,7 @@ public final class NodeDiskFaults {
      * @throws IllegalArgumentException if the replica has no batch with this offset
      */
     public void flipBit(String partition, long offset) {
-        Path folder = node.readableDirectory().resolve(partition);
+        Path folder = node.readableFolder(partition);
         node.onBitFlipped();
         corruptions.add(SegmentCorruption.flipBit(folder, offset));
     }

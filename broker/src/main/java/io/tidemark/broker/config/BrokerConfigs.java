@@ -32,6 +32,7 @@ public final class BrokerConfigs {
     public static final String CONTROLLER_QUORUM_VOTERS = "controller.quorum.voters";
     public static final String CONTROLLER_QUORUM_BOOTSTRAP_SERVERS = "controller.quorum.bootstrap.servers";
     public static final String LOG_DIRS = "log.dirs";
+    public static final String CORDONED_LOG_DIRS = "cordoned.log.dirs";
     public static final String LOG_DIR = "log.dir";
     public static final String METADATA_LOG_DIR = "metadata.log.dir";
     public static final String BROKER_RACK = "broker.rack";

@@ -32,7 +32,7 @@ final class LogKeys {
                 "producer",
                 oneOf("uncompressed", "zstd", "lz4", "snappy", "gzip", "producer"));
         keys.add("compression.zstd.level", INT, "3", between(-131072, 22));
-        keys.add("cordoned.log.dirs", LIST, "").with(MissingFeatures.CORDONED_DIRECTORIES);
+        keys.add("cordoned.log.dirs", LIST, "");
         keys.add("create.topic.policy.class.name", CLASS, null);
         keys.add("default.replication.factor", INT, "1");
         keys.add("delete.topic.enable", BOOLEAN, "true");

@@ -65,12 +65,19 @@ final class Assignments {
                     "Partition " + partition + " is assigned to " + replicas + ", which names a broker twice");
         }
         for (int replica : replicas) {
-            if (cluster.broker(replica) == null) {
+            BrokerRegistration broker = cluster.broker(replica);
+            if (broker == null) {
                 throw new Rejection(
                         ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                         "Partition " + partition + " is assigned to " + replicas + ", but broker " + replica
                                 + " is not registered; registered are "
                                 + cluster.brokers().keySet());
+            }
+            if (broker.isCordoned()) {
+                throw new Rejection(
+                        ErrorCode.INVALID_REPLICA_ASSIGNMENT,
+                        "Partition " + partition + " is assigned to " + replicas
+                                + ", but all log directories of broker " + replica + " are cordoned");
             }
         }
         if (replicas.size() != expectedSize) {

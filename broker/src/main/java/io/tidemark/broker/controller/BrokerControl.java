@@ -180,6 +180,7 @@ final class BrokerControl {
             // partitions.
             records.addAll(directories.onOffline(broker, request.offlineLogDirs(), image));
         }
+        records.addAll(DirectoryChanges.onCordoned(broker, request.cordonedLogDirs(), image));
         return new CommandResult<>(records, response);
     }
 

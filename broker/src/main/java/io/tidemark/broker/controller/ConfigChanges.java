@@ -250,6 +250,7 @@ final class ConfigChanges {
             wanted.forEach((name, value) -> {
                 if (!value.equals(before.get(name))) {
                     requireDynamic(resource, name);
+                    requireSupported(name, image);
                     requireSmallStep(resource, name, value, image);
                 }
             });
@@ -330,6 +331,16 @@ final class ConfigChanges {
             TieringConfigs.checkRetention(EffectiveConfigs.topicDefaults(node));
         } catch (InvalidConfigException e) {
             throw new Rejection(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static void requireSupported(String name, MetadataImage image) {
+        short needed = MetadataVersions.WITH_CORDONED_DIRECTORIES;
+        if (name.equals(BrokerConfigs.CORDONED_LOG_DIRS)
+                && image.featureLevel(ControllerFeatures.METADATA_VERSION) < needed) {
+            throw new Rejection(
+                    ErrorCode.INVALID_CONFIG,
+                    "Config " + name + " needs metadata.version " + MetadataVersions.nameOf(needed) + " or higher");
         }
     }
 

@@ -4,10 +4,12 @@ import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.ConfigValues;
 import io.tidemark.broker.metadata.FeatureRange;
 import io.tidemark.broker.metadata.ImageRecords;
+import io.tidemark.broker.metadata.KafkaRelease;
 import io.tidemark.broker.metadata.MetadataImage;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The features of Kafka 4.4 with the levels that this broker supports. From the finalized levels, clients decide
@@ -32,13 +34,23 @@ public final class ControllerFeatures {
 
     /** Returns the supported levels of a node, with unstable levels if its configs enable them. */
     public static SortedMap<String, FeatureRange> supported(ConfigValues values) {
-        KafkaRelease older = KafkaRelease.of(values);
+        KafkaRelease older = olderRelease(values);
         if (older != null) {
-            return older.features();
+            SortedMap<String, FeatureRange> features = older.features();
+            features.put(
+                    METADATA_VERSION,
+                    new FeatureRange(MetadataVersions.MINIMUM, MetadataVersions.levelOf(older.name())));
+            return features;
         }
         return values.booleanValue(BrokerConfigs.UNSTABLE_FEATURE_VERSIONS_ENABLE)
                 ? SUPPORTED_WITH_UNSTABLE
                 : SUPPORTED;
+    }
+
+    /** Returns the release in the configs of a node; null if it is the one that this broker implements. */
+    public static @Nullable KafkaRelease olderRelease(ConfigValues values) {
+        String name = values.stringValue(BrokerConfigs.KAFKA_RELEASE);
+        return name.equals(BrokerConfigs.OWN_RELEASE) ? null : new KafkaRelease(name);
     }
 
     static boolean isElrEnabled(MetadataImage image) {

@@ -16,6 +16,7 @@ import io.tidemark.broker.types.Uuid;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,24 @@ final class DirectoryChanges {
                 .setBrokerEpoch(broker.epoch())
                 .setLogDirs(left));
         return records;
+    }
+
+    /**
+     * Stores which directories of a broker get no new replicas (KIP-1066).
+     *
+     * @param cordoned null if the broker does not say
+     */
+    static List<ApiMessage> onCordoned(BrokerRegistration broker, @Nullable List<Uuid> cordoned, MetadataImage image) {
+        if (cordoned == null
+                || cordoned.equals(Objects.requireNonNullElse(broker.cordonedLogDirectories(), List.of()))
+                || image.featureLevel(ControllerFeatures.METADATA_VERSION)
+                        < MetadataVersions.WITH_CORDONED_DIRECTORIES) {
+            return List.of();
+        }
+        return List.of(new BrokerRegistrationChangeRecord()
+                .setBrokerId(broker.id())
+                .setBrokerEpoch(broker.epoch())
+                .setCordonedLogDirs(new ArrayList<>(cordoned)));
     }
 
     /** Stores in which directories a broker has its replicas. Replicas in an offline directory no longer lead. */

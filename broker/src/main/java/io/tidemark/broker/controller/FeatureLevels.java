@@ -4,6 +4,7 @@ import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.ConfigValues;
 import io.tidemark.broker.config.InvalidConfigException;
 import io.tidemark.broker.metadata.FeatureRange;
+import io.tidemark.broker.metadata.KafkaRelease;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.metadata.FeatureLevelRecord;
 import java.util.ArrayList;
@@ -36,10 +37,10 @@ public final class FeatureLevels {
      */
     public static SortedMap<String, Short> ofNewCluster(ConfigValues values) {
         SortedMap<String, Short> given = given(values.listValue(BrokerConfigs.CLUSTER_FEATURES));
-        KafkaRelease older = KafkaRelease.of(values);
+        KafkaRelease older = ControllerFeatures.olderRelease(values);
         short metadataVersion = given.getOrDefault(
                 ControllerFeatures.METADATA_VERSION,
-                older == null ? MetadataVersions.LATEST_PRODUCTION : older.metadataVersion());
+                older == null ? MetadataVersions.LATEST_PRODUCTION : MetadataVersions.levelOf(older.name()));
         SortedMap<String, Short> levels = new TreeMap<>();
         for (Default level : DEFAULTS) {
             if (level.sinceMetadataVersion() <= metadataVersion) {

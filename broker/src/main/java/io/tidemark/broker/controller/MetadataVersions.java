@@ -27,6 +27,9 @@ public final class MetadataVersions {
     /** The first level at which controllers register. */
     public static final short WITH_CONTROLLER_REGISTRATIONS = 15;
 
+    /** The first level at which log directories can be cordoned (KIP-1066). */
+    public static final short WITH_CORDONED_DIRECTORIES = 30;
+
     /** The first level at which the host of an ACL may be a range (KIP-1276). */
     static final short WITH_HOST_RANGES = 32;
 

@@ -31,7 +31,7 @@ final class ReplicaPlacer {
         RackStripes stripes = new RackStripes(random);
         for (BrokerRegistration broker : cluster.brokers().values()) {
             // One that has completed its shutdown is fenced, and gets replicas like every fenced broker.
-            if (!broker.inControlledShutdown() || broker.fenced()) {
+            if ((!broker.inControlledShutdown() || broker.fenced()) && !broker.isCordoned()) {
                 stripes.add(broker.id(), broker.rack(), broker.fenced());
             }
         }

@@ -56,6 +56,7 @@ public final class LogDirectory {
     private boolean hasOpenedAllFolders;
 
     private boolean closed;
+    private boolean isCordoned;
 
     private LogDirectory(Disk disk, Path path, Closeable lock, Loop loop, LogFlushes flushes) throws IOException {
         this.disk = disk;
@@ -99,6 +100,15 @@ public final class LogDirectory {
 
     public Path path() {
         return path;
+    }
+
+    /** Returns true if the directory is to get no new replicas (KIP-1066). */
+    public boolean isCordoned() {
+        return isCordoned;
+    }
+
+    public void setCordoned(boolean isCordoned) {
+        this.isCordoned = isCordoned;
     }
 
     /** Returns the online state. Report every failed operation on this directory to {@link DirectoryHealth#fail}. */

@@ -77,6 +77,13 @@ public record BrokerRegistration(
                 || logDirectories.contains(directory);
     }
 
+    /** Returns true if every online log directory is cordoned, so that the broker is to get no new replicas. */
+    public boolean isCordoned() {
+        return cordonedLogDirectories != null
+                && !logDirectories.isEmpty()
+                && cordonedLogDirectories.containsAll(logDirectories);
+    }
+
     /** Returns the advertised endpoint of a listener, or null if the broker has no such listener. */
     public @Nullable Endpoint endpoint(String listener) {
         for (Endpoint endpoint : endpoints) {

@@ -17,6 +17,7 @@ import io.tidemark.broker.types.Uuid;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,9 @@ public final class BrokerLifecycle {
 
     private Phase phase = Phase.REGISTERING;
     private final Set<Uuid> offlineDirectories = new TreeSet<>(Comparator.comparing(Uuid::toString));
+    /** Null until a directory is cordoned. */
+    private @Nullable List<Uuid> cordonedDirectories;
+
     private long brokerEpoch = -1;
     private boolean isHeartbeatUnderWay;
     private boolean isHeartbeatWanted;
@@ -113,6 +117,14 @@ public final class BrokerLifecycle {
     /** Reports an offline log directory to the controller, at once and with every later heartbeat (KIP-858). */
     public void onDirectoryOffline(Uuid directoryId) {
         if (offlineDirectories.add(directoryId) && phase != Phase.REGISTERING && phase != Phase.CATCHING_UP) {
+            heartbeat();
+        }
+    }
+
+    /** Reports the log directories that get no new replicas, at once and with every later heartbeat (KIP-1066). */
+    public void onDirectoriesCordoned(List<Uuid> directoryIds) {
+        cordonedDirectories = directoryIds;
+        if (phase != Phase.REGISTERING && phase != Phase.CATCHING_UP) {
             heartbeat();
         }
     }
@@ -250,6 +262,7 @@ public final class BrokerLifecycle {
                 .setCurrentMetadataOffset(metadata.image().lastOffset())
                 .setWantFence(false)
                 .setOfflineLogDirs(new ArrayList<>(offlineDirectories))
+                .setCordonedLogDirs(cordonedDirectories)
                 .setWantShutDown(phase == Phase.STOPPING);
         channel.send(request, sessionTimeoutMs, new Peer.Reply() {
             @Override

@@ -9,6 +9,7 @@ import io.tidemark.broker.types.TopicIdPartition;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.broker.types.Uuid;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,8 @@ final class DirectoryChoice {
 
     /**
      * Returns the directory of a replica: the one in which its log is open, else the one that a client has requested,
-     * else the one in the metadata, else the online directory with the fewest logs.
+     * else the one in the metadata, else the online directory with the fewest logs. That is a cordoned one only if
+     * there is no other.
      *
      * @return the directory, which may be offline; null if an existing replica may be in an offline directory, since a
      *     new, empty log would replace its records
@@ -44,7 +46,7 @@ final class DirectoryChoice {
             }
         }
         LogDirectory wanted = preferred.remove(id.topicPartition());
-        if (wanted != null && wanted.health().isOnline()) {
+        if (wanted != null && wanted.health().isOnline() && !wanted.isCordoned()) {
             return wanted;
         }
         LogDirectory assigned = byId(registration.directory(brokerId));
@@ -103,16 +105,11 @@ final class DirectoryChoice {
     }
 
     private @Nullable LogDirectory emptiest() {
-        LogDirectory emptiest = null;
-        for (LogDirectory directory : directories) {
-            if (directory.health().isOnline()
-                    && (emptiest == null
-                            || directory.partitions().size()
-                                    < emptiest.partitions().size())) {
-                emptiest = directory;
-            }
-        }
-        return emptiest;
+        return directories.stream()
+                .filter(directory -> directory.health().isOnline())
+                .min(Comparator.comparing(LogDirectory::isCordoned)
+                        .thenComparingInt(directory -> directory.partitions().size()))
+                .orElse(null);
     }
 
     /** Returns the id of a directory, or null if it is not formatted. */

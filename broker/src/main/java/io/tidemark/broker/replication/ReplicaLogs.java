@@ -130,6 +130,9 @@ final class ReplicaLogs {
         if (!to.health().isOnline()) {
             return ErrorCode.KAFKA_STORAGE_ERROR;
         }
+        if (to.isCordoned()) {
+            return ErrorCode.INVALID_REPLICA_ASSIGNMENT;
+        }
         HostedPartition hosted = replica.partition();
         if (hosted != null) {
             return moves.move(hosted, to);

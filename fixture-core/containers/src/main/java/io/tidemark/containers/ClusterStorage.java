@@ -33,8 +33,11 @@ final class ClusterStorage implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterStorage.class);
     private static final String DATA = "data";
     private static final String LIBRARIES = ContainerCommand.LIBRARIES.substring(EngineVolume.PATH.length() + 1);
-    private static final List<String> FOLDER_CONFIGS =
-            List.of(BrokerConfigs.LOG_DIRS, BrokerConfigs.LOG_DIR, BrokerConfigs.METADATA_LOG_DIR);
+    private static final List<String> FOLDER_CONFIGS = List.of(
+            BrokerConfigs.LOG_DIRS,
+            BrokerConfigs.LOG_DIR,
+            BrokerConfigs.METADATA_LOG_DIR,
+            BrokerConfigs.CORDONED_LOG_DIRS);
 
     private final Path folder;
     private final ContainerGuard guard;
@@ -130,7 +133,7 @@ final class ClusterStorage implements AutoCloseable {
         SortedMap<String, String> properties = new TreeMap<>(spec.properties());
         for (String config : FOLDER_CONFIGS) {
             properties.computeIfPresent(config, (name, paths) -> Arrays.stream(paths.split(","))
-                    .map(path -> inContainer(Path.of(path.strip())))
+                    .map(path -> path.equals("*") ? path : inContainer(Path.of(path.strip())))
                     .collect(Collectors.joining(",")));
         }
         return new NodeSpec(spec.nodeId(), properties, spec.seed());

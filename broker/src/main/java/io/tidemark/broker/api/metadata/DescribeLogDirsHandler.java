@@ -31,6 +31,8 @@ public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsR
     /** The lag of a log that is not the current log of a hosted partition. */
     private static final long INVALID_OFFSET_LAG = -1;
 
+    private static final short FIRST_VERSION_WITH_CORDONS = 5;
+
     private final HostedPartitions partitions;
     private final List<LogDirectory> directories;
 
@@ -54,7 +56,11 @@ public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsR
         Set<TopicPartition> asked = asked(request);
         DescribeLogDirsResponse response = new DescribeLogDirsResponse();
         for (LogDirectory directory : directories) {
-            response.results().add(describe(directory, asked));
+            DescribeLogDirsResult result = describe(directory, asked);
+            response.results()
+                    .add(result.setIsCordoned(directory.isCordoned()
+                            && result.errorCode() == 0
+                            && context.apiVersion() >= FIRST_VERSION_WITH_CORDONS));
         }
         context.respond(response);
     }

@@ -4,6 +4,7 @@ import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ForwardingHandler;
 import io.tidemark.broker.api.RequestContext;
 import io.tidemark.broker.api.WrappedRequest;
+import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.metadata.ConfigResource;
 import io.tidemark.broker.metadata.MetadataImage;
 import io.tidemark.broker.protocol.ApiMessage;
@@ -19,8 +20,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Refuses IncrementalAlterConfigs requests with which this broker could not load its own certificates. The controller,
- * which decides on the rest, has no access to the files.
+ * Refuses IncrementalAlterConfigs requests with which this broker could not load its own certificates, or would cordon a
+ * log directory that it does not have. The controller, which decides on the rest, has no access to the files.
  */
 public final class CertificateGuard extends ForwardingHandler<IncrementalAlterConfigsRequest> {
     private static final byte DELETE = 1;
@@ -45,7 +46,8 @@ public final class CertificateGuard extends ForwardingHandler<IncrementalAlterCo
         for (AlterConfigsResource resource : request.resources()) {
             if (new ConfigResource(resource.resourceType(), resource.resourceName()).equals(self)
                     && resource.configs().stream()
-                            .anyMatch(config -> config.name().contains(".ssl."))) {
+                            .anyMatch(config -> config.name().contains(".ssl.")
+                                    || config.name().equals(BrokerConfigs.CORDONED_LOG_DIRS))) {
                 certificates.check(changed(resource), problem -> {
                     if (problem == null) {
                         handler.handle(context, request);

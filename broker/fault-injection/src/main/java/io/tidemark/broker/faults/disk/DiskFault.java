@@ -17,7 +17,8 @@ public sealed interface DiskFault {
     /**
      * Makes every operation fail that changes a file or folder.
      *
-     * @param folder the name of the folder whose files are affected, for example {@code orders-0}, or
+     * @param folder the name of the folder whose files are affected, for example {@code orders-0} or that
+     *     of a log directory, or
      *     {@link #EVERY_FOLDER}
      */
     record FailingWrites(String folder) implements DiskFault {
@@ -57,6 +58,10 @@ public sealed interface DiskFault {
 
     private static boolean isIn(String folder, Path path) {
         Path parent = path.getParent();
-        return folder.equals(EVERY_FOLDER) || (parent != null && parent.endsWith(folder));
+        // A log directory has files of its own, and the folders of replicas.
+        Path above = parent == null ? null : parent.getParent();
+        return folder.equals(EVERY_FOLDER)
+                || (parent != null && parent.endsWith(folder))
+                || (above != null && above.endsWith(folder) && !folder.contains("-"));
     }
 }

@@ -1,14 +1,9 @@
-package io.tidemark.broker.controller;
+package io.tidemark.broker.metadata;
 
-import io.tidemark.broker.config.BrokerConfigs;
-import io.tidemark.broker.config.ConfigValues;
-import io.tidemark.broker.metadata.FeatureRange;
 import io.tidemark.broker.protocol.ApiKey;
-import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** An older release of Apache Kafka, whose features and API versions a node offers instead of its own. */
 public final class KafkaRelease {
@@ -83,20 +78,15 @@ public final class KafkaRelease {
 
     private static final int ABSENT = -1;
 
-    private final short metadataVersion;
+    private final String name;
     private final SortedMap<String, Integer> apiVersions;
     private final SortedMap<String, Integer> featureLevels;
 
-    private KafkaRelease(String name) {
-        this.metadataVersion = MetadataVersions.levelOf(name);
+    /** @param name from {@code 3.3} to {@code 4.3} */
+    public KafkaRelease(String name) {
+        this.name = name;
         this.apiVersions = column(API_VERSIONS, name);
         this.featureLevels = column(FEATURES, name);
-    }
-
-    /** Returns the release in the configs of a node; null if it is the one that this broker implements. */
-    public static @Nullable KafkaRelease of(ConfigValues values) {
-        String name = values.stringValue(BrokerConfigs.KAFKA_RELEASE);
-        return name.equals(BrokerConfigs.OWN_RELEASE) ? null : new KafkaRelease(name);
     }
 
     private static SortedMap<String, Integer> column(String table, String release) {
@@ -110,8 +100,8 @@ public final class KafkaRelease {
         return values;
     }
 
-    short metadataVersion() {
-        return metadataVersion;
+    public String name() {
+        return name;
     }
 
     /** Returns the highest version of an API that a broker of this release offers; -1 if it has none. */
@@ -119,15 +109,14 @@ public final class KafkaRelease {
         return apiVersions.getOrDefault(api.name(), (int) api.maxStableVersion());
     }
 
-    /** Returns the supported levels in name order. */
-    SortedMap<String, FeatureRange> features() {
+    /** Returns the supported levels in name order, without those of metadata.version. */
+    public SortedMap<String, FeatureRange> features() {
         SortedMap<String, FeatureRange> features = new TreeMap<>();
-        features.put(ControllerFeatures.METADATA_VERSION, new FeatureRange(MetadataVersions.MINIMUM, metadataVersion));
-        featureLevels.forEach((name, level) -> {
+        featureLevels.forEach((feature, level) -> {
             if (level != ABSENT) {
-                features.put(name, new FeatureRange((short) 0, level.shortValue()));
+                features.put(feature, new FeatureRange((short) 0, level.shortValue()));
             }
         });
-        return Collections.unmodifiableSortedMap(features);
+        return features;
     }
 }
