@@ -112,6 +112,12 @@ public final class NodeDisk {
         return faults.triggerCount();
     }
 
+    /** @deprecated Use {@link #triggerCount()}. */
+    @Deprecated
+    public long strikes() {
+        return triggerCount();
+    }
+
     @Override
     public String toString() {
         return faults.toString();
