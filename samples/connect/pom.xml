@@ -14,6 +14,8 @@
 
   <properties>
     <module.name>io.tidemark.samples.connect</module.name>
+    <mirror.maker.version>4.3.2</mirror.maker.version>
+    <worker.jars>${project.basedir}/../../chaos/connect/target/kafka</worker.jars>
   </properties>
 
   <dependencies>
@@ -35,6 +37,19 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>connect-mirror</artifactId>
+      <version>${mirror.maker.version}</version>
+      <scope>test</scope>
+      <!-- The worker has the rest. -->
+      <exclusions>
+        <exclusion>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>connect-runtime</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -54,10 +69,46 @@
         <configuration>
           <systemPropertyVariables>
             <!-- docs/connect.md shows how a build of your own copies these jars. -->
-            <tidemark.kafka.jars>${project.basedir}/../../chaos/connect/target/kafka</tidemark.kafka.jars>
+            <tidemark.kafka.jars>${worker.jars}</tidemark.kafka.jars>
           </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Also runs the sample of MirrorMaker 2, which needs a worker of its own version. -->
+      <id>frameworks</id>
+      <properties>
+        <kafka.version>${mirror.maker.version}</kafka.version>
+        <worker.jars>${project.build.directory}/kafka</worker.jars>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <dependencies>
+              <dependency>
+                <groupId>org.apache.kafka</groupId>
+                <artifactId>connect-runtime</artifactId>
+                <version>${kafka.version}</version>
+              </dependency>
+            </dependencies>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <includes>
+                <include>*IT</include>
+                <include>OrdersAreMirrored</include>
+              </includes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -10,7 +10,7 @@
 
   <artifactId>tidemark-sample-spring</artifactId>
   <name>Tidemark with Spring Boot</name>
-  <description>A Spring Boot application under @SpringBootTest. Built by -Pframeworks only.</description>
+  <description>A Spring Boot application under @SpringBootTest, with JUnit 5 and 4, TestNG and Cucumber. Built by -Pframeworks only.</description>
 
   <properties>
     <module.name>io.tidemark.samples.spring</module.name>
@@ -18,6 +18,7 @@
     <!-- What that version of Spring Boot stands on. -->
     <kafka.clients.version>3.9.2</kafka.clients.version>
     <junit.version>5.12.2</junit.version>
+    <cucumber.version>7.23.0</cucumber.version>
   </properties>
 
   <dependencyManagement>
@@ -56,6 +57,47 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- JUnit 4, TestNG and Cucumber, each as an engine of the JUnit Platform. -->
+    <dependency>
+      <groupId>org.junit.vintage</groupId>
+      <artifactId>junit-vintage-engine</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.support</groupId>
+      <artifactId>testng-engine</artifactId>
+      <version>1.0.6</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.testng</groupId>
+      <artifactId>testng</artifactId>
+      <version>7.11.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-suite</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.cucumber</groupId>
+      <artifactId>cucumber-java</artifactId>
+      <version>${cucumber.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.cucumber</groupId>
+      <artifactId>cucumber-spring</artifactId>
+      <version>${cucumber.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.cucumber</groupId>
+      <artifactId>cucumber-junit-platform-engine</artifactId>
+      <version>${cucumber.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
