@@ -13,7 +13,7 @@ import java.util.Set;
  *
  * <pre>{@code
  * public boolean supports(InjectionPoint point) {
- *     return point.rawType() == SchemaClient.class && !point.allOf(SchemaUrl.class).isEmpty();
+ *     return point.rawType() == SchemaClient.class && !point.annotationsOfType(SchemaUrl.class).isEmpty();
  * }
  * }</pre>
  *
@@ -46,5 +46,11 @@ public record InjectionPoint(Type type, Class<?> rawType, AnnotatedElement annot
     @Override
     public String toString() {
         return description;
+    }
+
+    /** @deprecated Use {@link #annotationsOfType}. */
+    @Deprecated
+    public <A extends Annotation> List<A> allOf(Class<A> wanted) {
+        return annotationsOfType(wanted);
     }
 }

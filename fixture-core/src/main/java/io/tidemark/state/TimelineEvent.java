@@ -52,7 +52,11 @@ public record TimelineEvent(long timestampMs, Kind kind, String subject, String 
         /** A node has written a log line. */
         LOG,
         /** The test probably has a mistake, such as a setting that no client knows, or the history is incomplete. */
-        WARNING
+        WARNING;
+
+        /** @deprecated Use {@link #TRIGGERED}. */
+        @Deprecated
+        public static final Kind STRIKE = TRIGGERED;
     }
 
     public TimelineEvent(long timestampMs, Kind kind, String subject, String text) {

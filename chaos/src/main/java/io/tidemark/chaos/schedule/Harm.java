@@ -1,0 +1,12 @@
+package io.tidemark.chaos.schedule;
+
+/** @deprecated Use {@link FaultSeverity}, whose constants these are. */
+@Deprecated
+public final class Harm {
+    public static final FaultSeverity NONE = FaultSeverity.NONE;
+    public static final FaultSeverity PASSING = FaultSeverity.PASSING;
+    public static final FaultSeverity BROKER = FaultSeverity.BROKER;
+    public static final FaultSeverity BEYOND = FaultSeverity.DATA_LOSS;
+
+    private Harm() {}
+}

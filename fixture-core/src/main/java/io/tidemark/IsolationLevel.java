@@ -1,0 +1,15 @@
+package io.tidemark;
+
+import java.util.Locale;
+
+/** @deprecated Use {@link TopicHandle#readCommittedRecords()} or {@link TopicHandle#committedRecords()}, which need no level. */
+@Deprecated
+public enum IsolationLevel {
+    READ_UNCOMMITTED,
+    READ_COMMITTED;
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
