@@ -70,6 +70,7 @@ class ReleasedNamesIT {
         try (Cluster cluster = Cluster.builder().brokers(2).topic("orders").start();
                 Chaos chaos = Chaos.on(cluster)) {
             RequestFault delayed = chaos.requests().on(ApiKey.PRODUCE).once().delay(Duration.ofMillis(1));
+            chaos.disk(1).slow(Duration.ofMillis(1));
             cluster.clients()
                     .producer(String.class, String.class)
                     .send(new ProducerRecord<>("orders", "30"))
@@ -80,6 +81,7 @@ class ReleasedNamesIT {
                     .singleElement()
                     .hasToString(delayed.affectedRequests().get(0).toString());
             assertThat(chaos.declared().get(0).struck()).isEqualTo(1);
+            assertThat(cluster.broker(1).disk().strikes()).isPositive();
             assertThat(cluster.timeline()).extracting(TimelineEvent::kind).contains(TimelineEvent.Kind.STRIKE);
             try (LinkFault cut = cluster.links().cut(List.of(1), List.of(2))) {
                 assertThat(cut.awaitStruck(SOON).strikes()).isPositive();
