@@ -41,8 +41,6 @@ final class MissingFeatures {
             new Refused("custom classes are not loaded", "remove it; the metadata is in __remote_log_metadata");
     static final Refused CONFIG_PROVIDERS =
             new Refused("values are taken as they are written", "write the values themselves in place of ${...}");
-    static final Refused CORDONED_DIRECTORIES = new Refused(
-            "new replicas go to every folder of log.dirs", "remove it, and leave the folder out of log.dirs");
 
     private MissingFeatures() {}
 }
