@@ -178,7 +178,7 @@ public final class Main {
     }
 
     /** Reads a properties file. Relative folders are resolved against the working directory. */
-    private static Map<String, String> properties(Path file) {
+    static Map<String, String> properties(Path file) {
         Map<String, String> properties;
         try (InputStream in = Files.newInputStream(file)) {
             properties = UserText.properties(in);

@@ -42,7 +42,7 @@ final class FolderFormat {
                     + ", and this version of Tidemark reads formats up to " + FORMAT
                     + "; use the version that saved it");
         }
-        if (!UserText.strip(properties.getOrDefault("complete", "")).equals("true")) {
+        if (!UserText.strip(properties.getOrDefault("complete", "")).equalsIgnoreCase("true")) {
             throw new IllegalArgumentException(
                     "Folder [" + root + "] is incomplete, because saveTo() did not finish; save the cluster again");
         }

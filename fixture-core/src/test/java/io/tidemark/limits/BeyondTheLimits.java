@@ -89,7 +89,7 @@ final class BeyondTheLimits {
                             .all()
                             .get())
                     .hasCauseInstanceOf(InvalidRegularExpression.class);
-            assertRefused(() -> subscribeToMetrics(pattern), "and a regular expression");
+            assertRefused(() -> subscribeToMetrics(pattern), "which is the limit");
             assertRefused(() -> cluster.metrics().samples("up{instance=~\"" + pattern + "\"}"), "which is the limit");
             assertRefused(
                     () -> Cluster.builder()

@@ -13,6 +13,8 @@ final class ScheduleText {
             Pattern.compile("(?:at (\\d{1,18}) ms|when ([\\w-]+))( maybe)? (\\w+)((?: \\S+)*+)");
     private static final Pattern SPACES = Pattern.compile("[ \\t]+");
 
+    private static final char NO_BREAK_SPACE = '\u00A0';
+
     private ScheduleText() {}
 
     static Schedule parse(String text) {
@@ -29,6 +31,10 @@ final class ScheduleText {
 
     private static Step step(String line, int number) {
         Matcher step = STEP.matcher(SPACES.matcher(line).replaceAll(" "));
+        if (!step.matches() && line.indexOf(NO_BREAK_SPACE) >= 0) {
+            // Only now, because the id of a group may contain one.
+            return step(line.replace(NO_BREAK_SPACE, ' '), number);
+        }
         if (!step.matches()) {
             throw new IllegalArgumentException("Line " + number + " is not a step of a schedule: [" + line
                     + "]; expected for example [at 200 ms kill 2] or [when half-is-out maybe cut 1 2]");

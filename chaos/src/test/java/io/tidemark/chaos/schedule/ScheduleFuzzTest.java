@@ -38,7 +38,7 @@ public class ScheduleFuzzTest {
 
     @Test
     void readsAScheduleAsEditorsSaveIt() {
-        assertThat(Schedule.parse("\uFEFFat  200 ms\tkill 2\u00A0\r# then\r\n\rat 300 ms cut 1   2"))
+        assertThat(Schedule.parse("\uFEFFat  200 ms\tkill 2\u00A0\r# then\r\n\rat\u00A0300 ms cut 1   2"))
                 .hasToString("at 200 ms kill 2\nat 300 ms cut 1 2\n");
     }
 
