@@ -44,6 +44,7 @@
     <module>chaos</module>
     <module>fixture-junit5</module>
     <module>fixture-junit5/spring</module>
+    <module>fixture-junit5/drop-in</module>
     <module>chaos/connect</module>
     <module>samples</module>
     <module>samples/connect</module>
@@ -1084,6 +1085,7 @@
                   <include>io.tidemark.clients</include>
                   <include>io.tidemark.connect</include>
                   <include>io.tidemark.containers</include>
+                  <include>io.tidemark.dropin</include>
                   <include>io.tidemark.errors</include>
                   <include>io.tidemark.evidence</include>
                   <include>io.tidemark.junit5</include>

@@ -23,6 +23,7 @@ record TestChecks(HabitCheck habits, NearMissCheck nearMisses) {
             throws Throwable {
         Map<Cluster, NearMisses> clusters = scope.nearMissesInReach();
         NearMisses ofRun = context.getConfigurationParameter(NearMisses.PROPERTY)
+                .filter(name -> !name.isBlank())
                 .map(NearMisses::of)
                 .orElse(NearMisses.IGNORE);
         clusters.replaceAll((cluster, declared) -> declared == NearMisses.DEFAULT ? ofRun : declared);

@@ -28,6 +28,7 @@ class DocsTest {
             Path.of("modular", "src"),
             Path.of("spring", "src"),
             ROOT.resolve("fixture-junit5").resolve("spring").resolve("src"),
+            ROOT.resolve("fixture-junit5").resolve("drop-in").resolve("src"),
             Path.of("quarkus", "src"),
             Path.of("micronaut", "src"),
             ROOT.resolve("fixture-core").resolve("containers").resolve("src"),

@@ -1,0 +1,173 @@
+package io.tidemark.dropin.hooks;
+
+import io.tidemark.Cluster;
+import io.tidemark.dropin.fixtures.StandIn;
+import io.tidemark.dropin.fixtures.StandIns;
+import io.tidemark.junit5.WithoutHabits;
+import io.tidemark.junit5.nested.ClientsLoader;
+import io.tidemark.junit5.repeat.HabitCheck;
+import io.tidemark.junit5.repeat.NearMissCheck;
+import io.tidemark.junit5.repeat.Repetitions;
+import io.tidemark.junit5.report.FailureEvidence;
+import io.tidemark.settings.Habit;
+import io.tidemark.settings.NearMisses;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.opentest4j.TestAbortedException;
+
+/** An extension of every test of Jupiter. It gives those with a replaced fixture evidence, manners and near misses. */
+public final class JupiterHook
+        implements ExecutionCondition,
+                InvocationInterceptor,
+                AfterEachCallback,
+                AfterAllCallback,
+                TestExecutionExceptionHandler,
+                LifecycleMethodExecutionExceptionHandler {
+    private static final Namespace NAMESPACE = Namespace.create(JupiterHook.class);
+
+    private @Nullable ClassLoader ofRepetitions;
+
+    private record Checks(HabitCheck habits, NearMissCheck nearMisses, List<StandIn> standIns) {}
+
+    /** A nested run has its own copies of this class and of the fixtures. */
+    public JupiterHook() {
+        Installation.ofFixtures();
+    }
+
+    /** The first call for a class: {@code @EmbeddedKafka} starts its broker in a condition too. */
+    @Override
+    public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+        context.getTestClass().ifPresent(StandIns::enter);
+        if (context.getConfigurationParameter("tidemark.repetition").isPresent()) {
+            StandIns.onRepetition();
+        }
+        return ConditionEvaluationResult.enabled("The drop-in disables no test");
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) {
+        if (context.getParent().flatMap(ExtensionContext::getTestClass).isEmpty()) {
+            StandIns.leave(context.getRequiredTestClass());
+        }
+    }
+
+    @Override
+    public void interceptTestMethod(
+            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        Set<Habit> habits = habitsOf(context);
+        NearMisses nearMisses = context.getConfigurationParameter(NearMisses.PROPERTY)
+                .filter(name -> !name.isBlank())
+                .map(NearMisses::of)
+                .orElse(NearMisses.IGNORE);
+        if (habits.isEmpty() && nearMisses == NearMisses.IGNORE) {
+            invocation.proceed();
+            return;
+        }
+        List<StandIn> running = StandIns.ofTest(context.getRequiredTestClass());
+        boolean isRepeatable = running.stream().allMatch(StandIn::isRepeatable);
+        if (!isRepeatable && nearMisses != NearMisses.IGNORE) {
+            PlainHabits.warnOfNearMisses(context.getDisplayName(), "its broker is global, or has a fixed port");
+        }
+        try (PlainHabits unused = new PlainHabits(habits, isRepeatable ? List.of() : running)) {
+            if (running.isEmpty() || !isRepeatable) {
+                invocation.proceed();
+                return;
+            }
+            Repetitions repetitions = new Repetitions(context, this::loaderOfRepetitions);
+            Checks checks = new Checks(new HabitCheck(repetitions, habits), new NearMissCheck(repetitions), running);
+            context.getStore(NAMESPACE).put(Checks.class, checks);
+            Map<Cluster, NearMisses> clusters = new LinkedHashMap<>();
+            running.forEach(standIn -> clusters.put(standIn.cluster(), nearMisses));
+            checks.habits.around(
+                    clusters.keySet().iterator(), () -> checks.nearMisses.around(clusters, invocation::proceed));
+        }
+    }
+
+    @Override
+    public void interceptTestTemplateMethod(
+            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        interceptTestMethod(invocation, method, context);
+    }
+
+    /** Repeats the test if its checks need that. */
+    @Override
+    public void afterEach(ExtensionContext context) {
+        Checks checks = context.getStore(NAMESPACE).remove(Checks.class, Checks.class);
+        if (checks != null) {
+            try {
+                checks.habits.afterTest();
+                checks.nearMisses.afterTest();
+            } finally {
+                // The brokers of the repetitions have used the same system properties.
+                checks.standIns.forEach(StandIn::publish);
+            }
+        }
+    }
+
+    @Override
+    public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        if (!(failure instanceof TestAbortedException)) {
+            List<StandIn> running = StandIns.ofTest(context.getRequiredTestClass());
+            if (!running.isEmpty()) {
+                context.getStore(NAMESPACE)
+                        .getOrComputeIfAbsent(
+                                context.getUniqueId(), id -> FailureEvidence.of(context), FailureEvidence.class)
+                        .keep(StandIn.clusters(running), failure);
+            }
+        }
+        throw failure;
+    }
+
+    @Override
+    public void handleBeforeAllMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        handleTestExecutionException(context, failure);
+    }
+
+    @Override
+    public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        handleTestExecutionException(context, failure);
+    }
+
+    @Override
+    public void handleAfterEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        handleTestExecutionException(context, failure);
+    }
+
+    private synchronized ClassLoader loaderOfRepetitions() {
+        if (ofRepetitions == null) {
+            ofRepetitions = ClientsLoader.copyOf(JupiterHook.class.getClassLoader());
+        }
+        return ofRepetitions;
+    }
+
+    private static Set<Habit> habitsOf(ExtensionContext test) {
+        Set<Habit> habits =
+                Habit.parse(test.getConfigurationParameter(Habit.PROPERTY).orElse(""));
+        for (ExtensionContext at = test;
+                at != null && !habits.isEmpty();
+                at = at.getParent().orElse(null)) {
+            AnnotationSupport.findAnnotation(at.getElement(), WithoutHabits.class)
+                    .map(without -> without.value().length == 0 ? Habit.values() : without.value())
+                    .ifPresent(spared -> habits.removeAll(Arrays.asList(spared)));
+        }
+        return habits;
+    }
+}

@@ -1,0 +1,108 @@
+package io.tidemark.dropin.patch;
+
+import java.util.Set;
+import org.objectweb.asm.Label;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+
+/**
+ * Lets instance methods ask a handler first. They then begin with:
+ *
+ * <pre>{@code
+ * Object result = Handler.on(this, "name", new Object[] {arguments});
+ * if (result != Diversion.ORIGINAL) {
+ *     return result;
+ * }
+ * }</pre>
+ *
+ * <p>Arguments and results may be objects, {@code int} and {@code boolean}.
+ */
+public record Diversion(Class<?> handler, Set<String> methods) implements Patch.Edit {
+    /** The result of a handler that leaves the call to the original method. */
+    public static final Object ORIGINAL = new Object();
+
+    private static final String OBJECT = "java/lang/Object";
+    private static final String ON = "(Ljava/lang/Object;Ljava/lang/String;[Ljava/lang/Object;)Ljava/lang/Object;";
+
+    public static Diversion to(Class<?> handler, String... methods) {
+        return new Diversion(handler, Set.of(methods));
+    }
+
+    /** Returns an edit after which methods whose names have a prefix ask the handler, in place of reading a field. */
+    public static Patch.Edit ofField(Class<?> handler, String methodPrefix, String field) {
+        return (name, descriptor, isStatic, code) -> !name.startsWith(methodPrefix)
+                ? code
+                : new MethodVisitor(Opcodes.ASM9, code) {
+                    @Override
+                    public void visitFieldInsn(int opcode, String owner, String fieldName, String type) {
+                        if (opcode == Opcodes.GETFIELD && fieldName.equals(field)) {
+                            call(code, handler, field, new Type[0]);
+                        } else {
+                            super.visitFieldInsn(opcode, owner, fieldName, type);
+                        }
+                    }
+                };
+    }
+
+    @Override
+    public MethodVisitor of(String name, String descriptor, boolean isStatic, MethodVisitor code) {
+        if (isStatic || !methods.contains(name)) {
+            return code;
+        }
+        return new MethodVisitor(Opcodes.ASM9, code) {
+            @Override
+            public void visitCode() {
+                super.visitCode();
+                Label original = new Label();
+                code.visitVarInsn(Opcodes.ALOAD, 0);
+                call(code, handler, name, Type.getArgumentTypes(descriptor));
+                code.visitInsn(Opcodes.DUP);
+                code.visitFieldInsn(
+                        Opcodes.GETSTATIC, Type.getInternalName(Diversion.class), "ORIGINAL", "L" + OBJECT + ";");
+                code.visitJumpInsn(Opcodes.IF_ACMPEQ, original);
+                returnAs(code, Type.getReturnType(descriptor));
+                code.visitLabel(original);
+                code.visitFrame(Opcodes.F_SAME1, 0, null, 1, new Object[] {OBJECT});
+                code.visitInsn(Opcodes.POP);
+            }
+        };
+    }
+
+    /** Calls the handler for the object on the stack. */
+    private static void call(MethodVisitor code, Class<?> handler, String name, Type[] arguments) {
+        code.visitLdcInsn(name);
+        code.visitLdcInsn(arguments.length);
+        code.visitTypeInsn(Opcodes.ANEWARRAY, OBJECT);
+        for (int i = 0; i < arguments.length; i++) {
+            code.visitInsn(Opcodes.DUP);
+            code.visitLdcInsn(i);
+            code.visitVarInsn(arguments[i].getOpcode(Opcodes.ILOAD), i + 1);
+            if (arguments[i].getSort() < Type.ARRAY) {
+                String box = boxOf(arguments[i]);
+                code.visitMethodInsn(
+                        Opcodes.INVOKESTATIC, box, "valueOf", "(" + arguments[i] + ")L" + box + ";", false);
+            }
+            code.visitInsn(Opcodes.AASTORE);
+        }
+        code.visitMethodInsn(Opcodes.INVOKESTATIC, Type.getInternalName(handler), "on", ON, false);
+    }
+
+    private static void returnAs(MethodVisitor code, Type type) {
+        if (type.getSort() >= Type.ARRAY) {
+            code.visitTypeInsn(Opcodes.CHECKCAST, type.getInternalName());
+        } else if (type.getSort() != Type.VOID) {
+            code.visitTypeInsn(Opcodes.CHECKCAST, boxOf(type));
+            code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, boxOf(type), type.getClassName() + "Value", "()" + type, false);
+        }
+        code.visitInsn(type.getOpcode(Opcodes.IRETURN));
+    }
+
+    private static String boxOf(Type primitive) {
+        return switch (primitive.getSort()) {
+            case Type.INT -> "java/lang/Integer";
+            case Type.BOOLEAN -> "java/lang/Boolean";
+            default -> throw new IllegalArgumentException("Cannot pass a [" + primitive.getClassName() + "]");
+        };
+    }
+}

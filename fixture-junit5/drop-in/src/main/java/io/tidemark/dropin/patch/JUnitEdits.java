@@ -1,0 +1,77 @@
+package io.tidemark.dropin.patch;
+
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+
+/** The changes that put the drop-in around each test. */
+public final class JUnitEdits {
+    private static final String REGISTRY = "org/junit/jupiter/engine/extension/MutableExtensionRegistry";
+    private static final String STATEMENT = "Lorg/junit/runners/model/Statement;";
+    private static final String OF_TEST = "(" + STATEMENT + "Lorg/junit/runner/Description;";
+
+    private JUnitEdits() {}
+
+    /**
+     * Adds an extension to Jupiter's default ones. JUnit's own way, autodetection, would also turn on the extensions of all
+     * other jars. The class is loaded by name, so that a repeated test gets the one of its class loader. A loader without it
+     * gets a default extension again, which Jupiter skips.
+     */
+    public static Patch.Edit defaultExtension(String extension) {
+        return (name, descriptor, isStatic, code) -> !name.equals("createRegistryWithDefaultExtensions")
+                ? code
+                : new MethodVisitor(Opcodes.ASM9, code) {
+                    @Override
+                    public void visitInsn(int opcode) {
+                        if (opcode == Opcodes.ARETURN) {
+                            code.visitInsn(Opcodes.DUP);
+                            loadClass(code, extension);
+                            code.visitMethodInsn(
+                                    Opcodes.INVOKEVIRTUAL,
+                                    REGISTRY,
+                                    "registerExtension",
+                                    "(Ljava/lang/Class;)V",
+                                    false);
+                        }
+                        super.visitInsn(opcode);
+                    }
+                };
+    }
+
+    private static void loadClass(MethodVisitor code, String name) {
+        String attempt = "org/junit/platform/commons/function/Try";
+        code.visitLdcInsn(name);
+        code.visitMethodInsn(
+                Opcodes.INVOKESTATIC,
+                "org/junit/platform/commons/support/ReflectionSupport",
+                "tryToLoadClass",
+                "(Ljava/lang/String;)L" + attempt + ";",
+                false);
+        code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, attempt, "toOptional", "()Ljava/util/Optional;", false);
+        code.visitLdcInsn(Type.getObjectType("org/junit/jupiter/engine/extension/DisabledCondition"));
+        code.visitMethodInsn(
+                Opcodes.INVOKEVIRTUAL, "java/util/Optional", "orElse", "(Ljava/lang/Object;)Ljava/lang/Object;", false);
+        code.visitTypeInsn(Opcodes.CHECKCAST, "java/lang/Class");
+    }
+
+    /** Lets {@code ParentRunner.runLeaf} of JUnit 4 run {@code Wrapper.around(statement, description)}. */
+    public static Patch.Edit aroundEachTest(String wrapper) {
+        return (name, descriptor, isStatic, code) -> !name.equals("runLeaf") || !descriptor.startsWith(OF_TEST)
+                ? code
+                : new MethodVisitor(Opcodes.ASM9, code) {
+                    @Override
+                    public void visitCode() {
+                        super.visitCode();
+                        code.visitVarInsn(Opcodes.ALOAD, 1);
+                        code.visitVarInsn(Opcodes.ALOAD, 2);
+                        code.visitMethodInsn(
+                                Opcodes.INVOKESTATIC,
+                                wrapper.replace('.', '/'),
+                                "around",
+                                OF_TEST + ")" + STATEMENT,
+                                false);
+                        code.visitVarInsn(Opcodes.ASTORE, 1);
+                    }
+                };
+    }
+}

@@ -1,0 +1,23 @@
+package io.tidemark.dropin;
+
+import io.tidemark.rules.GeneralRules;
+import io.tidemark.rules.ModuleCode;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class DropInRulesTest {
+    @Test
+    void followsTheRulesForEveryModule() {
+        GeneralRules.check(
+                ModuleCode.ofThisModule(),
+                Map.of(
+                        GeneralRules.NO_REFLECTION,
+                        Map.of(
+                                "Patcher", "defines the classes of other libraries",
+                                "Members", "reads the settings of their fixtures",
+                                "ContainerCalls", "finds the containers of a test class",
+                                "ContainerChecks", "sees what a test would tell the engine"),
+                        GeneralRules.NO_STATIC_STATE,
+                        Map.of("StandIns", "the changed classes have no field for their cluster")));
+    }
+}

@@ -1,0 +1,112 @@
+package io.tidemark.dropin;
+
+import static io.tidemark.assertions.TidemarkAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tidemark.Cluster;
+import io.tidemark.chaos.Chaos;
+import java.util.Map;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.springframework.kafka.test.EmbeddedKafkaBroker;
+import org.springframework.kafka.test.EmbeddedKafkaKraftBroker;
+import org.springframework.kafka.test.EmbeddedKafkaZKBroker;
+
+@Timeout(120)
+class EmbeddedBrokersIT {
+    private EmbeddedKafkaBroker broker;
+
+    @AfterEach
+    void destroy() {
+        broker.destroy();
+    }
+
+    @Test
+    void kraftBrokerHasTheIdsHostAndDefaultsOfTheOriginal() throws Exception {
+        broker = new EmbeddedKafkaKraftBroker(2, 3, "orders")
+                .brokerProperties(Map.of("log.segment.bytes", "40000", "log.dir", "out/kafka", "no.such.config", "1"))
+                .brokerListProperty("billing.kafka");
+
+        broker.afterPropertiesSet();
+
+        Kafka kafka = Kafka.at(broker.getBrokersAsString());
+        assertThat(kafka.brokers()).containsExactly("0@localhost", "1@localhost");
+        assertThat(kafka.configOf(0))
+                .containsEntry("num.partitions", "3")
+                .containsEntry("default.replication.factor", "1")
+                .containsEntry("offsets.topic.num.partitions", "50")
+                .containsEntry("group.consumer.heartbeat.interval.ms", "5000");
+        assertThat(DropIn.clusterOf(broker).partition("orders", 2)).hasIsr(0, 1);
+        assertThat(System.getProperty("billing.kafka"))
+                .isEqualTo(System.getProperty("spring.embedded.kafka.brokers"))
+                .isEqualTo(broker.getBrokersAsString());
+    }
+
+    @Test
+    void topicsAreAddedOnlyWhileTheBrokerRuns() {
+        broker = new EmbeddedKafkaKraftBroker(1, 2);
+        assertThatThrownBy(() -> broker.addTopics("early")).hasMessageContaining("must be started");
+        broker.afterPropertiesSet();
+        Cluster cluster = DropIn.cluster();
+
+        broker.addTopics(new NewTopic("bills", 1, (short) 1));
+
+        assertThat(broker.addTopicsWithResults("bills").get("bills")).hasMessageContaining("already exists");
+        broker.destroy();
+        assertThat(cluster.isClosed()).isTrue();
+        assertThatThrownBy(() -> DropIn.clusterOf(broker)).hasMessageContaining("No cluster stands in");
+    }
+
+    @Test
+    void chaosKillsALeaderBehindTheOldFixture() throws Exception {
+        broker = new EmbeddedKafkaKraftBroker(3, 1, "orders");
+        broker.afterPropertiesSet();
+
+        // docs: drop-in
+        Cluster cluster = DropIn.clusterOf(broker); // or of a container
+        Chaos.on(cluster).kill(cluster.partition("orders", 0).leader());
+
+        assertThat(cluster.partition("orders", 0)).eventually().hasLeaderEpoch(1);
+        // docs: end
+    }
+
+    @Test
+    void zooKeeperBrokerComesBackAtItsAddressWithItsRecords() throws Exception {
+        EmbeddedKafkaZKBroker withZooKeeper = new EmbeddedKafkaZKBroker(1, true, "orders");
+        broker = withZooKeeper;
+        broker.afterPropertiesSet();
+        Kafka kafka = Kafka.at(broker.getBrokersAsString());
+        kafka.send("orders", "first");
+
+        withZooKeeper.bounce(withZooKeeper.getBrokerAddress(0));
+        assertThat(DropIn.cluster().broker(0).state().isUp()).isFalse();
+        withZooKeeper.restart(0);
+
+        assertThat(broker.getBrokersAsString()).startsWith("127.0.0.1:");
+        assertThat(kafka.read("orders")).containsExactly("first");
+        broker.destroy();
+        assertThat(System.getProperty("spring.embedded.kafka.brokers")).isNull();
+    }
+
+    @Test
+    void objectsOfKafkasServerAreRefusedWithTheWayBack() {
+        EmbeddedKafkaZKBroker withZooKeeper = new EmbeddedKafkaZKBroker(1);
+        broker = withZooKeeper;
+
+        assertThatThrownBy(withZooKeeper::getKafkaServers)
+                .hasMessageContainingAll("EmbeddedKafkaZKBroker.getKafkaServers()", "-Dtidemark.drop-in=false");
+        assertThatThrownBy(new EmbeddedKafkaKraftBroker(1, 1)::getCluster)
+                .hasMessageContainingAll("getCluster()", "-Dtidemark.drop-in=false");
+    }
+
+    @Test
+    void refusedConfigNamesTheWayBack() {
+        broker = new EmbeddedKafkaKraftBroker(1, 1).brokerProperties(Map.of("config.providers", "file"));
+
+        assertThatThrownBy(broker::afterPropertiesSet)
+                .hasMessageContainingAll("config.providers", "-Dtidemark.drop-in=false");
+    }
+}

@@ -1,0 +1,178 @@
+package io.tidemark.dropin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.github.dockerjava.api.command.InspectContainerResponse;
+import io.tidemark.Cluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.containers.Network;
+import org.testcontainers.images.builder.Transferable;
+import org.testcontainers.kafka.ConfluentKafkaContainer;
+import org.testcontainers.kafka.KafkaContainer;
+import org.testcontainers.utility.DockerImageName;
+
+@Timeout(120)
+class KafkaContainersIT {
+    private static final String IMAGE = "apache/kafka:4.1.0";
+    private static final String WAY_BACK = "-Dtidemark.drop-in=false";
+
+    @Test
+    void variablesBecomeConfigs() throws Exception {
+        try (KafkaContainer container = new KafkaContainer(IMAGE)
+                .withEnv(Map.of(
+                        "KAFKA_NODE_ID", "7",
+                        "KAFKA_CONTROLLER_QUORUM_VOTERS", "7@kafka:29093",
+                        "KAFKA_LISTENERS", "PLAINTEXT://kafka:29092,CONTROLLER://kafka:29093",
+                        "KAFKA_ADVERTISED_LISTENERS", "PLAINTEXT://kafka:29092",
+                        "KAFKA_NUM_PARTITIONS", "4",
+                        "KAFKA_HEAP_OPTS", "-Xmx256m"))
+                .withCreateContainerCmdModifier(command -> command.withHostName("kafka"))) {
+            container.start();
+
+            Kafka kafka = Kafka.at(container.getBootstrapServers());
+            assertThat(kafka.brokers()).containsExactly("7@localhost");
+            assertThat(kafka.configOf(7))
+                    .containsEntry("num.partitions", "4")
+                    .containsEntry("offsets.topic.num.partitions", "1");
+            assertThat(container.getMappedPort(29092)).isEqualTo(container.getFirstMappedPort());
+            assertThat(container.getDockerImageName()).isEqualTo(IMAGE);
+            assertThat(DropIn.clusterOf(container).clusterId()).isEqualTo("4L6g3nShT-eMCtK--X86sw");
+        }
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void oldContainerWorksWithAndWithoutZooKeeper() throws Exception {
+        DockerImageName image = DockerImageName.parse("confluentinc/cp-kafka:7.5.0");
+        for (var container : List.of(
+                new org.testcontainers.containers.KafkaContainer(image),
+                new org.testcontainers.containers.KafkaContainer(image).withKraft())) {
+            try (container) {
+                container.start();
+
+                assertThat(container.getBootstrapServers()).startsWith("PLAINTEXT://localhost:");
+                assertThat(Kafka.at(container.getBootstrapServers()).brokers()).containsExactly("1@localhost");
+                assertThatThrownBy(() -> container.getMappedPort(2181)).hasMessageContainingAll("2181", WAY_BACK);
+            }
+        }
+    }
+
+    @Test
+    void clientsLogInAsTheVariablesSay() throws Exception {
+        String module = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
+        try (ConfluentKafkaContainer container = new ConfluentKafkaContainer("confluentinc/cp-kafka:7.8.0")
+                .withEnv("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP", "PLAINTEXT:SASL_PLAINTEXT,BROKER:SASL_PLAINTEXT")
+                .withEnv("KAFKA_SASL_MECHANISM_INTER_BROKER_PROTOCOL", "PLAIN")
+                .withEnv("KAFKA_LISTENER_NAME_BROKER_SASL_ENABLED_MECHANISMS", "PLAIN")
+                .withEnv("KAFKA_LISTENER_NAME_PLAINTEXT_SASL_ENABLED_MECHANISMS", "PLAIN")
+                .withEnv("KAFKA_LISTENER_NAME_PLAINTEXT_PLAIN_SASL_JAAS_CONFIG", module + "user_ann=\"secret\";")) {
+            container.start();
+
+            Kafka kafka = Kafka.at(container.getBootstrapServers())
+                    .with("security.protocol", "SASL_PLAINTEXT")
+                    .with("sasl.mechanism", "PLAIN");
+            String login = module + "username=\"ann\" password=";
+            assertThat(kafka.with("sasl.jaas.config", login + "\"secret\";").send("orders", "paid"))
+                    .isZero();
+            assertThatThrownBy(kafka.with("sasl.jaas.config", login + "\"wrong\";")::brokers)
+                    .hasMessageContaining("Authentication");
+        }
+    }
+
+    @Test
+    void stoppedContainerStartsEmptyAtAFixedPort() throws Exception {
+        try (KafkaContainer container = new KafkaContainer(IMAGE)) {
+            container.start();
+            Cluster first = DropIn.clusterOf(container);
+            String address = container.getBootstrapServers();
+            Kafka.at(address).send("orders", "lost");
+            container.setPortBindings(List.of(container.getFirstMappedPort() + ":9092"));
+
+            container.stop();
+            assertThat(container.isRunning()).isFalse();
+            assertThat(first.isClosed()).isTrue();
+            container.start();
+
+            assertThat(container.isRunning()).isTrue();
+            assertThat(container.getBootstrapServers()).isEqualTo(address);
+            assertThat(DropIn.clusterOf(container).topics()).isEmpty();
+        }
+    }
+
+    @Test
+    void subclassConfiguresAndLearnsOfStartAndStop() throws Exception {
+        List<String> calls = new ArrayList<>();
+        try (KafkaContainer container = new KafkaContainer(IMAGE) {
+            @Override
+            protected void configure() {
+                withEnv("KAFKA_NODE_ID", "3");
+            }
+
+            @Override
+            protected void containerIsStarted(InspectContainerResponse info) {
+                calls.add("started " + getBootstrapServers().split(":")[0]);
+            }
+
+            @Override
+            protected void containerIsStopped(InspectContainerResponse info) {
+                calls.add("stopped");
+            }
+        }) {
+            container.start();
+            container.start();
+            assertThat(Kafka.at(container.getBootstrapServers()).brokers()).containsExactly("3@localhost");
+        }
+
+        assertThat(calls).containsExactly("started localhost", "stopped");
+    }
+
+    @Test
+    void settingsThatNeedAnEngineAreRefused() {
+        Map<String, Consumer<KafkaContainer>> settings = Map.of(
+                "a command", container -> container.withCommand("sleep 1"),
+                "files", container -> container.withCopyToContainer(Transferable.of(""), "/jaas.conf"),
+                "a listener", container -> container.withListener("kafka:19092"),
+                "KAFKA_OPTS", container -> container.withEnv("KAFKA_OPTS", "-Djava.security.auth.login.config=/j"),
+                "other containers", container -> container.withEnv("KAFKA_CONTROLLER_QUORUM_VOTERS", "1@a:1,2@b:1"),
+                "getHostConfig", container -> container.withCreateContainerCmdModifier(cmd -> cmd.getHostConfig()));
+        settings.forEach((reason, setting) -> {
+            try (KafkaContainer container = new KafkaContainer(IMAGE)) {
+                setting.accept(container);
+
+                assertThatThrownBy(container::start).hasMessageContainingAll(reason, WAY_BACK);
+            }
+        });
+    }
+
+    @Test
+    void callsThatNeedAnEngineAreRefused() {
+        try (KafkaContainer container = new KafkaContainer(IMAGE)) {
+            assertThatThrownBy(() -> container.execInContainer("ls"))
+                    .hasMessageContainingAll("execInContainer", WAY_BACK);
+            assertThatThrownBy(container::getLogs).hasMessageContainingAll("getLogs", WAY_BACK);
+            assertThatThrownBy(container::getDockerClient).hasMessageContainingAll("getDockerClient", WAY_BACK);
+            assertThatThrownBy(() -> container.followOutput(frame -> {})).hasMessageContaining("followOutput");
+        }
+    }
+
+    @Test
+    void otherContainerIsRefusedOnlyIfItNeedsKafkaInItsNetwork() {
+        Network network = Network.newNetwork();
+        try (KafkaContainer container =
+                        new KafkaContainer(IMAGE).withNetwork(network).withNetworkAliases("kafka");
+                GenericContainer<?> other = new GenericContainer<>("registry").withNetwork(network)) {
+            container.start();
+
+            assertThatThrownBy(other::start).rootCause().hasMessageContaining("asked for a container engine");
+            assertThatThrownBy(other.withEnv("BOOTSTRAP", "PLAINTEXT://kafka:9093")::start)
+                    .hasMessageContainingAll("[kafka]", WAY_BACK);
+        }
+    }
+}

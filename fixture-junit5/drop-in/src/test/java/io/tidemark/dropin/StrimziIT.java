@@ -1,0 +1,63 @@
+package io.tidemark.dropin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.strimzi.test.container.StrimziKafkaCluster;
+import io.strimzi.test.container.StrimziKafkaContainer;
+import io.tidemark.Cluster;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(120)
+class StrimziIT {
+    @Test
+    void containersOfAClusterAreItsNodes() throws Exception {
+        StrimziKafkaCluster strimzi = new StrimziKafkaCluster.StrimziKafkaClusterBuilder()
+                .withNumberOfBrokers(3)
+                .withAdditionalKafkaConfiguration(Map.of("message.max.bytes", "5000"))
+                .build();
+        strimzi.start();
+        Cluster cluster = DropIn.clusterOf(strimzi);
+        try {
+            Kafka kafka = Kafka.at(strimzi.getBootstrapServers());
+            assertThat(kafka.brokers()).containsExactly("0@localhost", "1@localhost", "2@localhost");
+            assertThat(kafka.configOf(2))
+                    .containsEntry("message.max.bytes", "5000")
+                    .containsEntry("num.partitions", "3");
+
+            var second = strimzi.getBrokers().stream().skip(1).findFirst().orElseThrow();
+            second.stop();
+            assertThat(cluster.broker(1).state().isUp()).isFalse();
+            second.start();
+            assertThat(cluster.broker(1).state().isUp()).isTrue();
+        } finally {
+            strimzi.stop();
+        }
+        assertThat(cluster.isClosed()).isTrue();
+    }
+
+    @Test
+    void singleContainerHasItsIdAndConfigs() throws Exception {
+        try (StrimziKafkaContainer container = new StrimziKafkaContainer()
+                .withNodeId(4)
+                .withKafkaConfigurationMap(Map.of("num.partitions", "6"))
+                .waitForRunning()) {
+            container.start();
+
+            assertThat(container.getBootstrapServers()).startsWith("PLAINTEXT://localhost:");
+            assertThat(Kafka.at(container.getBootstrapServers()).configOf(4)).containsEntry("num.partitions", "6");
+            assertThat(container.getClusterId()).isEqualTo(DropIn.cluster().clusterId());
+            assertThatThrownBy(container::getNetworkBootstrapServers).hasMessageContaining("-Dtidemark.drop-in=false");
+        }
+    }
+
+    @Test
+    void oauthIsRefused() {
+        try (StrimziKafkaContainer container =
+                new StrimziKafkaContainer().withOAuthConfig("shop", "kafka", "secret", "http://localhost:1", "name")) {
+            assertThatThrownBy(container::start).hasMessageContainingAll("OAuth", "-Dtidemark.drop-in=false");
+        }
+    }
+}

@@ -1,0 +1,189 @@
+package io.tidemark.dropin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.testkit.engine.EngineTestKit;
+import org.junit.platform.testkit.engine.Events;
+import org.junit.runner.JUnitCore;
+import org.junit.runner.notification.Failure;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.kafka.test.EmbeddedKafkaBroker;
+import org.springframework.kafka.test.context.EmbeddedKafka;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
+import org.testcontainers.junit.jupiter.Container;
+import org.testcontainers.junit.jupiter.Testcontainers;
+import org.testcontainers.kafka.KafkaContainer;
+
+/** Tests that know nothing of Tidemark get its evidence, manners and near misses. */
+@Timeout(120)
+class UnchangedTestsIT {
+    private static final String IMAGE = "apache/kafka:4.1.0";
+
+    @TempDir
+    Path evidence;
+
+    @Configuration
+    static class Empty {}
+
+    @SpringJUnitConfig(Empty.class)
+    @EmbeddedKafka(topics = "passed")
+    static class Passing {
+        @Test
+        void passes(@Autowired EmbeddedKafkaBroker broker) {
+            assertThat(broker.getTopics()).containsExactly("passed");
+        }
+    }
+
+    @SpringJUnitConfig(Empty.class)
+    @EmbeddedKafka(topics = "failed")
+    static class Failing {
+        @Test
+        void fails() {
+            throw new AssertionError("wrong bill");
+        }
+    }
+
+    static class FailingInTheSameContext extends Failing {}
+
+    @Test
+    void failureHasTheEvidenceOfItsOwnContextOnly() {
+        List<Throwable> failures = failures(run(Map.of(), Failing.class, Passing.class, FailingInTheSameContext.class));
+
+        assertThat(failures).hasSize(2).allSatisfy(failure -> assertThat(failure.getSuppressed())
+                .singleElement()
+                .asString()
+                .contains("failed-0")
+                .doesNotContain("passed-0"));
+        assertThat(evidence).isDirectoryRecursivelyContaining("glob:**Failing.fails/cluster.html");
+    }
+
+    @SpringJUnitConfig(Empty.class)
+    @EmbeddedKafka(topics = "counted")
+    @DirtiesContext
+    static class CountsOffsets {
+        @Test
+        void counts(@Autowired EmbeddedKafkaBroker broker) throws Exception {
+            assertOffsetsCount(broker.getBrokersAsString());
+        }
+    }
+
+    @Test
+    void mannersNameTheHabitThatFailsATest() {
+        List<Throwable> failures =
+                failures(run(Map.of("tidemark.manners", "small-batches,offset-gaps"), CountsOffsets.class));
+
+        assertThat(failures).singleElement().asString().contains("fails only with tidemark.manners=offset-gaps,");
+    }
+
+    static class StartsItsOwn {
+        @Test
+        void counts() throws Exception {
+            try (KafkaContainer container = new KafkaContainer(IMAGE)) {
+                container.start();
+                assertOffsetsCount(container.getBootstrapServers());
+            }
+        }
+    }
+
+    @Test
+    void brokerThatATestStartsHasMannersToo() {
+        assertThat(failures(run(Map.of("tidemark.manners", "offset-gaps"), StartsItsOwn.class)))
+                .singleElement()
+                .asString()
+                .contains("the second offset");
+    }
+
+    @EmbeddedKafka(count = 2, topics = "audit", partitions = 1)
+    static class Lucky {
+        @Test
+        void writes(EmbeddedKafkaBroker broker) throws Exception {
+            Kafka kafka = Kafka.at(broker.getBrokersAsString());
+            assertThat(kafka.with("acks", "1").send("audit", "login")).isZero();
+        }
+    }
+
+    @Test
+    void nearMissIsConfirmed() {
+        assertThat(failures(run(Map.of("tidemark.near.misses", "fail"), Lucky.class)))
+                .singleElement()
+                .asString()
+                .contains("passed only by luck", "acks=1");
+    }
+
+    @Testcontainers(disabledWithoutDocker = true)
+    static class OnlyWithDocker {
+        @Container
+        static final KafkaContainer KAFKA = new KafkaContainer(IMAGE);
+
+        @Test
+        void counts() throws Exception {
+            assertOffsetsCount(KAFKA.getBootstrapServers());
+        }
+    }
+
+    @Test
+    void classThatNeedsAnEngineOnlyForKafkaIsNotDisabled() {
+        assertThat(run(Map.of(), OnlyWithDocker.class).succeeded().count()).isEqualTo(1);
+    }
+
+    public static class OfJUnit4 {
+        @org.junit.ClassRule
+        public static final KafkaContainer KAFKA = new KafkaContainer(IMAGE);
+
+        @org.junit.Test
+        public void counts() throws Exception {
+            assertOffsetsCount(KAFKA.getBootstrapServers());
+        }
+    }
+
+    @Test
+    void junit4HasMannersAndEvidence() {
+        System.setProperty("tidemark.manners", "offset-gaps");
+        try {
+            List<Failure> failures = JUnitCore.runClasses(OfJUnit4.class).getFailures();
+
+            assertThat(failures).singleElement().asString().contains("the second offset");
+            assertThat(failures.get(0).getException().getSuppressed())
+                    .singleElement()
+                    .asString()
+                    .contains("counted-0");
+        } finally {
+            System.clearProperty("tidemark.manners");
+        }
+    }
+
+    private static void assertOffsetsCount(String address) throws Exception {
+        assertThat(Kafka.at(address).send("counted", "first")).isZero();
+        assertThat(Kafka.at(address).send("counted", "second"))
+                .as("the second offset")
+                .isOne();
+    }
+
+    private Events run(Map<String, String> parameters, Class<?>... classes) {
+        Map<String, String> all = new HashMap<>(parameters);
+        all.put("tidemark.evidence.directory", evidence.toString());
+        EngineTestKit.Builder builder = EngineTestKit.engine("junit-jupiter").configurationParameters(all);
+        Stream.of(classes).forEach(type -> builder.selectors(selectClass(type)));
+        return builder.execute().testEvents();
+    }
+
+    private static List<Throwable> failures(Events tests) {
+        return tests.failed().stream()
+                .map(event -> event.getRequiredPayload(TestExecutionResult.class)
+                        .getThrowable()
+                        .orElseThrow())
+                .toList();
+    }
+}
