@@ -1088,6 +1088,7 @@
                   <include>io.tidemark.dropin</include>
                   <include>io.tidemark.errors</include>
                   <include>io.tidemark.evidence</include>
+                  <include>io.tidemark.junit4</include>
                   <include>io.tidemark.junit5</include>
                   <include>io.tidemark.registry</include>
                   <include>io.tidemark.registry.schema</include>
