@@ -15,8 +15,9 @@ class ClientConfigFileTest {
     @ParameterizedTest
     @CsvSource({"UTF-8,false", "UTF-8,true", "UTF-16LE,true", "ISO-8859-1,false"})
     void isReadAsEditorsSaveIt(String charset, boolean hasMark, @TempDir Path folder) throws IOException {
-        String text = (hasMark ? "\uFEFF" : "") + "security.protocol=SASL_PLAINTEXT \r\n# Zürich\r\nsasl.mechanism=PLAIN \r\n"
-                + "sasl.jaas.config=a.PlainLoginModule required username=\"a\" password=\"größe\";\r\n";
+        String text =
+                (hasMark ? "\uFEFF" : "") + "security.protocol=SASL_PLAINTEXT \r\n# Zürich\r\nsasl.mechanism=PLAIN \r\n"
+                        + "sasl.jaas.config=a.PlainLoginModule required username=\"a\" password=\"größe\";\r\n";
         Path file = Files.writeString(folder.resolve("client.properties"), text, Charset.forName(charset));
 
         Map<String, String> settings = ExistingClusterBackend.clientConfigIn(" " + file + " ");

@@ -34,7 +34,10 @@ record JaasEntry(String module, SortedMap<String, String> options) {
             throw malformed(configName, "it must end with a semicolon");
         }
         if (!FLAGS.contains(words.get(1).toLowerCase(Locale.ROOT))) {
-            throw malformed(configName, "the class name must be followed by the word required" + (text.contains("\u00A0") ? ", and a no-break space separates no words" : ""));
+            throw malformed(
+                    configName,
+                    "the class name must be followed by the word required"
+                            + (text.contains("\u00A0") ? ", and a no-break space separates no words" : ""));
         }
         SortedMap<String, String> options = new TreeMap<>();
         for (int at = 2; at < words.size() - 1; at += 3) {
