@@ -270,7 +270,7 @@
                 </configuration>
               </execution>
               <execution>
-                <!-- Compares the table in docs/apache-kafka.md with the reports of the others. -->
+                <!-- Compares the table in src/test/resources/aborted-samples.md with the reports of the others. -->
                 <id>table</id>
                 <goals>
                   <goal>integration-test</goal>

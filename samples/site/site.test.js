@@ -42,7 +42,7 @@ test('the site has every page of the list, and the files of llms.txt', () => {
   const listed = groups.flatMap((group) => group.pages).map((page) => address(page.file));
   const linked = [...read('llms.txt').matchAll(/]\((\S+?)\)/g)].map(([, link]) => link);
 
-  assert.ok(listed.length > 30);
+  assert.ok(listed.length > 20);
   assert.deepEqual([...listed, ...linked].filter((path) => !exists(BASE + path)), []);
 });
 

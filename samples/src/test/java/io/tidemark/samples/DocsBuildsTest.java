@@ -43,7 +43,7 @@ class DocsBuildsTest {
         String sample = read("samples/gradle/build.gradle.kts")
                 + read("samples/gradle/src/test/kotlin/com/example/orders/OrdersTest.kt");
 
-        assertThat(sample).contains(all("(?s)```kotlin\n(.*?)```", read("samples/docs/gradle.md")));
+        assertThat(sample).contains(all("(?s)```kotlin\n(.*?)```", read("samples/docs/new-project.md")));
     }
 
     @Test

@@ -19,7 +19,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The examples of the page {@code running.md}. */
+/** The examples of a running cluster in {@code backends.md}. */
 class DocsRunningClusterIT {
     @Test
     void aTestUsesAClusterThatAlreadyRuns() throws Exception {

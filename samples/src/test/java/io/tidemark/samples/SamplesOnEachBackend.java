@@ -21,13 +21,11 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
 /**
- * Compares the table of samples that a backend cannot run, in {@code docs/apache-kafka.md}, with the reports of the runs
+ * Compares the table of samples that a backend cannot run, in {@code aborted-samples.md}, with the reports of the runs
  * on each backend. The profile {@code backends} runs this after them. What a run has left out stays in the table.
  */
 class SamplesOnEachBackend {
-    private static final Path PAGE = Path.of("docs", "apache-kafka.md");
-    private static final String START = "<!-- samples -->\n";
-    private static final String END = "<!-- end of samples -->";
+    private static final Path TABLE = Path.of("src", "test", "resources", "aborted-samples.md");
     private static final Path REPORTS = Path.of("target", "backends");
 
     /** The columns of the table, with the folders of their reports. The other backends can run all samples. */
@@ -44,8 +42,7 @@ class SamplesOnEachBackend {
 
     @Test
     void theTableHasTheReasonOfEveryAbortedSample() throws Exception {
-        String page = Files.readString(PAGE).replace("\r\n", "\n");
-        String table = page.substring(page.indexOf(START) + START.length(), page.indexOf(END));
+        String table = Files.readString(TABLE).replace("\r\n", "\n");
         Map<String, String> everywhere = reasons("processes");
         everywhere.putAll(reasons("containers"));
         assertThat(everywhere.values()).as("reasons on backends of Tidemark").containsOnly("");
@@ -62,7 +59,7 @@ class SamplesOnEachBackend {
         }
 
         assertThat(table)
-                .as("the table of samples in %s; copy the right one there", PAGE)
+                .as("the table of samples in %s; copy the right one there", TABLE)
                 .isEqualTo(text(rows));
     }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the table of capabilities in the docs with the code of the backends, which are all on this class path. */
 class CapabilityTableTest {
-    private static final Path PAGE = Path.of("..", "..", "samples", "docs", "apache-kafka.md");
+    private static final Path PAGE = Path.of("..", "..", "samples", "docs", "backends.md");
     private static final String START = "<!-- capabilities -->\n";
     private static final String END = "<!-- end of capabilities -->";
 
