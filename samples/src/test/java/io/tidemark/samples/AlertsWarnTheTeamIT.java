@@ -69,16 +69,12 @@ class AlertsWarnTheTeamIT {
 
     @Test
     void otherToolsReadTheMetrics(Cluster cluster) throws Exception {
-        // docs: prometheus endpoint
         URI address = cluster.metrics().serve();
         System.out.println(address); // http://127.0.0.1:40123/metrics
-        // docs: end
         assertThat(address).hasPath("/metrics");
-        // docs: jmx beans
         MBeanServer beans = cluster.metrics().beans(1); // those of broker 1
         ObjectName bean = new ObjectName("kafka.server:type=ReplicaManager,name=UnderReplicatedPartitions");
         System.out.println(beans.getAttribute(bean, "Value")); // 0
-        // docs: end
     }
 
     /** Returns the expression of each alert by its name. */

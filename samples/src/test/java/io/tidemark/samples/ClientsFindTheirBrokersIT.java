@@ -3,7 +3,6 @@ package io.tidemark.samples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.Cluster;
 import io.tidemark.chaos.Chaos;
 import io.tidemark.clients.ClientConfig;
 import io.tidemark.junit5.KafkaCluster;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.Test;
 /** A consumer reads from the replica in its rack, and a client finds a cluster again whose brokers it does not know. */
 @Tag("slow")
 class ClientsFindTheirBrokersIT {
-    // docs: fetch from follower
     @Test
     @KafkaCluster(
             brokers = 2,
@@ -43,20 +41,16 @@ class ClientsFindTheirBrokersIT {
                 .extracting(metric -> (Object) metric.metricValue())
                 .containsOnly(2);
     }
-    // docs: end
 
-    // docs: rebootstrap
     @Test
     @KafkaCluster(brokers = 2, config = "tidemark.brokers.stopped=2")
     void clientFindsABrokerThatItHasNeverSeen(
-            Cluster cluster, Chaos chaos, @ClientConfig("metadata.recovery.strategy=rebootstrap") Admin admin)
-            throws Exception {
+            Chaos chaos, @ClientConfig("metadata.recovery.strategy=rebootstrap") Admin admin) throws Exception {
         assertThat(admin.describeCluster().nodes().get()).extracting(Node::id).containsExactly(1);
 
-        cluster.broker(2).restart();
+        chaos.restart(2);
         chaos.kill(1);
 
         assertThat(admin.describeCluster().nodes().get()).extracting(Node::id).containsExactly(2);
     }
-    // docs: end
 }

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the code snippets of {@code samples/docs/security.md} about ACLs. {@link DocsTest} compares them with the page. */
 class DocsAccessIT {
-    // docs: acl
     @Test
     @KafkaCluster(
             security = Security.PLAIN,
@@ -34,7 +33,6 @@ class DocsAccessIT {
         cluster.access().allow("billing", AclOperation.READ).onTopic("salaries");
         assertThat(consumer.poll(Duration.ofMillis(100))).isEmpty();
     }
-    // docs: end
 
     // docs: revoked
     @Test

@@ -67,7 +67,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @WithoutHabits(Habit.OFFSET_GAPS)
 class DocsFeaturesIT {
     @Nested
-    // docs: fields
     @KafkaCluster(systemProperty = "kafka.address", listeners = "EXTERNAL")
     class OrdersAreBilled {
         @Topic(partitions = 2)
@@ -89,7 +88,6 @@ class DocsFeaturesIT {
             consumer.subscribe(List.of(orders.name()));
         }
     }
-    // docs: end
 
     // docs: several
     @Test
@@ -124,7 +122,6 @@ class DocsFeaturesIT {
     }
     // docs: end
 
-    // docs: clients
     @ClusterMatrix(
             clients = {"2.8.2", "4.4.0"},
             protocols = GroupProtocol.CLASSIC)
@@ -133,7 +130,6 @@ class DocsFeaturesIT {
         producer.send(new ProducerRecord<>("orders", "value")).get(); // [1] ..., clients=2.8.2, group.protocol=classic
         assertThat(cluster.topic("orders")).hasValues("value");
     }
-    // docs: end
 
     // docs: protocols
     @ClusterMatrix(protocols = {GroupProtocol.CLASSIC, GroupProtocol.CONSUMER})
@@ -146,18 +142,16 @@ class DocsFeaturesIT {
     }
     // docs: end
 
-    // docs: backend
     @Test
     @KafkaCluster(brokers = 2, backend = BackendType.PROCESSES)
-    void ordersSurviveTheEndOfAProcess(Cluster cluster, Producer<String, String> producer) throws Exception {
+    void ordersSurviveTheEndOfAProcess(Cluster cluster, Chaos chaos, Producer<String, String> producer)
+            throws Exception {
         String topic = cluster.createTopic(settings -> settings.replicas(0, 1, 2));
-        cluster.broker(1).kill(); // SIGKILL to the process of broker 1
+        chaos.kill(1); // SIGKILL to the process of broker 1
         producer.send(new ProducerRecord<>(topic, "value")).get();
     }
-    // docs: end
 
     @Nested
-    // docs: shared
     @KafkaCluster(shared = true, topics = @Topic(name = "orders"))
     class Quick {
         @RepeatedTest(2)
@@ -171,11 +165,9 @@ class DocsFeaturesIT {
             cluster.reset();
         }
     }
-    // docs: end
 
     @Test
     void savesAndGoesOn(@TempDir Path temp) {
-        // docs: saved
         Path prepared = temp.resolve("prepared");
         try (Cluster cluster = Cluster.builder().topic("orders").start()) {
             cluster.saveTo(prepared);
@@ -183,7 +175,6 @@ class DocsFeaturesIT {
         try (Cluster cluster = Cluster.builder().from(prepared).start()) {
             assertThat(cluster.topics()).containsExactly("orders");
         }
-        // docs: end
     }
 
     @Test
@@ -291,10 +282,8 @@ class DocsFeaturesIT {
     @KafkaCluster(brokers = 3, topics = @Topic(name = "orders"))
     @WithoutHabits(Habit.RETRIABLE_ERRORS)
     void exactRequest(Cluster cluster) {
-        // docs: exact request
         RequestAnswer answer = cluster.broker(2).send(KafkaRequests.commitOffset("archive", "orders", 0, 5));
         System.out.println(answer.error()); // NOT_COORDINATOR, unless broker 2 coordinates that group
-        // docs: end
         assertThat(answer.error()).isIn(ErrorCode.NOT_COORDINATOR, ErrorCode.NONE);
     }
 
@@ -338,12 +327,10 @@ class DocsFeaturesIT {
     @KafkaCluster(topics = @Topic(name = "orders"))
     void resumedTransaction(Cluster cluster, Chaos chaos) {
         chaos.openTransaction("billing", cluster.partition("orders", 0), "one");
-        // docs: resume
         TransactionSnapshot left = cluster.transaction("billing").snapshot();
         OpenTransaction resumed = cluster.transactions().resume("billing", left.producerId(), left.producerEpoch());
         resumed.write("two");
         resumed.commit();
-        // docs: end
         assertThat(cluster.topic("orders")).eventually().readCommitted().hasValues("one", "two");
     }
 
@@ -450,12 +437,10 @@ class DocsFeaturesIT {
 
     @Test
     void withoutJUnit() {
-        // docs: plain
         try (Cluster cluster =
                 Cluster.builder().brokers(3).config("num.partitions", "6").start()) {
             assertThat(cluster.bootstrapServers()).contains(",");
         }
-        // docs: end
     }
 
     @Test
@@ -469,11 +454,9 @@ class DocsFeaturesIT {
     }
 
     private static void lookAndDrop(Cluster cluster) {
-        // docs: cache
         ReplicaPageCache cache = cluster.partition("orders", 0).pageCache(1);
         cache.drop(); // the next fetch from broker 1 reads from the disk
         cache.warm();
         System.out.println(cache.residency());
-        // docs: end
     }
 }

@@ -66,10 +66,8 @@ class DocsNewClientsIT {
         Map<String, String> settings = Map.of("client.id", "orders-app", "enable.metrics.push", "true");
         try (Producer<String, String> orders = cluster.clients().producer(String.class, String.class, settings)) {
             orders.send(new ProducerRecord<>("orders", "value")).get();
-            // docs: read client metrics
             Map<String, Double> metrics = cluster.clientMetrics("orders-app");
             System.out.println(metrics); // {org.apache.kafka.producer.record.send.total=1.0, ...}
-            // docs: end
         }
     }
 }

@@ -19,13 +19,12 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The examples of a running cluster in {@code backends.md}. */
+/** What {@code backends.md} says about a running cluster. */
 class DocsRunningClusterIT {
     @Test
     void aTestUsesAClusterThatAlreadyRuns() throws Exception {
         try (Cluster running = Cluster.builder().backend(BackendType.IN_JVM).start()) {
             String address = running.bootstrapServers();
-            // docs: running
             try (Cluster cluster = Cluster.builder()
                     .bootstrapServers(address) // for example "kafka.test:9092"
                     .topic("orders")
@@ -35,7 +34,6 @@ class DocsRunningClusterIT {
 
                 assertThat(cluster.topic("orders")).hasValues("order-1");
             }
-            // docs: end
             assertThat(running.topic("orders")).doesNotExist();
         }
     }
@@ -49,7 +47,6 @@ class DocsRunningClusterIT {
             String address = running.bootstrapServers();
             String login = running.clientConfig().get("sasl.jaas.config");
             String truststore = truststore(running, folder.resolve("truststore.p12"));
-            // docs: running-login
             Map<String, String> settings = new HashMap<>();
             settings.put("security.protocol", "SASL_SSL");
             settings.put("ssl.truststore.location", truststore);
@@ -60,7 +57,6 @@ class DocsRunningClusterIT {
                     Cluster.builder().bootstrapServers(address, settings).start()) {
                 assertThat(cluster).hasRunningNodes(1, 1001);
             }
-            // docs: end
         }
     }
 

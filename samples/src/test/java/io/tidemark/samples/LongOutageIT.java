@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.chaos.Chaos;
 import io.tidemark.junit5.ClientClock;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
@@ -25,8 +26,8 @@ import org.junit.jupiter.api.Test;
 class LongOutageIT {
     @Test
     @KafkaCluster(topics = @Topic(name = "orders"))
-    void shortOutageHidesTheBug(Cluster cluster, Producer<String, String> shop) {
-        RequestFault outage = cluster.requests().on("PRODUCE").answer(ErrorCode.NOT_ENOUGH_REPLICAS);
+    void shortOutageHidesTheBug(Cluster cluster, Chaos chaos, Producer<String, String> shop) {
+        RequestFault outage = chaos.requests().on("PRODUCE").answer(ErrorCode.NOT_ENOUGH_REPLICAS);
         shop.send(new ProducerRecord<>("orders", "order-1"));
         outage.awaitTriggered(Duration.ofMinutes(1)).heal();
 
@@ -37,8 +38,8 @@ class LongOutageIT {
     @Test
     @ClientClock
     @KafkaCluster(topics = @Topic(name = "orders"))
-    void longOutageLosesTheOrder(Cluster cluster, Producer<String, String> shop) {
-        RequestFault outage = cluster.requests().on("PRODUCE").hold();
+    void longOutageLosesTheOrder(Cluster cluster, Chaos chaos, Producer<String, String> shop) {
+        RequestFault outage = chaos.requests().on("PRODUCE").hold();
         Future<RecordMetadata> sent = shop.send(new ProducerRecord<>("orders", "order-1"));
         outage.awaitTriggered(Duration.ofMinutes(1));
 

@@ -25,11 +25,9 @@ class OffsetsHaveGapsIT {
     @Test
     @KafkaCluster(topics = @Topic(name = "orders"))
     void gapsShowTheBug(Cluster cluster, Producer<String, String> shop) throws Exception {
-        // docs: habits
         try (ClusterHabits habits = ClusterHabits.on(cluster, Set.of(Habit.OFFSET_GAPS))) {
             assertThat(countAfterTwoOrders(shop)).isEqualTo(3); // the application takes offsets for a count
         }
-        // docs: end
     }
 
     private static long countAfterTwoOrders(Producer<String, String> shop) throws Exception {

@@ -57,7 +57,6 @@ class OldOrdersAreReadBackIT {
             topics = @Topic(name = "orders", config = "remote.storage.enable=true"))
     void fromASlowStore(Cluster cluster, Chaos chaos, Producer<String, String> producer, Consumer<String, String> audit)
             throws Exception {
-        // docs: tiered-slow
         long offset =
                 producer.send(new ProducerRecord<>("orders", "order-1")).get().offset();
         cluster.partition("orders", 0).tiers().awaitTiered(offset);
@@ -65,7 +64,6 @@ class OldOrdersAreReadBackIT {
         chaos.service(TieredStorage.class).slow(Duration.ofMillis(600));
 
         assertThat(firstOrder(audit)).isEqualTo("order-1");
-        // docs: end
     }
 
     private static String firstOrder(Consumer<String, String> audit) {

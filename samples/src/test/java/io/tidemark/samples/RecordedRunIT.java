@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterRecording;
 import io.tidemark.backend.Capability;
+import io.tidemark.chaos.Chaos;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
 import io.tidemark.junit5.WithoutHabits;
@@ -27,11 +28,11 @@ import org.junit.jupiter.api.io.TempDir;
 class RecordedRunIT {
     @Test
     @KafkaCluster(topics = {@Topic(name = "orders"), @Topic(name = "bills")})
-    void orderWasCommittedBeforeItsBill(Cluster cluster, Producer<String, String> orders, @TempDir Path folder)
-            throws Exception {
+    void orderWasCommittedBeforeItsBill(
+            Cluster cluster, Chaos chaos, Producer<String, String> orders, @TempDir Path folder) throws Exception {
         cluster.require(Capability.RECORD);
         orders.send(new ProducerRecord<>("orders", "order-0")).get();
-        RequestFault slowBill = cluster.requests().on("PRODUCE").topic("bills").hold();
+        RequestFault slowBill = chaos.requests().on("PRODUCE").topic("bills").hold();
         Instant meanwhile;
         try (OrderBilling billing = new OrderBilling(cluster.bootstrapServers(), true)) {
             slowBill.awaitTriggered(Duration.ofMinutes(1));

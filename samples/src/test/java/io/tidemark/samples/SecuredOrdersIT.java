@@ -3,6 +3,7 @@ package io.tidemark.samples;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
+import io.tidemark.chaos.Chaos;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
 import io.tidemark.junit5.User;
@@ -34,18 +35,16 @@ class SecuredOrdersIT {
     }
     // docs: end
 
-    // docs: password
     @Test
     @KafkaCluster(security = Security.SCRAM_SHA_512, users = @User("billing"))
-    void theOldPasswordIsRefused(Cluster cluster) {
+    void theOldPasswordIsRefused(Cluster cluster, Chaos chaos) {
         Map<String, Object> oldLogin = new HashMap<>(cluster.clientConfig("billing"));
 
-        cluster.users().changePassword("billing", "new-secret");
+        chaos.users().changePassword("billing", "new-secret");
 
         try (Admin admin = Admin.create(oldLogin)) {
             assertThatThrownBy(() -> admin.listTopics().names().get())
                     .hasCauseInstanceOf(SaslAuthenticationException.class);
         }
     }
-    // docs: end
 }

@@ -44,11 +44,9 @@ class WorkerLifecycleIT {
     @Test
     void laterWorkersFindNothingOfEarlierOnes() {
         List<ProcessHandle> processes = new ArrayList<>();
-        // docs: connect-builder
         Connect workers = Connect.distributed(1).plugins(LineSource.class);
         Cluster cluster = Cluster.builder().service(workers).start();
         ConnectHandle connect = cluster.services().get(ConnectHandle.class);
-        // docs: end
         try (cluster) {
             copy(connect, "a");
             processes.add(processOf(connect));

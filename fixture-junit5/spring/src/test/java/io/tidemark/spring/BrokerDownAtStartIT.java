@@ -4,6 +4,7 @@ import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
+import io.tidemark.chaos.Chaos;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
 import io.tidemark.state.NodeState;
@@ -14,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.test.annotation.DirtiesContext;
 
-// docs: broker down
 @SpringBootTest
 @DirtiesContext
 @KafkaCluster(
@@ -22,14 +22,13 @@ import org.springframework.test.annotation.DirtiesContext;
         topics = {@Topic(name = "orders"), @Topic(name = "bills")})
 class BrokerDownAtStartIT {
     @Test
-    void applicationStartsWithoutKafkaAndCatchesUp(Cluster cluster, Producer<String, String> producer)
+    void applicationStartsWithoutKafkaAndCatchesUp(Cluster cluster, Chaos chaos, Producer<String, String> producer)
             throws Exception {
         assertThat(cluster.broker(1).state()).isEqualTo(NodeState.STOPPED);
 
-        cluster.broker(1).restart();
+        chaos.restart(1);
         producer.send(new ProducerRecord<>("orders", "order-1", "30")).get();
 
         assertThat(cluster.topic("bills")).eventually(Duration.ofMinutes(1)).hasValues("bill for 30");
     }
 }
-// docs: end

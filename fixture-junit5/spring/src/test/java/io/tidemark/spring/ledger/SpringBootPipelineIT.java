@@ -48,7 +48,6 @@ class SpringBootPipelineIT {
     }
 
     @Tag("slow")
-    // docs: kill spring boot
     @KillEverywhere(timeLimitSeconds = 300)
     @KafkaCluster(topics = @Topic(name = "orders"))
     void orderIsBookedOnce(Cluster cluster, Producer<String, String> orders, TestedApplication application) {
@@ -59,7 +58,6 @@ class SpringBootPipelineIT {
         cluster.group("ledger").awaitCommitted("orders", 0, 1, Duration.ofMinutes(1));
         assertThat(entries()).containsExactly("order-0");
     }
-    // docs: end
 
     @Test
     @KafkaCluster(topics = @Topic(name = "orders"))

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 
 /** MirrorMaker 2 copies a topic to a second cluster, and goes on when a leader of the first one dies. The profile frameworks runs it. */
 class OrdersAreMirrored {
-    // docs: mirror maker
     @Test
     @KafkaCluster(name = "primary", brokers = 3, topics = @Topic(name = "orders"))
     @KafkaCluster(name = "backup")
@@ -53,5 +52,4 @@ class OrdersAreMirrored {
                 .eventually(Duration.ofMinutes(1))
                 .hasValues("30", "40");
     }
-    // docs: end
 }

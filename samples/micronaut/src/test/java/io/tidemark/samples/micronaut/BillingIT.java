@@ -5,6 +5,7 @@ import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import io.micronaut.test.extensions.junit5.annotation.MicronautTest;
 import io.micronaut.test.support.TestPropertyProvider;
 import io.tidemark.Cluster;
+import io.tidemark.chaos.Chaos;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
 import java.util.Map;
@@ -26,7 +27,8 @@ import org.junit.jupiter.api.TestInstance;
 class BillingIT implements TestPropertyProvider {
     private Cluster cluster;
 
-    /** This must be a field: Micronaut's extension would also try to resolve a parameter. */
+    // These must be fields: Micronaut's extension would also try to resolve parameters.
+    private Chaos chaos;
     private Producer<String, String> producer;
 
     @Override
@@ -39,7 +41,7 @@ class BillingIT implements TestPropertyProvider {
         producer.send(new ProducerRecord<>("orders", "order-1", "30")).get();
         assertThat(cluster.topic("bills")).eventually().hasValues("bill for 30");
 
-        cluster.broker(cluster.partition("orders", 0).leader()).kill();
+        chaos.kill(cluster.partition("orders", 0).leader());
         producer.send(new ProducerRecord<>("orders", "order-2", "40")).get();
 
         assertThat(cluster.topic("bills")).eventually().containsValues("bill for 30", "bill for 40");

@@ -5,6 +5,7 @@ import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.tidemark.Cluster;
+import io.tidemark.chaos.Chaos;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
@@ -22,10 +23,12 @@ class BillingIT {
         producer.send(new ProducerRecord<>("orders", "order-1", "30")).get();
         assertThat(cluster.topic("bills")).eventually().hasValues("bill for 30");
 
-        cluster.broker(cluster.partition("orders", 0).leader()).kill();
-        producer.send(new ProducerRecord<>("orders", "order-2", "40")).get();
+        try (Chaos chaos = Chaos.on(cluster)) {
+            chaos.kill(cluster.partition("orders", 0).leader());
+            producer.send(new ProducerRecord<>("orders", "order-2", "40")).get();
 
-        assertThat(cluster.topic("bills")).eventually().containsValues("bill for 30", "bill for 40");
+            assertThat(cluster.topic("bills")).eventually().containsValues("bill for 30", "bill for 40");
+        }
     }
 }
 // docs: end

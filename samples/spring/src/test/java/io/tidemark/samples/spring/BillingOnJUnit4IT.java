@@ -13,7 +13,6 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.test.context.junit4.SpringRunner;
 
-// docs: junit4 under spring
 @RunWith(SpringRunner.class)
 @SpringBootTest
 @KafkaCluster(topics = {@Topic(name = "orders"), @Topic(name = "bills")})
@@ -29,4 +28,3 @@ public class BillingOnJUnit4IT {
         assertThat(cluster.topic("bills")).eventually().readCommitted().hasValuesOfKey("order-1", "bill for 30");
     }
 }
-// docs: end

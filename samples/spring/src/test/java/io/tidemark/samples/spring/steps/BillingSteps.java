@@ -13,7 +13,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 
-// docs: cucumber
 @CucumberContextConfiguration
 @SpringBootTest
 @KafkaCluster(topics = {@Topic(name = "orders"), @Topic(name = "bills")})
@@ -33,4 +32,3 @@ public class BillingSteps {
         assertThat(cluster.topic("bills")).eventually().readCommitted().hasValuesOfKey(order, bill);
     }
 }
-// docs: end
