@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.Chaos;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterEach;
@@ -38,11 +39,29 @@ class EmbeddedBrokersIT {
                 .containsEntry("num.partitions", "3")
                 .containsEntry("default.replication.factor", "1")
                 .containsEntry("offsets.topic.num.partitions", "50")
+                .containsEntry("group.share.assignment.interval.ms", "0")
                 .containsEntry("group.consumer.heartbeat.interval.ms", "5000");
         assertThat(DropIn.clusterOf(broker).partition("orders", 2)).hasIsr(0, 1);
         assertThat(System.getProperty("billing.kafka"))
                 .isEqualTo(System.getProperty("spring.embedded.kafka.brokers"))
                 .isEqualTo(broker.getBrokersAsString());
+    }
+
+    @Test
+    void listenersFixThePortOfBothKindsOfBroker() throws Exception {
+        broker = new EmbeddedKafkaKraftBroker(1, 1);
+        broker.afterPropertiesSet();
+        String address = broker.getBrokersAsString();
+        String port = address.substring(address.indexOf(':') + 1);
+
+        for (EmbeddedKafkaBroker next : List.of(new EmbeddedKafkaKraftBroker(1, 1), new EmbeddedKafkaZKBroker(1))) {
+            broker.destroy();
+            broker = next.brokerProperties(Map.of("listeners", "PLAINTEXT://" + address, "port", port));
+            broker.afterPropertiesSet();
+
+            assertThat(broker.getBrokersAsString()).endsWith(":" + port);
+            assertThat(Kafka.at(address).brokers()).containsExactly("0@localhost");
+        }
     }
 
     @Test

@@ -134,6 +134,52 @@ class KafkaContainersIT {
     }
 
     @Test
+    void containerWhoseSubclassFailsDoesNotRun() {
+        List<Cluster> started = new ArrayList<>();
+        try (KafkaContainer container = new KafkaContainer(IMAGE) {
+            @Override
+            protected void containerIsStarted(InspectContainerResponse info) {
+                started.add(DropIn.clusterOf(this));
+                getLogs();
+            }
+        }) {
+            assertThatThrownBy(container::start).hasMessageContaining("getLogs");
+            assertThatThrownBy(container::start).hasMessageContaining("getLogs");
+
+            assertThat(started).hasSize(2).allMatch(Cluster::isClosed);
+        }
+    }
+
+    @Test
+    void subclassWithItsOwnStartOrAddressIsRefused() {
+        try (KafkaContainer preparing = new KafkaContainer(IMAGE) {
+                    @Override
+                    protected void doStart() {}
+                };
+                KafkaContainer behindProxy = new KafkaContainer(IMAGE) {
+                    @Override
+                    public String getBootstrapServers() {
+                        return "localhost:1";
+                    }
+                }) {
+            assertThatThrownBy(preparing::start).hasMessageContainingAll("doStart()", WAY_BACK);
+            assertThatThrownBy(behindProxy::start).hasMessageContainingAll("[localhost:1]", WAY_BACK);
+        }
+    }
+
+    @Test
+    void containerEndsItsClusterWithTheBrokersThatATestHasAdded() {
+        Cluster cluster;
+        try (KafkaContainer container = new KafkaContainer(IMAGE)) {
+            container.start();
+            cluster = DropIn.clusterOf(container);
+            cluster.addBroker();
+        }
+
+        assertThat(cluster.isClosed()).isTrue();
+    }
+
+    @Test
     void settingsThatNeedAnEngineAreRefused() {
         Map<String, Consumer<KafkaContainer>> settings = Map.of(
                 "a command", container -> container.withCommand("sleep 1"),

@@ -54,6 +54,36 @@ class StrimziIT {
     }
 
     @Test
+    void onlyContainerOfAClusterStartsAgainWithItsRecords() throws Exception {
+        StrimziKafkaCluster strimzi = new StrimziKafkaCluster.StrimziKafkaClusterBuilder()
+                .withNumberOfBrokers(1)
+                .build();
+        strimzi.start();
+        try {
+            Kafka kafka = Kafka.at(strimzi.getBootstrapServers());
+            kafka.send("orders", "kept");
+            var only = strimzi.getBrokers().iterator().next();
+
+            only.stop();
+            only.start();
+
+            assertThat(Kafka.at(strimzi.getBootstrapServers()).read("orders")).containsExactly("kept");
+        } finally {
+            strimzi.stop();
+        }
+    }
+
+    @Test
+    void clusterOfSingleContainersIsRefused() {
+        try (StrimziKafkaContainer container = new StrimziKafkaContainer()
+                .withNodeId(1)
+                .withKafkaConfigurationMap(Map.of("controller.quorum.voters", "1@broker-1:9094,2@broker-2:9094"))) {
+            assertThatThrownBy(container::start)
+                    .hasMessageContainingAll("other containers", "-Dtidemark.drop-in=false");
+        }
+    }
+
+    @Test
     void oauthIsRefused() {
         try (StrimziKafkaContainer container =
                 new StrimziKafkaContainer().withOAuthConfig("shop", "kafka", "secret", "http://localhost:1", "name")) {
