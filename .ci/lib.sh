@@ -10,12 +10,20 @@ fail() {
   exit 1
 }
 
-# need PROGRAM PACKAGE...   Installs packages of Debian or Ubuntu if the program is missing.
+is_root() {
+  [ "$(id -u)" = 0 ]
+}
+
+# True for root on Debian or Ubuntu, as in CI. No script asks for more rights than it was started with.
+installs_packages() {
+  is_root && command -v apt-get > /dev/null
+}
+
+# need PROGRAM PACKAGE...   If the program is missing, root installs these packages, and anybody else is told their names.
 need() {
   command -v "$1" > /dev/null && return
-  if [ "$(id -u)" != 0 ] || ! command -v apt-get > /dev/null; then
-    fail "this check needs the program $1. On Debian and Ubuntu, install: ${*:2}"
-  fi
+  installs_packages || fail "this check needs the program $1. On Debian and Ubuntu, install: ${*:2}"
+  echo "Installing ${*:2}" >&2
   apt-get -qq update
   DEBIAN_FRONTEND=noninteractive apt-get -qq -o DPkg::Lock::Timeout=300 install --no-install-recommends "${@:2}" > /dev/null
 }

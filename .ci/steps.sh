@@ -4,7 +4,9 @@
 source .ci/lib.sh
 
 work=$(mktemp -d)
+touch "$work/started"
 times=()
+left_out=()
 foreground=
 background=
 engine=
@@ -35,6 +37,11 @@ step() {
   foreground=$!
   await "$1" "$foreground"
   foreground=
+}
+
+# step_of_root NAME COMMAND...   A step that only root can run. For anybody else, the report names it as left out.
+step_of_root() {
+  if is_root; then step "$@"; else left_out+=("$1"); fi
 }
 
 # await NAME PROCESS
@@ -78,11 +85,22 @@ need_engine() {
 
 # all_tests [PREFIX...]   Runs the README's command for the tests. On Linux, none may be skipped for what the machine lacks.
 all_tests() {
-  "$@" bash -c "$(block README.md sh 2)"
+  "$@" bash -c "$(block README.md sh 2)" || { print_failed_reports; return 1; }
   if find . -regextype egrep -regex '.*/(surefire|failsafe)-reports/TEST-.*\.xml' -print0 \
     | { xargs -0 grep -H -B1 '<skipped' || true; } | cut -c1-400 | grep .; then
     fail "tests were skipped, and CI must run all of them. Install what the reason names"
   fi
+}
+
+# Maven leaves logs and stack traces in files, which a machine of CI does not keep.
+print_failed_reports() {
+  local report
+  find . -path '*/target/*-reports/*.txt' ! -name '*-output.txt' -newer "$work/started" \
+    -exec grep -lE '<<< (FAILURE|ERROR)' {} + | head -5 | while read -r report; do
+    printf '\n--- %s\n' "$report"
+    tail -30 "${report%.txt}-output.txt" 2> /dev/null | cut -c1-400 || true
+    head -120 "$report" | cut -c1-400
+  done
 }
 
 # inside FOLDER COMMAND...
@@ -100,4 +118,5 @@ copy_with_crlf() {
 report() {
   printf '\nAll steps passed in %d min:\n' $((SECONDS / 60))
   printf '%s\n' "${times[@]}"
+  [ ${#left_out[@]} = 0 ] || printf 'Left to CI, since it needs root: %s\n' "${left_out[@]}"
 }
