@@ -7,7 +7,7 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Tidemark</name>
-  <description>A Kafka test fixture for the JVM: a real multi-broker cluster in a JUnit test, made to be hurt and looked into.</description>
+  <description>A Kafka test fixture for the JVM: a multi-broker cluster in a JUnit test, with fault injection and assertions on its state.</description>
   <!-- The profile release demands these properties; see "Release" in CONTRIBUTING.md. -->
   <url>${release.url}</url>
   <licenses>
@@ -54,7 +54,7 @@
     <!-- False in the modules that are published; see the profiles release and api. -->
     <release.skip>true</release.skip>
     <maven.compiler.release>17</maven.compiler.release>
-    <!-- Tests with these tags run in the profiles with these names. -->
+    <!-- Tests with these tags run with -Pslow and with ".ci/soak backends". -->
     <excludedGroups>backends,slow</excludedGroups>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- For the JVMs that run tests. Most run for seconds, in which the optimizing compiler costs more than it saves. -->
@@ -411,6 +411,12 @@
       <modules>
         <module>broker/comparisons</module>
       </modules>
+      <properties>
+        <!-- The console gets only failures. Logs and stack traces go to target/*-reports. -->
+        <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+        <surefire.printSummary>false</surefire.printSummary>
+        <failsafe.printSummary>false</failsafe.printSummary>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>
@@ -498,104 +504,13 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn -q -Psimulate -pl broker -am: hurts simulated clusters without end, see broker/pom.xml. -->
+      <!-- mvn -q -Psimulate -pl broker -am: injects faults into simulated clusters without end, see broker/pom.xml. -->
       <id>simulate</id>
       <properties>
         <skipTests>true</skipTests>
       </properties>
       <build>
         <defaultGoal>test</defaultGoal>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn -q -Pexactly-once: many records through transactions while brokers and applications die, and no other test. -->
-      <id>exactly-once</id>
-      <modules>
-        <module>broker/comparisons</module>
-      </modules>
-      <properties>
-        <excludedGroups />
-        <it.test>ExactlyOnceIT,StreamsExactlyOnceIT</it.test>
-        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-        <tidemark.exactly.once.records>100000</tidemark.exactly.once.records>
-        <tidemark.exactly.once.transaction>750</tidemark.exactly.once.transaction>
-        <tidemark.exactly.once.patience>900</tidemark.exactly.once.patience>
-        <tidemark.exactly.once.seed>1</tidemark.exactly.once.seed>
-      </properties>
-      <build>
-        <defaultGoal>verify</defaultGoal>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <skip>true</skip>
-              </configuration>
-            </plugin>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-failsafe-plugin</artifactId>
-              <configuration>
-                <systemPropertyVariables>
-                  <tidemark.exactly.once.records>${tidemark.exactly.once.records}</tidemark.exactly.once.records>
-                  <tidemark.exactly.once.transaction>${tidemark.exactly.once.transaction}</tidemark.exactly.once.transaction>
-                  <tidemark.exactly.once.patience>${tidemark.exactly.once.patience}</tidemark.exactly.once.patience>
-                  <!-- Clients say at each death that a broker cannot be reached. -->
-                  <org.slf4j.simpleLogger.log.org.apache.kafka>error</org.slf4j.simpleLogger.log.org.apache.kafka>
-                  <tidemark.exactly.once.seed>${tidemark.exactly.once.seed}</tidemark.exactly.once.seed>
-                </systemPropertyVariables>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn -q -Pverdict: the judge of pipelines, on wrong ones and right ones, with many seeds, and no other test. -->
-      <id>verdict</id>
-      <modules>
-        <module>broker/comparisons</module>
-      </modules>
-      <properties>
-        <excludedGroups />
-        <it.test>WrongPipelinesIT,RightPipelinesIT,RightFrameworksIT</it.test>
-        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-        <tidemark.wrong.seeds>5</tidemark.wrong.seeds>
-        <tidemark.right.seeds>200</tidemark.right.seeds>
-        <tidemark.right.seed>1</tidemark.right.seed>
-      </properties>
-      <build>
-        <defaultGoal>verify</defaultGoal>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <skip>true</skip>
-              </configuration>
-            </plugin>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-failsafe-plugin</artifactId>
-              <configuration>
-                <systemPropertyVariables>
-                  <tidemark.wrong.seeds>${tidemark.wrong.seeds}</tidemark.wrong.seeds>
-                  <tidemark.right.seeds>${tidemark.right.seeds}</tidemark.right.seeds>
-                  <tidemark.right.seed>${tidemark.right.seed}</tidemark.right.seed>
-                  <!-- Most of a seed is waiting: the right pipelines are judged beside each other. -->
-                  <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
-                  <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
-                  <junit.jupiter.execution.parallel.mode.classes.default>same_thread</junit.jupiter.execution.parallel.mode.classes.default>
-                  <junit.jupiter.execution.parallel.config.fixed.parallelism>6</junit.jupiter.execution.parallel.config.fixed.parallelism>
-                  <junit.jupiter.execution.parallel.config.fixed.max-pool-size>6</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
-                  <org.slf4j.simpleLogger.log.org.apache.kafka>off</org.slf4j.simpleLogger.log.org.apache.kafka>
-                </systemPropertyVariables>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
       </build>
     </profile>
     <profile>
@@ -626,177 +541,6 @@
       <properties>
         <groups>slow</groups>
         <excludedGroups>backends</excludedGroups>
-      </properties>
-      <build>
-        <defaultGoal>verify</defaultGoal>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn -q -Pbackends: every assertion and every kind of fault on every backend, and no other test. Those with
-           containers need a container engine. -->
-      <id>backends</id>
-      <properties>
-        <excludedGroups />
-        <it.test>io/tidemark/chaos/*BackendIT,ApacheKafkaContainer*IT,AbandonedApacheKafkaContainersIT</it.test>
-        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-      </properties>
-      <build>
-        <defaultGoal>verify</defaultGoal>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <skip>true</skip>
-              </configuration>
-            </plugin>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-failsafe-plugin</artifactId>
-              <configuration>
-                <systemPropertyVariables>
-                  <!-- Three brokers of Apache Kafka keep two cores busy. -->
-                  <junit.jupiter.execution.parallel.enabled>false</junit.jupiter.execution.parallel.enabled>
-                </systemPropertyVariables>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn -q -Pchaos-seeds: right clients under schedules of 1,000 seeds, and no other test; one of them again with
-           -Dtidemark.chaos.seed=17. -->
-      <id>chaos-seeds</id>
-      <properties>
-        <excludedGroups />
-        <it.test>ChaosSeedsIT</it.test>
-        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-        <tidemark.chaos.seeds>1000</tidemark.chaos.seeds>
-        <tidemark.chaos.first.seed>1</tidemark.chaos.first.seed>
-        <tidemark.chaos.seed>0</tidemark.chaos.seed>
-        <tidemark.chaos.only />
-      </properties>
-      <build>
-        <defaultGoal>verify</defaultGoal>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <skip>true</skip>
-              </configuration>
-            </plugin>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-failsafe-plugin</artifactId>
-              <configuration>
-                <systemPropertyVariables>
-                  <tidemark.chaos.seeds>${tidemark.chaos.seeds}</tidemark.chaos.seeds>
-                  <tidemark.chaos.first.seed>${tidemark.chaos.first.seed}</tidemark.chaos.first.seed>
-                  <tidemark.chaos.seed>${tidemark.chaos.seed}</tidemark.chaos.seed>
-                  <tidemark.chaos.only>${tidemark.chaos.only}</tidemark.chaos.only>
-                  <org.slf4j.simpleLogger.log.org.apache.kafka>off</org.slf4j.simpleLogger.log.org.apache.kafka>
-                </systemPropertyVariables>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn -q -Pgroup-storm: 50 consumers of all protocols join, leave and crash for a minute, then Kafka Streams counts
-           under random schedules, and no other test. -->
-      <id>group-storm</id>
-      <modules>
-        <module>broker/comparisons</module>
-      </modules>
-      <properties>
-        <excludedGroups />
-        <it.test>GroupStormIT,StreamsScheduleIT</it.test>
-        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-        <tidemark.storm.members>50</tidemark.storm.members>
-        <tidemark.storm.partitions>64</tidemark.storm.partitions>
-        <tidemark.storm.seconds>60</tidemark.storm.seconds>
-        <tidemark.storm.seed>1</tidemark.storm.seed>
-        <tidemark.storm.streams.seeds>10</tidemark.storm.streams.seeds>
-      </properties>
-      <build>
-        <defaultGoal>verify</defaultGoal>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <skip>true</skip>
-              </configuration>
-            </plugin>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-failsafe-plugin</artifactId>
-              <configuration>
-                <systemPropertyVariables>
-                  <tidemark.storm.members>${tidemark.storm.members}</tidemark.storm.members>
-                  <tidemark.storm.partitions>${tidemark.storm.partitions}</tidemark.storm.partitions>
-                  <tidemark.storm.seconds>${tidemark.storm.seconds}</tidemark.storm.seconds>
-                  <tidemark.storm.seed>${tidemark.storm.seed}</tidemark.storm.seed>
-                  <tidemark.storm.streams.seeds>${tidemark.storm.streams.seeds}</tidemark.storm.streams.seeds>
-                  <org.slf4j.simpleLogger.log.org.apache.kafka>off</org.slf4j.simpleLogger.log.org.apache.kafka>
-                </systemPropertyVariables>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn -q -Pquiet: lets records pass through chains of applications 10,000 times, and runs no other test. -->
-      <id>quiet</id>
-      <properties>
-        <excludedGroups />
-        <it.test>QuietChainIT</it.test>
-        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-        <tidemark.quiet.runs>10000</tidemark.quiet.runs>
-        <tidemark.quiet.seed>1</tidemark.quiet.seed>
-      </properties>
-      <build>
-        <defaultGoal>verify</defaultGoal>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <skip>true</skip>
-              </configuration>
-            </plugin>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-failsafe-plugin</artifactId>
-              <configuration>
-                <systemPropertyVariables>
-                  <tidemark.quiet.runs>${tidemark.quiet.runs}</tidemark.quiet.runs>
-                  <tidemark.quiet.seed>${tidemark.quiet.seed}</tidemark.quiet.seed>
-                </systemPropertyVariables>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn -q -Preal-time -pl fixture-junit5 -am: really waits for the timeouts of clients on Apache Kafka. -->
-      <id>real-time</id>
-      <properties>
-        <it.test>ClientTimeoutsOnApacheKafka</it.test>
-        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-        <test>none</test>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <!-- All tests wait at the same time. -->
-        <argLine>-Djunit.jupiter.execution.parallel.config.dynamic.factor=10 -Dtidemark.kafka.jars=../fixture-core/target/kafka</argLine>
       </properties>
       <build>
         <defaultGoal>verify</defaultGoal>
@@ -1158,7 +902,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- For the inner loop: no format check, no Error Prone. Never for CI. -->
+      <!-- For the inner loop: no format check, no Error Prone, and the logs of tests on the console. -->
       <id>quick</id>
       <modules>
         <module>broker/comparisons</module>

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Shows that unchanged clients do the same when the time really passes. Takes five minutes: {@code mvn -q -Preal-time}. */
+/** Shows that unchanged clients do the same when the time really passes. Takes five minutes: {@code .ci/soak real-time}. */
 @Timeout(900)
 @Execution(ExecutionMode.CONCURRENT)
 @KafkaCluster(backend = BackendType.APACHE_KAFKA, combined = true)

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Tests Kafka Streams with exactly-once processing while brokers and its own processes are killed. It counts the
  * records of each key and writes one count for each record, so a duplicate, missing or reordered count reveals any
- * fault in offsets, state or output. The build runs this with few records, {@code mvn -q -Pexactly-once} with many.
+ * fault in offsets, state or output. The build runs this with few records, {@code .ci/soak exactly-once} with many.
  */
 @Tag("slow")
 class StreamsExactlyOnceIT {

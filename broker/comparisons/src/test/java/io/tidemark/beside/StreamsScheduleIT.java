@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Kafka Streams joins two topics and counts words exactly once, while a random schedule disturbs the brokers and its group,
- * and instances are replaced. The tests with the tag slow have one seed for each protocol, {@code mvn -Pgroup-storm} has
+ * and instances are replaced. The tests with the tag slow have one seed for each protocol, {@code .ci/soak group-storm} has
  * more.
  */
 @Tag("slow")

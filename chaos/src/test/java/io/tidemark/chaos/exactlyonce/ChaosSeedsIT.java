@@ -26,7 +26,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Tests correct clients under random schedules of all faults that must be survived. No record may be lost, duplicated
- * or reordered, and no verdict may report that. The build tries 25 seeds, {@code mvn -q -Pchaos-seeds} 1,000.
+ * or reordered, and no verdict may report that. The build tries 25 seeds, {@code .ci/soak chaos-seeds} 1,000.
  * {@code -Dtidemark.chaos.seed=17} repeats a single one.
  */
 @Isolated // it runs many seeds in parallel itself

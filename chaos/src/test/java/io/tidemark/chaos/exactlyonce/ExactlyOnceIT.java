@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests a transactional read-process-write application while brokers and instances fail. Every record must come out
- * exactly once, and records of one key in order. The build runs this with few records, {@code mvn -q -Pexactly-once}
+ * exactly once, and records of one key in order. The build runs this with few records, {@code .ci/soak exactly-once}
  * with many.
  */
 class ExactlyOnceIT {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /**
  * A storm of members: consumers of both protocols in one group, and consumers in a share group, join, leave and crash
  * while a producer writes. No partition and no record may have two owners, no record may be lost, none may be delivered
- * after it was accepted, and the groups have to settle. {@code mvn -Pgroup-storm} runs 50 members on 64 partitions for a
+ * after it was accepted, and the groups have to settle. {@code .ci/soak group-storm} runs 50 members on 64 partitions for a
  * minute.
  */
 @Tag("slow")
