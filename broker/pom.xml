@@ -217,8 +217,10 @@
 
   <profiles>
     <profile>
-      <!-- Simulated clusters, seed after seed, until a rule is broken often enough for whoever watches; SimulationRun says
-           what it can be told by -Dtidemark.simulation.* (seed, trace, from, seeds, seconds, threads). -->
+      <!-- mvn -q -Psimulate -pl broker -am: simulates clusters with one seed after another, without end.
+           For an hour:                -Dtidemark.simulation.seconds=3600, with MAVEN_OPTS=-XX:TieredStopAtLevel=4
+           With tiered storage:        -Dtidemark.simulation.from=-1000 -Dtidemark.simulation.seeds=1000 (negative seeds)
+           One seed, with all events:  -Dtidemark.simulation.seed=42 -Dtidemark.simulation.trace=true -->
       <id>simulate</id>
       <build>
         <plugins>
