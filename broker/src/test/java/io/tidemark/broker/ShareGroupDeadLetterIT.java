@@ -19,8 +19,12 @@ import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -97,6 +101,37 @@ class ShareGroupDeadLetterIT extends ShareGroupFixture {
         try (KafkaConsumer<String, String> reader = reader()) {
             assertThat(reader.endOffsets(List.of(new TopicPartition(QUEUE, 0)))).containsValue(0L);
         }
+    }
+
+    @Test
+    void recordThatIsTooLargeToDecompressGetsALetterWithoutACopy() throws Exception {
+        createQueue(true);
+        configure("errors.deadletterqueue.topic.name", QUEUE);
+        configure("errors.deadletterqueue.copy.record.enable", "true");
+        int bytes = 65 << 20;
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers",
+                cluster.bootstrapServers(),
+                "compression.type",
+                "zstd",
+                "max.request.size",
+                2 * bytes,
+                "buffer.memory",
+                2L * bytes);
+        try (Producer<byte[], byte[]> producer =
+                new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+            producer.send(new ProducerRecord<>(TOPIC, new byte[bytes])).get(30, SECONDS);
+        }
+        KafkaShareConsumer<String, String> consumer =
+                consumer(Map.of("share.acknowledgement.mode", "explicit"), (topic, value) -> "large");
+
+        read(consumer, 1, record -> consumer.acknowledge(record, AcknowledgeType.REJECT));
+        commit(consumer);
+
+        ConsumerRecord<String, String> letter = letters(1).get(0);
+        assertThat(letter.value()).isNull();
+        assertThat(headers(letter)).containsEntry("__dlq.errors.offset", "0");
+        awaitStartOffset(1);
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
@@ -52,13 +53,17 @@ public final class UserText {
                 : 0;
         for (int end = start + 1; end <= bytes.length; end++) {
             if (end == bytes.length || bytes[end - 1] == '\n' || bytes[end - 1] == '\r') {
-                String line = new String(bytes, start, end - start, StandardCharsets.UTF_8);
-                boolean isUtf8 = line.indexOf('\uFFFD') < 0;
-                text.append(isUtf8 ? line : new String(bytes, start, end - start, StandardCharsets.ISO_8859_1));
+                text.append(utf8OrLatin1(Arrays.copyOfRange(bytes, start, end)));
                 start = end;
             }
         }
         return checked(text.toString());
+    }
+
+    private static String utf8OrLatin1(byte[] line) {
+        String text = new String(line, StandardCharsets.UTF_8);
+        boolean isUtf8 = Arrays.equals(text.getBytes(StandardCharsets.UTF_8), line);
+        return isUtf8 ? text : new String(line, StandardCharsets.ISO_8859_1);
     }
 
     /** Reads a properties file. Does not close the stream. */

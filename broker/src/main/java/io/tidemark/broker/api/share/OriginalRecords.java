@@ -1,5 +1,6 @@
 package io.tidemark.broker.api.share;
 
+import io.tidemark.broker.record.CorruptBatchException;
 import io.tidemark.broker.record.LogRecord;
 import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.record.RecordBatches;
@@ -24,15 +25,24 @@ final class OriginalRecords implements RecordSource {
     public @Nullable LogRecord read(long offset) throws IOException {
         if (offset >= nextBatchOffset && offset >= partition.log().localStartOffset()) {
             ofBatch.clear();
-            for (RecordBatch batch : RecordBatches.of(partition
-                    .log()
-                    .reader()
-                    .read(offset, 1, partition.highWatermark(), true)
-                    .toByteBuf())) {
-                batch.records().forEach(record -> ofBatch.put(record.offset(), record));
-                nextBatchOffset = batch.nextOffset();
+            try {
+                readBatchAt(offset);
+            } catch (CorruptBatchException e) {
+                // A client can write such a batch: one that is too large to decompress, or has a wrong length inside.
+                throw new IOException(e.getMessage(), e);
             }
         }
         return ofBatch.get(offset);
+    }
+
+    private void readBatchAt(long offset) throws IOException {
+        for (RecordBatch batch : RecordBatches.of(partition
+                .log()
+                .reader()
+                .read(offset, 1, partition.highWatermark(), true)
+                .toByteBuf())) {
+            nextBatchOffset = batch.nextOffset();
+            batch.records().forEach(record -> ofBatch.put(record.offset(), record));
+        }
     }
 }

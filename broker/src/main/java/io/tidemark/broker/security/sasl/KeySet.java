@@ -76,10 +76,14 @@ public record KeySet(List<Key> keys) {
         AlgorithmParameters curve = AlgorithmParameters.getInstance("EC");
         // The JDK knows the curve P-256 as secp256r1.
         curve.init(new ECGenParameterSpec(String.valueOf(fields.get("crv")).replace("P-", "secp") + "r1"));
-        return KeyFactory.getInstance("EC")
-                .generatePublic(new ECPublicKeySpec(
-                        new ECPoint(number(fields, "x"), number(fields, "y")),
-                        curve.getParameterSpec(ECParameterSpec.class)));
+        ECParameterSpec parameters = curve.getParameterSpec(ECParameterSpec.class);
+        ECPoint point = new ECPoint(number(fields, "x"), number(fields, "y"));
+        int bits = parameters.getCurve().getField().getFieldSize();
+        if (point.getAffineX().max(point.getAffineY()).bitLength() > bits) {
+            // The JDK would throw a bare RuntimeException.
+            throw new GeneralSecurityException("x or y has more than the " + bits + " bits of its curve");
+        }
+        return KeyFactory.getInstance("EC").generatePublic(new ECPublicKeySpec(point, parameters));
     }
 
     private static BigInteger number(Map<?, ?> fields, String name) {
