@@ -5,21 +5,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.tidemark.layout.LogDirectories;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cluster starts with the saved data of another cluster. */
 class SavedClusterIT {
@@ -87,6 +92,41 @@ class SavedClusterIT {
                         + " match the data");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"/data", "/data/fast,/data/slow"})
+    void deletedRecordsStayDeletedAlsoOnABrokerThatWasDown(String logDirs) throws Exception {
+        Path saved = temp.resolve("saved");
+        Cluster.Builder builder = Cluster.builder().brokers(2).config("log.dirs", logDirs);
+        // With two directories, each of them gets one of the topics.
+        List<String> topics = List.of("orders", "bills");
+        try (Cluster cluster = builder.topic("orders").topic("bills").start()) {
+            for (String topic : topics) {
+                send(cluster, topic, "first");
+                send(cluster, topic, "second");
+                cluster.clients()
+                        .admin()
+                        .deleteRecords(Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(1)))
+                        .all()
+                        .get(20, TimeUnit.SECONDS);
+            }
+            cluster.broker(2).kill();
+            cluster.saveTo(saved);
+        }
+
+        try (Cluster another = builder.from(saved).start()) {
+            for (String topic : topics) {
+                assertThat(another.topic(topic)).eventually().hasValues("second");
+            }
+        }
+        for (String broker : List.of("broker-1", "broker-2")) {
+            List<String> lines = new ArrayList<>();
+            for (Path directory : LogDirectories.in(saved.resolve(broker))) {
+                lines.addAll(Files.readAllLines(directory.resolve("log-start-offset-checkpoint")));
+            }
+            assertThat(lines).as(broker).containsOnlyOnce("orders 0 1", "bills 0 1");
+        }
+    }
+
     @Test
     void aFolderWhoseTextFilesGotCrlfOpensAndOneOfALaterFormatDoesNot() throws Exception {
         Path saved = temp.resolve("saved");
@@ -143,9 +183,13 @@ class SavedClusterIT {
     }
 
     private static void send(Cluster cluster, String value) throws Exception {
+        send(cluster, "orders", value);
+    }
+
+    private static void send(Cluster cluster, String topic, String value) throws Exception {
         cluster.clients()
                 .producer(String.class, String.class)
-                .send(new ProducerRecord<>("orders", 0, "key", value))
+                .send(new ProducerRecord<>(topic, 0, "key", value))
                 .get(20, TimeUnit.SECONDS);
     }
 }

@@ -6,6 +6,7 @@ import io.tidemark.broker.log.directory.OffsetCheckpoint;
 import io.tidemark.broker.log.directory.PartitionMetadata;
 import io.tidemark.broker.types.ReplicaSnapshot;
 import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.layout.LogDirectories;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -23,12 +24,18 @@ final class LogStarts {
 
     /** @param replicas the replicas of all brokers that run; they also speak for those that are down */
     static void raise(Path nodeFolder, Collection<ReplicaSnapshot> replicas) throws IOException {
+        for (Path directory : LogDirectories.in(nodeFolder)) {
+            raiseIn(directory, replicas);
+        }
+    }
+
+    private static void raiseIn(Path directory, Collection<ReplicaSnapshot> replicas) throws IOException {
         Disk disk = FileSystemDisk.withoutForces();
-        OffsetCheckpoint checkpoint = new OffsetCheckpoint(disk, nodeFolder.resolve(CHECKPOINT));
+        OffsetCheckpoint checkpoint = new OffsetCheckpoint(disk, directory.resolve(CHECKPOINT));
         Map<TopicPartition, Long> starts = new HashMap<>(checkpoint.read());
         for (ReplicaSnapshot replica : replicas) {
             Path topicId =
-                    nodeFolder.resolve(replica.topicPartition().toString()).resolve("partition.metadata");
+                    directory.resolve(replica.topicPartition().toString()).resolve("partition.metadata");
             // The folder of a broker that is down may belong to an earlier topic with this name.
             if (replica.logStartOffset() > 0
                     && PartitionMetadata.read(disk, topicId).equals(replica.topicId())) {

@@ -31,7 +31,7 @@ class StoredClustersIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @ParameterizedTest
-    @ValueSource(strings = {"data-2053e3af", "saved-2053e3af"})
+    @ValueSource(strings = {"data-2053e3af", "saved-2053e3af", "saved-dfb6188b"})
     void folderOpensWithAllItsContent(String name, @TempDir Path folder) throws Exception {
         unzip(file(name + ".zip"), folder);
 
