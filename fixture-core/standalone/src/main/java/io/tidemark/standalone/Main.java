@@ -19,7 +19,8 @@ import java.util.concurrent.CompletableFuture;
  * bootstrap.servers=127.0.0.1:36001,127.0.0.1:36002,127.0.0.1:36003
  * </pre>
  *
- * <p>The addresses of a schema registry and of the live page ({@code page.url}) stand between the two.
+ * <p>The settings for a schema registry and the address of the live page ({@code page.url}) stand between the two. A line
+ * end in a value, as in a certificate, is written as in a properties file.
  *
  * <p>Exit codes: 1 if the cluster does not start, 2 if the command line is invalid.
  */
@@ -65,7 +66,7 @@ public final class Main {
         ControlServer server = ControlServer.start(options.httpHost(), options.httpPort(), api);
         System.out.println("control.url=" + server.url());
         cluster.services().all().forEach(service -> new TreeMap<>(service.clientConfig())
-                .forEach((name, value) -> System.out.println(name + "=" + value)));
+                .forEach((name, value) -> System.out.println(name + "=" + value.replace("\n", "\\n"))));
         cluster.services().find(ClusterPage.class).ifPresent(page -> System.out.println("page.url=" + page.address()));
         System.out.println("bootstrap.servers=" + api.bootstrapServers());
         if (options.stopsWithInput()) {

@@ -5,6 +5,7 @@ import io.tidemark.ClusterHabits;
 import io.tidemark.ClusterPage;
 import io.tidemark.broker.text.UserText;
 import io.tidemark.layout.DeclaredLayout;
+import io.tidemark.registry.RegistrySpec;
 import io.tidemark.registry.SchemaRegistry;
 import io.tidemark.security.Security;
 import io.tidemark.settings.Habit;
@@ -51,6 +52,8 @@ record Options(
               --open FILE              starts with the state in a recording, which a failed test leaves as cluster.zip
               --at +TIMEms             the instant of the recording, as its evidence shows it; default: its end
               --schema-registry PORT   starts a schema registry at the address of --http-host; 0 for any free port
+              --schema-registry-security NAME
+                                       gives the registry a login, TLS or both, for example PLAIN or OAUTHBEARER_TLS
               --page                   serves a live page of the cluster at 127.0.0.1, and prints its address
               --http-port PORT         the port of the HTTP control interface; default: any free port
               --http-host HOST         the address of the HTTP control interface; default 127.0.0.1
@@ -75,6 +78,7 @@ record Options(
         String httpHost = LOOPBACK;
         int httpPort = 0;
         Integer registryPort = null;
+        Security registrySecurity = Security.NONE;
         boolean stopsWithInput = false;
         boolean hasPage = false;
         List<String> words = separated(arguments);
@@ -87,12 +91,13 @@ record Options(
                 case "--topic" -> addTopic(cluster, value(option, rest));
                 case "--config" -> setConfig(cluster, value(option, rest));
                 case "--publish" -> addresses.add(value(option, rest));
-                case "--security" -> cluster.security(security(value(option, rest)));
+                case "--security" -> cluster.security(security(option, value(option, rest)));
                 case "--user" -> addUser(cluster, value(option, rest));
                 case "--manners" -> habits = Habit.parse(value(option, rest));
                 case "--open" -> file = Path.of(value(option, rest));
                 case "--at" -> at = OpenedRecording.time(value(option, rest));
                 case "--schema-registry" -> registryPort = port(option, value(option, rest));
+                case "--schema-registry-security" -> registrySecurity = security(option, value(option, rest));
                 case "--page" -> hasPage = true;
                 case "--http-port" -> httpPort = port(option, value(option, rest));
                 case "--http-host" -> httpHost = UserText.strip(value(option, rest));
@@ -107,7 +112,11 @@ record Options(
             cluster.service(ClusterPage.spec());
         }
         if (registryPort != null) {
-            cluster.service(SchemaRegistry.spec().address(httpHost, registryPort));
+            RegistrySpec registry = SchemaRegistry.spec().address(httpHost, registryPort);
+            cluster.service(registrySecurity == Security.NONE ? registry : registry.security(registrySecurity));
+        } else if (registrySecurity != Security.NONE) {
+            throw new IllegalArgumentException(
+                    "Option --schema-registry-security needs a registry: add --schema-registry PORT");
         }
         List<PublishedAddress> published = new ArrayList<>();
         addresses.forEach(address -> publish(cluster, published, address));
@@ -201,13 +210,13 @@ record Options(
         });
     }
 
-    private static Security security(String value) {
+    private static Security security(String option, String value) {
         try {
             return Security.valueOf(
                     UserText.strip(value).toUpperCase(Locale.ROOT).replace('-', '_'));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "Option --security has the value [" + value + "]; expected one of "
+                    "Option " + option + " has the value [" + value + "]; expected one of "
                             + Arrays.toString(Security.values()),
                     e);
         }

@@ -68,6 +68,8 @@ class OptionsTest {
             --publish kafka:x       | Option --publish kafka:x has the value [x]; expected a whole number
             --topic a:b             | Option --topic a:b has the value [b]; expected a whole number
             --topic a:1:1:1         | expected a name, a number of partitions and a number of replicas
+            --schema-registry-security PLAIN | needs a registry: add --schema-registry PORT
+            --schema-registry-security basic | Option --schema-registry-security has the value [basic]
             --config acks           | expected a name and a value
             --config no.such.name=1 | no.such.name
             """)
