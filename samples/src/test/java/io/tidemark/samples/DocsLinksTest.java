@@ -36,6 +36,14 @@ class DocsLinksTest {
     }
 
     @Test
+    void theReadmeLinksToEveryPage() throws IOException {
+        String readme = Files.readString(DocsTest.ROOT.resolve("README.md"));
+
+        assertThat(DocsTest.pages())
+                .allSatisfy(page -> assertThat(readme).contains("(samples/docs/" + page.getFileName() + ")"));
+    }
+
+    @Test
     void llmsTxtIsTheListWithLinksFromTheRoot() throws IOException {
         Path file = DocsTest.ROOT.resolve("llms.txt");
         String expected =
