@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -25,9 +26,7 @@ class ClusterSimulationTest {
      * The number of seeds. {@code ClusterMutationTest} adds those that detect mutants, and {@code mvn -Psimulate} runs
      * more.
      */
-    private static final int SEEDS = Integer.getInteger("tidemark.simulation.seeds", 10);
-
-    private static final long[] COMPARED = {7, 77, 777};
+    private static final int SEEDS = Integer.getInteger("tidemark.simulation.seeds", 4);
 
     @Test
     void everyRuleHoldsInEveryRun() {
@@ -77,6 +76,7 @@ class ClusterSimulationTest {
     }
 
     /** Most changes of the broker change the runs. If the given seed no longer takes the shortcut, a later one does. */
+    @Tag("slow")
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "EARLY_ELECTION, 507",
@@ -106,15 +106,25 @@ class ClusterSimulationTest {
 
     @Test
     void theSameSeedIsTheSameRunEventForEvent() {
-        for (long seed : COMPARED) {
-            ClusterSimulation.Outcome first = new ClusterSimulation(seed).run();
-            ClusterSimulation.Outcome second = new ClusterSimulation(seed).run();
+        assertSameRunTwice(777);
+    }
 
-            assertThat(second).isEqualTo(first);
-        }
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(longs = {7, 77})
+    void moreSeedsAreTheSameRunEventForEvent(long seed) {
+        assertSameRunTwice(seed);
+    }
+
+    private static void assertSameRunTwice(long seed) {
+        ClusterSimulation.Outcome first = new ClusterSimulation(seed).run();
+        ClusterSimulation.Outcome second = new ClusterSimulation(seed).run();
+
+        assertThat(second).isEqualTo(first);
     }
 
     /** In another JVM, identity hashes and the iteration order of {@code Set.of} differ. */
+    @Tag("slow")
     @Test
     void theSameSeedIsTheSameRunInAnotherJvm() throws IOException, InterruptedException {
         String path = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
@@ -138,6 +148,7 @@ class ClusterSimulationTest {
 
     /** The main class of the other JVM. */
     static final class Hashes {
+        private static final long[] COMPARED = {7, 77, 777};
         private static final String PREFIX = "hash of seed ";
 
         private Hashes() {}

@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -28,13 +29,22 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Sends the same random heartbeats to this coordinator and to Apache Kafka's, and compares responses and records. */
 @Execution(ExecutionMode.CONCURRENT)
 class ConsumerGroupsBesideKafkaTest {
+    private static final int FEW_SEEDS = 60;
     private static final int SEEDS = 300;
     private static final int STEPS = 120;
     private static final int MAX_TOPICS = 4;
 
     @Test
     void answersAndLogsLikeKafka() {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (int seed = 0; seed < FEW_SEEDS; seed++) {
+            new Scenario(seed).run();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void answersAndLogsLikeKafkaWithMoreSeeds() {
+        for (int seed = FEW_SEEDS; seed < SEEDS; seed++) {
             new Scenario(seed).run();
         }
     }
