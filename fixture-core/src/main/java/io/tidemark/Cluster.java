@@ -1,6 +1,7 @@
 package io.tidemark;
 
 import io.tidemark.backend.Backend;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.clients.Clients;
 import io.tidemark.clients.TargetCluster;
 import io.tidemark.errors.ClusterException;
@@ -35,6 +36,7 @@ import java.util.function.Consumer;
  * }
  * }</pre>
  */
+@ApiStatus.Stable
 public final class Cluster extends InspectableCluster implements TargetCluster, AutoCloseable {
     private final RunningCluster running;
     private final ClusterTransactions transactions = new ClusterTransactions(this);

@@ -4,6 +4,7 @@ import io.tidemark.broker.acl.Acl;
 import io.tidemark.broker.acl.AclOperation;
 import io.tidemark.broker.acl.Permission;
 import io.tidemark.broker.acl.ResourceType;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.lifecycle.AclChanges;
 import io.tidemark.settings.AclSpec;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.function.Consumer;
  *
  * <p>Clients without a login are the user {@code ANONYMOUS}.
  */
+@ApiStatus.Stable
 public final class ClusterAccess {
     private final AclChanges changes;
     private final SecurityChange.Recorder recorder;

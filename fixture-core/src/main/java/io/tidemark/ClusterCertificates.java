@@ -1,5 +1,6 @@
 package io.tidemark;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.lifecycle.CertificateChanges;
 import io.tidemark.security.CertificateAuthority.Identity;
 import io.tidemark.security.ClusterSecurity;
@@ -13,6 +14,7 @@ import java.util.function.Consumer;
  * cluster.certificates().renew();
  * }</pre>
  */
+@ApiStatus.Stable
 public final class ClusterCertificates {
     private final CertificateChanges changes;
     private final ClusterSecurity security;

@@ -1,5 +1,6 @@
 package io.tidemark;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.clients.time.ClientTime;
 import io.tidemark.control.ClusterControl;
 import io.tidemark.control.ClusterTime;
@@ -21,6 +22,7 @@ import java.time.Instant;
  * // Kafka keeps records for a week: they are gone.
  * }</pre>
  */
+@ApiStatus.Stable
 public final class ClusterClock {
     /** The first step of a longer push: transactions time out in it, so that their ids can expire in the rest. */
     private static final Duration FIRST_STEP = Duration.ofHours(1);

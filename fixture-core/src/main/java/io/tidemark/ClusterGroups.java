@@ -10,6 +10,7 @@ import io.tidemark.broker.protocol.message.ShareGroupHeartbeatRequest;
 import io.tidemark.broker.protocol.message.ShareGroupHeartbeatResponse;
 import io.tidemark.broker.protocol.message.StreamsGroupHeartbeatRequest;
 import io.tidemark.broker.protocol.message.StreamsGroupHeartbeatResponse;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.errors.UnsupportedByBackendException;
@@ -32,6 +33,7 @@ import java.util.Set;
  * cluster.groups().moveCoordinator("billing");
  * }</pre>
  */
+@ApiStatus.Stable
 public final class ClusterGroups {
     /** How long a client may take to reconnect, for example after its broker was restarted. */
     private static final long RECONNECT_MS = 1_000;

@@ -10,6 +10,7 @@ import io.tidemark.broker.protocol.message.TxnOffsetCommitRequest;
 import io.tidemark.broker.protocol.message.WriteTxnMarkersRequest;
 import io.tidemark.broker.protocol.message.WriteTxnMarkersRequest.WritableTxnMarker;
 import io.tidemark.broker.protocol.message.WriteTxnMarkersRequest.WritableTxnMarkerTopic;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.Closing;
 import io.tidemark.node.Readiness;
 import io.tidemark.requests.AcknowledgedWrite;
@@ -39,6 +40,7 @@ import java.util.function.ObjIntConsumer;
  * }
  * }</pre>
  */
+@ApiStatus.Stable
 public final class ClusterHabits implements AutoCloseable {
     /** The default of {@code fetch.max.wait.ms}. A broker may take longer, but tests would then exceed their own limits. */
     private static final Duration LATE = Duration.ofMillis(500);

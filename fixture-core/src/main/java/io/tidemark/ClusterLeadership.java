@@ -1,5 +1,6 @@
 package io.tidemark;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.lifecycle.LeaderElection;
 import io.tidemark.state.PartitionState;
@@ -16,6 +17,7 @@ import java.util.SplittableRandom;
  * cluster.leadership().electPreferred();
  * }</pre>
  */
+@ApiStatus.Stable
 public final class ClusterLeadership {
     private final Cluster cluster;
     private final LeaderElection election;

@@ -2,6 +2,7 @@ package io.tidemark;
 
 import io.tidemark.broker.faults.network.LinkScope;
 import io.tidemark.broker.transport.LinkPurpose;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.control.LinkHolds;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
  *
  * <p>Every method throws an {@link IllegalArgumentException} if a node does not exist.
  */
+@ApiStatus.Stable
 public final class ClusterLinks {
     private final Cluster cluster;
     private final LinkHolds faults;

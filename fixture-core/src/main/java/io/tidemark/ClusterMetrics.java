@@ -1,5 +1,6 @@
 package io.tidemark;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.metrics.MetricBeans;
 import io.tidemark.metrics.MetricSelector;
@@ -24,6 +25,7 @@ import javax.management.MBeanServer;
  * {@code kafka_consumergroup_lag{consumergroup="billing",topic=~"orders.*"}}. All methods throw an
  * {@link UnsupportedByBackendException} if the metrics of the nodes cannot be read.
  */
+@ApiStatus.Stable
 public final class ClusterMetrics {
     private final Cluster cluster;
 

@@ -3,6 +3,7 @@ package io.tidemark;
 import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.MetadataReport.Topic;
 import io.tidemark.broker.protocol.ApiMessage;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.lifecycle.RunningCluster;
 import io.tidemark.node.ClusterNodes;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * assertThat(cluster.partition("orders", 0)).eventually().hasIsr(1, 2, 3);
  * }</pre>
  */
+@ApiStatus.Stable
 public final class ClusterNode {
     private final Node node;
     /** Supplies the current state of all nodes. */

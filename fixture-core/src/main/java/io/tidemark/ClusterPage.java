@@ -1,5 +1,6 @@
 package io.tidemark;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.net.URI;
 import java.util.ServiceLoader;
 
@@ -14,6 +15,7 @@ import java.util.ServiceLoader;
  *
  * @see Cluster#openPage()
  */
+@ApiStatus.Stable
 public interface ClusterPage extends ClusterService {
     /** Returns the address for a browser. Any local user with this address can read all records and inject faults. */
     URI address();

@@ -1,6 +1,7 @@
 package io.tidemark;
 
 import io.tidemark.broker.quota.QuotaKey;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.lifecycle.QuotaChanges;
 import java.util.OptionalDouble;
 import java.util.function.Consumer;
@@ -15,6 +16,7 @@ import java.util.function.Consumer;
  *
  * <p>Clients without a login are the user {@code ANONYMOUS}.
  */
+@ApiStatus.Stable
 public final class ClusterQuotas {
     private final QuotaChanges changes;
     private final SecurityChange.Recorder recorder;

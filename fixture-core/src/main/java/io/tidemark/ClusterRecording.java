@@ -2,6 +2,7 @@ package io.tidemark;
 
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.disk.TemporaryFolder;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.files.ClusterFolder;
 import io.tidemark.node.Readiness;
@@ -33,6 +34,7 @@ import org.slf4j.LoggerFactory;
  * }
  * }</pre>
  */
+@ApiStatus.Stable
 public final class ClusterRecording {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterRecording.class);
 

@@ -1,5 +1,6 @@
 package io.tidemark;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.state.ReplicaRecord;
 import java.util.Map;
 
@@ -19,6 +20,7 @@ import java.util.Map;
  * }
  * }</pre>
  */
+@ApiStatus.Experimental
 public interface ClusterService extends AutoCloseable {
     /** Returns the name for messages and for the timeline, for example {@code schema registry}. */
     String name();

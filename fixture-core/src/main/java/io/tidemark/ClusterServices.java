@@ -1,6 +1,7 @@
 package io.tidemark;
 
 import io.tidemark.broker.config.TieringConfigs;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.errors.Closing;
 import io.tidemark.lifecycle.StoppedBrokers;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Audit audit = cluster.services().get(Audit.class);
  * }</pre>
  */
+@ApiStatus.Experimental
 public final class ClusterServices {
     private final InspectableCluster cluster;
     private final Deque<ClusterService> running = new ConcurrentLinkedDeque<>();

@@ -1,5 +1,6 @@
 package io.tidemark;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.security.ClusterSecurity;
 import java.util.function.Consumer;
 
@@ -10,6 +11,7 @@ import java.util.function.Consumer;
  * cluster.tokens().refuse();
  * }</pre>
  */
+@ApiStatus.Stable
 public final class ClusterTokens {
     private final ClusterSecurity security;
     private final SecurityChange.Recorder recorder;

@@ -1,6 +1,7 @@
 package io.tidemark;
 
 import io.tidemark.broker.coordinator.CoordinatorPartition;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.node.Node;
@@ -30,6 +31,7 @@ import java.util.concurrent.atomic.AtomicLong;
  *   <li>An orphan, which no coordinator knows: {@link #orphan}, until an operator aborts it.
  * </ul>
  */
+@ApiStatus.Stable
 public final class ClusterTransactions {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(1);
 

@@ -1,5 +1,6 @@
 package io.tidemark;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.lifecycle.UserChanges;
 import io.tidemark.security.ClusterSecurity;
 import io.tidemark.security.SecuritySpec;
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
  * cluster.users().delete("billing");
  * }</pre>
  */
+@ApiStatus.Stable
 public final class ClusterUsers {
     private final UserChanges changes;
     private final ClusterSecurity security;

@@ -1,5 +1,6 @@
 package io.tidemark;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.lifecycle.ClusterHealing;
 import io.tidemark.state.OrphanTransaction;
 import io.tidemark.transactions.TransactionCleanup;
@@ -19,7 +20,10 @@ import java.util.function.Consumer;
  *     faults.addNode(2);
  * }
  * }</pre>
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public final class FaultSet implements AutoCloseable {
     private static final Duration HEAL_TIMEOUT = Duration.ofSeconds(60);
 

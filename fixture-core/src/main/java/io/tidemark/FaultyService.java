@@ -1,5 +1,6 @@
 package io.tidemark;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.util.function.Consumer;
 
 /**
@@ -11,6 +12,7 @@ import java.util.function.Consumer;
  *
  * @param <F> the type that has a method for each fault
  */
+@ApiStatus.Experimental
 public interface FaultyService<F> extends ClusterService {
     /**
      * Returns the faults of the service.

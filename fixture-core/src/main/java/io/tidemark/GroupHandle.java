@@ -1,6 +1,7 @@
 package io.tidemark;
 
 import io.tidemark.backend.Capability;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.inspection.GroupInspection;
@@ -37,6 +38,7 @@ import java.util.function.Predicate;
  * assertThat(billing).eventually().hasCommitted("orders", 0, 30).hasNoLag();
  * }</pre>
  */
+@ApiStatus.Stable
 public final class GroupHandle {
     /** How long {@link #awaitAssigned} waits for fetches. Members that are paused or do not poll send none. */
     private static final Duration FETCH_PATIENCE = Duration.ofSeconds(3);

@@ -2,6 +2,7 @@ package io.tidemark;
 
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.faults.control.MetadataReport;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.inspection.GroupInspection;
@@ -36,6 +37,7 @@ import java.util.stream.Collectors;
  * System.out.println(cluster.describe());
  * }</pre>
  */
+@ApiStatus.Stable
 public abstract sealed class InspectableCluster permits Cluster {
     private final ClusterServices services = new ClusterServices(this);
 

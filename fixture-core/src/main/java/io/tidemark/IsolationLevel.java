@@ -1,9 +1,11 @@
 package io.tidemark;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.util.Locale;
 
 /** @deprecated Use {@link TopicHandle#readCommittedRecords()} or {@link TopicHandle#committedRecords()}, which need no level. */
 @Deprecated
+@ApiStatus.Stable
 public enum IsolationLevel {
     READ_UNCOMMITTED,
     READ_COMMITTED;

@@ -1,6 +1,7 @@
 package io.tidemark;
 
 import io.tidemark.backend.HaltCheck;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.control.LinkHolds;
 import io.tidemark.node.Failover;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.function.LongConsumer;
  * }
  * }</pre>
  */
+@ApiStatus.Stable
 public final class LinkFault implements AutoCloseable {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 

@@ -1,6 +1,7 @@
 package io.tidemark;
 
 import io.tidemark.broker.faults.disk.DiskFault;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.node.NodeDiskFaults;
 import io.tidemark.state.NodeState;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.time.Duration;
  * cluster.broker(2).restart();
  * }</pre>
  */
+@ApiStatus.Stable
 public final class NodeDisk {
     private final NodeDiskFaults faults;
 

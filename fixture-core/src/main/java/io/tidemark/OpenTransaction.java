@@ -1,5 +1,6 @@
 package io.tidemark;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.state.TransactionSnapshot;
 import io.tidemark.transactions.TransactionalProducer;
@@ -21,6 +22,7 @@ import java.util.List;
  *
  * <p>{@link ClusterTransactions#resume} returns a transaction that another producer has left open.
  */
+@ApiStatus.Stable
 public final class OpenTransaction {
     private final Cluster cluster;
     private final TransactionalProducer producer;

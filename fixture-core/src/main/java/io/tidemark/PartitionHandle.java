@@ -1,5 +1,6 @@
 package io.tidemark;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.inspection.PartitionInspection;
@@ -23,6 +24,7 @@ import java.util.function.Consumer;
  * assertThat(orders).eventually().hasLeaderEpoch(1).hasIsr(2, 3);
  * }</pre>
  */
+@ApiStatus.Stable
 public final class PartitionHandle {
     private final Cluster cluster;
     private final String topic;

@@ -1,5 +1,6 @@
 package io.tidemark;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.TierSnapshot;
 import io.tidemark.inspection.TierInspection;
 import io.tidemark.node.ClusterNodes;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
  * tiers.awaitTiered(41); // a consumer now gets offset 41 from remote storage
  * }</pre>
  */
+@ApiStatus.Stable
 public final class PartitionTiers {
     private final PartitionHandle partition;
     private final ClusterNodes nodes;

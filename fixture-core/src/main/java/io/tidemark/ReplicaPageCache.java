@@ -2,6 +2,7 @@ package io.tidemark;
 
 import io.tidemark.broker.PageCacheReport;
 import io.tidemark.broker.disk.PageCacheAction;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.node.Node;
@@ -21,6 +22,7 @@ import io.tidemark.node.Node;
  * replica of the partition. Index files are not included: the broker maps them into memory, and the system keeps mapped
  * files cached.
  */
+@ApiStatus.Stable
 public final class ReplicaPageCache {
     private final Node broker;
     private final TopicPartition partition;

@@ -1,5 +1,6 @@
 package io.tidemark;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.files.ReplicaFiles;
 import io.tidemark.state.SegmentState;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
  * assertThat(segments).eventually().hasSegments(2).isCompacted();
  * }</pre>
  */
+@ApiStatus.Stable
 public final class ReplicaSegments {
     private final int brokerId;
     private final PartitionHandle partition;

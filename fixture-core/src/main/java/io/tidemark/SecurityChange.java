@@ -1,5 +1,6 @@
 package io.tidemark;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.timeline.FaultLog;
 import java.util.function.Consumer;
 
@@ -12,6 +13,7 @@ import java.util.function.Consumer;
  * changes.get(0).undo();
  * }</pre>
  */
+@ApiStatus.Stable
 public final class SecurityChange {
     private final FaultLog faultLog;
     private final String subject;

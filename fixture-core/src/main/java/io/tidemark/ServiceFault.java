@@ -1,5 +1,6 @@
 package io.tidemark;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
@@ -10,6 +11,7 @@ import java.util.function.LongSupplier;
  * listener.accept(ServiceFault.declared("answers 500", refused::get, () -> isRefusing = false));
  * }</pre>
  */
+@ApiStatus.Stable
 public final class ServiceFault {
     private final String text;
     private final LongSupplier triggerCount;

@@ -9,6 +9,7 @@ import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.CreateTopicsRequest;
 import io.tidemark.broker.protocol.message.CreateTopicsResponse;
 import io.tidemark.broker.tiering.TieringSettings;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.control.RemoteFaultControl;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.node.ClusterNodes;
@@ -28,6 +29,7 @@ import java.util.stream.Collectors;
  * chaos.service(TieredStorage.class).fail();
  * }</pre>
  */
+@ApiStatus.Stable
 public final class TieredStorage implements FaultyService<TieredStorage.Faults> {
     private final Cluster cluster;
 

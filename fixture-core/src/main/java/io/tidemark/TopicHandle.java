@@ -1,5 +1,6 @@
 package io.tidemark;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.names.KnownNames;
 import io.tidemark.names.MissingName;
@@ -21,6 +22,7 @@ import java.util.stream.IntStream;
  * assertThat(orders.partition(0)).hasLeader(1);
  * }</pre>
  */
+@ApiStatus.Stable
 public final class TopicHandle {
     private final Cluster cluster;
     private final String name;

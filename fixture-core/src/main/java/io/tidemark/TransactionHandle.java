@@ -2,6 +2,7 @@ package io.tidemark;
 
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.DescribeTransactionsResponse;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.inspection.TransactionInspection;
 import io.tidemark.names.KnownNames;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * assertThat(payments).eventually().hasState("CompleteCommit");
  * }</pre>
  */
+@ApiStatus.Stable
 public final class TransactionHandle {
     private final Cluster cluster;
     private final TransactionRequests requests;

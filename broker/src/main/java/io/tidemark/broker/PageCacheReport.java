@@ -1,6 +1,7 @@
 package io.tidemark.broker;
 
 import io.tidemark.broker.disk.PageResidency;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.TopicPartition;
 import java.util.Collections;
 import java.util.SortedMap;
@@ -13,6 +14,7 @@ import java.util.TreeMap;
  * @param topicPartition the partition
  * @param files the cached pages of each segment, by file name: {@code 00000000000000000000.log}
  */
+@ApiStatus.Stable
 public record PageCacheReport(int nodeId, TopicPartition topicPartition, SortedMap<String, PageResidency> files) {
     public PageCacheReport {
         files = Collections.unmodifiableSortedMap(new TreeMap<>(files));

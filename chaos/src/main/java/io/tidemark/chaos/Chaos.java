@@ -13,6 +13,7 @@ import io.tidemark.FaultyService;
 import io.tidemark.LinkFault;
 import io.tidemark.OpenTransaction;
 import io.tidemark.PartitionHandle;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.requests.ReplicationRule;
 import io.tidemark.requests.RequestFault;
 import io.tidemark.requests.RequestRule;
@@ -39,6 +40,7 @@ import java.util.stream.Collectors;
  * // every broker is back, and every replica is in sync
  * }</pre>
  */
+@ApiStatus.Stable
 public final class Chaos implements AutoCloseable {
     private final Cluster cluster;
     private final ActiveFaults activeFaults;

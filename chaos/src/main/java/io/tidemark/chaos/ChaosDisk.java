@@ -2,6 +2,7 @@ package io.tidemark.chaos;
 
 import io.tidemark.Cluster;
 import io.tidemark.NodeDisk;
+import io.tidemark.broker.types.ApiStatus;
 import java.time.Duration;
 
 /**
@@ -15,6 +16,7 @@ import java.time.Duration;
  * chaos.disk(1).flipBit("orders", 0, 42);
  * }</pre>
  */
+@ApiStatus.Stable
 public final class ChaosDisk {
     private final Chaos chaos;
     private final int nodeId;

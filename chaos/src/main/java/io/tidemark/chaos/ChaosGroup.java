@@ -3,6 +3,7 @@ package io.tidemark.chaos;
 import io.tidemark.Cluster;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.requests.RequestFault;
 import io.tidemark.requests.RequestRule;
 import io.tidemark.state.GroupState;
@@ -16,6 +17,7 @@ import java.util.List;
  * chaos.group("billing").expireMember("billing-app-2").moveCoordinator();
  * }</pre>
  */
+@ApiStatus.Stable
 public final class ChaosGroup {
     private final Chaos chaos;
     private final Cluster cluster;

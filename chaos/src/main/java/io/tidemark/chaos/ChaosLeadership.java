@@ -1,6 +1,7 @@
 package io.tidemark.chaos;
 
 import io.tidemark.ClusterLeadership;
+import io.tidemark.broker.types.ApiStatus;
 
 /**
  * Changes partition leaders while no broker is down. {@link Chaos#heal()} gives every partition back to its preferred
@@ -10,6 +11,7 @@ import io.tidemark.ClusterLeadership;
  * chaos.leadership().elect("orders", 0, 3).flap("orders", 1, 5).shuffle();
  * }</pre>
  */
+@ApiStatus.Stable
 public final class ChaosLeadership {
     private final Chaos chaos;
     private final ClusterLeadership leadership;

@@ -1,6 +1,7 @@
 package io.tidemark.chaos;
 
 import io.tidemark.Cluster;
+import io.tidemark.broker.types.ApiStatus;
 
 /**
  * Injects faults for one transactional id. Thread-safe.
@@ -9,6 +10,7 @@ import io.tidemark.Cluster;
  * chaos.transaction("payments").fence(); // its producer gets the error at its next request
  * }</pre>
  */
+@ApiStatus.Stable
 public final class ChaosTransaction {
     private final Chaos chaos;
     private final Cluster cluster;

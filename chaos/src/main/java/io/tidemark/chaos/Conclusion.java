@@ -1,5 +1,7 @@
 package io.tidemark.chaos;
 
+import io.tidemark.broker.types.ApiStatus;
+
 /**
  * The overall result of a verdict.
  *
@@ -7,6 +9,7 @@ package io.tidemark.chaos;
  * assertThat(new HistoryChecker().check(history).conclusion()).isEqualTo(Conclusion.HOLDS);
  * }</pre>
  */
+@ApiStatus.Stable
 public enum Conclusion {
     /** No violation was found. */
     HOLDS,

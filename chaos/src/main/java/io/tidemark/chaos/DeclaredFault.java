@@ -1,6 +1,7 @@
 package io.tidemark.chaos;
 
 import io.tidemark.LinkFault;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.requests.AffectedRequest;
 import io.tidemark.requests.RequestFault;
 import java.util.LinkedHashMap;
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
  * chaos.declared().forEach(System.out::println); // cut(1 <-> 2) triggered 41 times
  * }</pre>
  */
+@ApiStatus.Stable
 public final class DeclaredFault {
     private final String name;
     private final LongSupplier triggerCount;

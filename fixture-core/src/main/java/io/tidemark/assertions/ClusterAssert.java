@@ -5,6 +5,7 @@ import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
 import io.tidemark.backend.Capability;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.state.ClusterState;
 import io.tidemark.state.NodeState;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * assertThat(cluster).hasNoOfflinePartitions();
  * }</pre>
  */
+@ApiStatus.Stable
 public final class ClusterAssert extends WaitingAssert<ClusterAssert, Cluster> {
     /** Longer than usual, because each check asks for the state of all groups. */
     private static final Duration QUIET_INTERVAL = Duration.ofMillis(10);

@@ -5,6 +5,7 @@ import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
 import io.tidemark.backend.Capability;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.SharePartitionState;
 import io.tidemark.state.StreamsGroupState;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * assertThat(cluster.group("billing")).eventually().hasCommitted("orders", 0, 1_000_000);
  * }</pre>
  */
+@ApiStatus.Stable
 public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
     /** The states of classic groups and of groups with Kafka's newer protocols. */
     private static final List<String> STATES = List.of(

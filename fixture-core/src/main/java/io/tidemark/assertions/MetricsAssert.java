@@ -4,6 +4,7 @@ import io.tidemark.ClusterMetrics;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.NotYet;
 import io.tidemark.backend.Capability;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.metrics.AlertCondition;
 import io.tidemark.state.MetricSample;
 import java.time.Duration;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * assertThat(cluster.metrics()).doesNotFire("sum(kafka_consumergroup_lag{consumergroup=\"billing\"}) > 100");
  * }</pre>
  */
+@ApiStatus.Stable
 public final class MetricsAssert extends WaitingAssert<MetricsAssert, ClusterMetrics> {
     /** Every check reads all metrics of all nodes. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);

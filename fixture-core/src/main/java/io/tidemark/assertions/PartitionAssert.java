@@ -1,6 +1,7 @@
 package io.tidemark.assertions;
 
 import io.tidemark.PartitionHandle;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.state.PartitionState;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * assertThat(cluster.partition("orders", 0)).eventually().hasLeader(7);
  * }</pre>
  */
+@ApiStatus.Stable
 public final class PartitionAssert extends WaitingAssert<PartitionAssert, PartitionHandle> {
     private static final String LED = "partition, or it has no leader that is ready";
     private static final String ASKED = LED + ", or a transaction coordinator does not answer";

@@ -4,6 +4,7 @@ import io.tidemark.ReplicaSegments;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.SegmentState;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * assertThat(cluster.partition("orders", 0).segments(1)).eventually().hasBaseOffsets(0, 100);
  * }</pre>
  */
+@ApiStatus.Stable
 public final class SegmentsAssert extends WaitingAssert<SegmentsAssert, ReplicaSegments> {
     SegmentsAssert(ReplicaSegments segments, @Nullable Eventually eventually) {
         super(segments, SegmentsAssert.class, eventually);

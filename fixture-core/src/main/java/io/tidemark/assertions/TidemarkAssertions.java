@@ -8,6 +8,7 @@ import io.tidemark.PartitionTiers;
 import io.tidemark.ReplicaSegments;
 import io.tidemark.TopicHandle;
 import io.tidemark.TransactionHandle;
+import io.tidemark.broker.types.ApiStatus;
 
 /**
  * Creates assertions on a cluster. Import {@code assertThat} statically, beside AssertJ's own.
@@ -18,6 +19,7 @@ import io.tidemark.TransactionHandle;
  * assertThat(cluster.partition("orders", 0)).eventually().hasIsr(1, 2, 3);
  * }</pre>
  */
+@ApiStatus.Stable
 public final class TidemarkAssertions {
     private TidemarkAssertions() {}
 

@@ -4,6 +4,7 @@ import io.tidemark.PartitionTiers;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.state.TierState;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * assertThat(cluster.partition("orders", 0).tiers()).hasRemote(41);
  * }</pre>
  */
+@ApiStatus.Stable
 public final class TiersAssert extends WaitingAssert<TiersAssert, PartitionTiers> {
     TiersAssert(PartitionTiers tiers, @Nullable Eventually eventually) {
         super(tiers, TiersAssert.class, eventually);

@@ -4,6 +4,7 @@ import io.tidemark.TopicHandle;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * assertThat(cluster.topic("orders")).hasValuesOfKey("order-3", "placed", "paid");
  * }</pre>
  */
+@ApiStatus.Stable
 public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
     /** True if assertions check what a read_committed consumer can read. */
     private final boolean readCommitted;

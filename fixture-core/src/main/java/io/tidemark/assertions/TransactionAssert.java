@@ -5,6 +5,7 @@ import io.tidemark.TransactionHandle;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.state.TransactionSnapshot;
 import java.time.Duration;
 import java.util.Arrays;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * assertThat(cluster.transaction("billing")).eventually().hasProducerEpoch(0);
  * }</pre>
  */
+@ApiStatus.Stable
 public final class TransactionAssert extends WaitingAssert<TransactionAssert, TransactionHandle> {
     private static final List<String> STATES =
             List.of("Empty", "Ongoing", "PrepareCommit", "PrepareAbort", "CompleteCommit", "CompleteAbort");

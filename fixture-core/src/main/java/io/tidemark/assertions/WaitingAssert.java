@@ -1,5 +1,6 @@
 package io.tidemark.assertions;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.time.Duration;
 import java.util.List;
 import org.assertj.core.api.AbstractAssert;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param <A> the type of the assertions
  * @param <T> the type of the object that is checked
  */
+@ApiStatus.Stable
 public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends AbstractAssert<A, T> {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 

@@ -1,5 +1,7 @@
 package io.tidemark.backend;
 
+import io.tidemark.broker.types.ApiStatus;
+
 /**
  * An operation that a {@link Backend} may support. Unsupported operations fail at once with an exception that names the
  * capability.
@@ -8,6 +10,7 @@ package io.tidemark.backend;
  * boolean mayPause = backend.capabilities().contains(Capability.PAUSE);
  * }</pre>
  */
+@ApiStatus.Stable
 public enum Capability {
     /** Kill a node at once, in the middle of its work, as {@code kill -9} does. */
     KILL,

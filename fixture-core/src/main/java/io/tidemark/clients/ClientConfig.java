@@ -1,5 +1,6 @@
 package io.tidemark.clients;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -18,6 +19,7 @@ import java.lang.annotation.Target;
 @Target({ElementType.PARAMETER, ElementType.FIELD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
+@ApiStatus.Stable
 public @interface ClientConfig {
     /** The settings, each as {@code name=value}. */
     String[] value();

@@ -1,5 +1,6 @@
 package io.tidemark.clients;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.Closing;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * Consumer<String, Long> consumer = clients.consumer(String.class, Long.class, Map.of("group.id", "billing"));
  * }</pre>
  */
+@ApiStatus.Stable
 public final class Clients implements AutoCloseable {
     private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(500);
     private static final int ID_LENGTH = 8;

@@ -1,5 +1,6 @@
 package io.tidemark.clients;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.util.Map;
 import java.util.Set;
 
@@ -11,7 +12,10 @@ import java.util.Set;
  * Consumer<String, String> consumer =
  *         cluster.clients().consumer(String.class, String.class, Map.of("group.protocol", "consumer"));
  * }</pre>
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public final class ConsumerProtocol {
     public static final String SETTING = "group.protocol";
     public static final String VALUE = "consumer";

@@ -1,5 +1,6 @@
 package io.tidemark.clients;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
@@ -19,7 +20,10 @@ import org.apache.kafka.common.utils.Bytes;
  * <pre>{@code
  * Serializer<Long> serializer = SerdeTypes.of(Long.class).serializer();
  * }</pre>
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public final class SerdeTypes {
     private static final Map<Class<?>, Supplier<Serde<?>>> SERDES = serdes();
 

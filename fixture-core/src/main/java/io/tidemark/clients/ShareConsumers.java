@@ -1,5 +1,6 @@
 package io.tidemark.clients;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +21,10 @@ import org.apache.kafka.common.serialization.Deserializer;
  * <pre>{@code
  * Object consumer = ShareConsumers.create(clients, String.class, Long.class, Map.of("group.id", "billing"));
  * }</pre>
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public final class ShareConsumers {
     private static final String TYPE = "org.apache.kafka.clients.consumer.KafkaShareConsumer";
     private static final int SHARE_GROUP_HEARTBEAT = 76;

@@ -1,5 +1,6 @@
 package io.tidemark.clients;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.util.Map;
 
 /**
@@ -10,6 +11,7 @@ import java.util.Map;
  * String address = target.bootstrapServers();
  * }</pre>
  */
+@ApiStatus.Experimental
 public interface TargetCluster {
     /** Returns the address for clients: the host and port of every broker, separated by commas. */
     String bootstrapServers();

@@ -1,5 +1,6 @@
 package io.tidemark.errors;
 
+import io.tidemark.broker.types.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  * closing.run(cluster);
  * closing.rethrow("clean up");
  * }</pre>
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public final class Closing {
     private @Nullable Throwable failure;
 

@@ -1,5 +1,7 @@
 package io.tidemark.errors;
 
+import io.tidemark.broker.types.ApiStatus;
+
 /**
  * Thrown when the fixture itself fails: a node did not start in time, a topic was refused, or files could not be
  * deleted. The message says what failed, where, and what to do.
@@ -12,6 +14,7 @@ package io.tidemark.errors;
  * }
  * }</pre>
  */
+@ApiStatus.Stable
 public class ClusterException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -1,5 +1,7 @@
 package io.tidemark.errors;
 
+import io.tidemark.broker.types.ApiStatus;
+
 /**
  * Thrown when a test asks for something that the backend of its cluster cannot do, before anything is done. If the
  * backend was chosen for a whole test run, JUnit reports the test as aborted, with this message as the reason.
@@ -12,6 +14,7 @@ package io.tidemark.errors;
  * }
  * }</pre>
  */
+@ApiStatus.Stable
 public final class UnsupportedByBackendException extends UnsupportedOperationException {
     private static final long serialVersionUID = 1L;
 

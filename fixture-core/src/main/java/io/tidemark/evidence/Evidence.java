@@ -1,6 +1,7 @@
 package io.tidemark.evidence;
 
 import io.tidemark.Cluster;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.html.Html;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaHistory;
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param clients the {@code client.id} of every client that has connected to the cluster
  * @param failure the stack trace of the failure; empty if there was none
  */
+@ApiStatus.Stable
 public record Evidence(
         String title,
         String description,

@@ -1,5 +1,6 @@
 package io.tidemark.evidence;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.ReplicaSnapshot;
 import io.tidemark.html.Html;
 import io.tidemark.html.HtmlTable;
@@ -17,7 +18,10 @@ import java.util.Locale;
  * <pre>{@code
  * String chart = new EvidenceViews(evidence).chart(evidence.partitions());
  * }</pre>
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public final class EvidenceViews {
     private static final int LAST_EVENTS = 12;
     private static final String LEGEND = """

@@ -1,5 +1,7 @@
 package io.tidemark.requests;
 
+import io.tidemark.broker.types.ApiStatus;
+
 /**
  * A request that a fault was applied to.
  *
@@ -18,6 +20,7 @@ package io.tidemark.requests;
  *     none
  * @param about the topics, groups and transactional ids that the request concerns, as text; empty if there are none
  */
+@ApiStatus.Stable
 public record AffectedRequest(int nodeId, String api, short version, String clientId, String about) {
     /** Returns for example {@code PRODUCE v12 of [orders-app] to node 1 about orders-0}. */
     @Override

@@ -1,5 +1,7 @@
 package io.tidemark.requests;
 
+import io.tidemark.broker.types.ApiStatus;
+
 /**
  * A fault for an application at one of its requests.
  *
@@ -8,6 +10,7 @@ package io.tidemark.requests;
  * void ordersAreBilled(Cluster cluster, TestedApplication application) {}
  * }</pre>
  */
+@ApiStatus.Stable
 public enum ClientFault {
     /** The application is killed and started again. */
     KILL("killed"),

@@ -5,6 +5,7 @@ import io.tidemark.broker.faults.request.MessageFields.Field;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.message.ProduceRequest;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.Uuid;
 import java.io.IOException;
 import java.util.List;
@@ -18,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * RequestAnswer answer = ExactRequest.of(request, null).send(2, "localhost:9092", 10_000);
  * }</pre>
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public final class ExactRequest {
     /** The {@code client.id} of these requests. Request faults can be limited to it. */
     public static final String CLIENT_ID = "exact-request";

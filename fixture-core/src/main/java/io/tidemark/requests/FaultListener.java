@@ -1,5 +1,7 @@
 package io.tidemark.requests;
 
+import io.tidemark.broker.types.ApiStatus;
+
 /**
  * Is notified when faults are declared, triggered or healed. The methods are called from any thread, including those of
  * nodes, and must not block.
@@ -11,7 +13,10 @@ package io.tidemark.requests;
  * };
  * new RequestRule(registry, id -> {}, listener, 42);
  * }</pre>
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public interface FaultListener {
     /**
      * Called when a fault was declared or healed.

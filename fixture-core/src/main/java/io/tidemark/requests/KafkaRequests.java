@@ -9,6 +9,7 @@ import io.tidemark.broker.protocol.message.ProduceRequest;
 import io.tidemark.broker.protocol.message.ProduceRequest.PartitionProduceData;
 import io.tidemark.broker.protocol.message.ProduceRequest.TopicProduceData;
 import io.tidemark.broker.record.RecordBatchBuilder;
+import io.tidemark.broker.types.ApiStatus;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * assertThat(answer.error()).isEqualTo(ErrorCode.PRODUCER_FENCED);
  * }</pre>
  */
+@ApiStatus.Experimental
 public final class KafkaRequests {
     private static final int TIMEOUT_MS = 10_000;
     private static final short ALL_IN_SYNC = -1;

@@ -8,6 +8,7 @@ import io.tidemark.broker.protocol.MessageReader;
 import io.tidemark.broker.protocol.RequestFrames;
 import io.tidemark.broker.protocol.ResponseFrames;
 import io.tidemark.broker.security.tls.TlsContext;
+import io.tidemark.broker.types.ApiStatus;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
@@ -31,7 +32,10 @@ import org.jspecify.annotations.Nullable;
  *     ApiMessage answer = connection.ask(ApiKey.API_VERSIONS, (short) 3, "test", new ApiVersionsRequest());
  * }
  * }</pre>
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public final class NodeConnection implements Closeable {
     /** Larger than any answer. Bytes of another protocol would be read as a larger size. */
     private static final int MOST_ANSWER_BYTES = 256 * 1024 * 1024;

@@ -1,6 +1,7 @@
 package io.tidemark.requests;
 
 import io.tidemark.broker.protocol.ApiMessage;
+import io.tidemark.broker.types.ApiStatus;
 
 /**
  * A request that a node has received, or its answer.
@@ -14,4 +15,5 @@ import io.tidemark.broker.protocol.ApiMessage;
  * @param timeNanos the value of {@link System#nanoTime} when the fixture heard of it
  * @param release lets a message continue that waits for the listener; the listener need not call it
  */
+@ApiStatus.Experimental
 public record ObservedMessage(int nodeId, String clientId, ApiMessage body, long timeNanos, Runnable release) {}

@@ -2,6 +2,7 @@ package io.tidemark.requests;
 
 import io.tidemark.broker.faults.request.FetchAction;
 import io.tidemark.broker.protocol.ApiKey;
+import io.tidemark.broker.types.ApiStatus;
 import java.util.Arrays;
 
 /**
@@ -15,6 +16,7 @@ import java.util.Arrays;
  * stalled.heal();
  * }</pre>
  */
+@ApiStatus.Stable
 public final class ReplicationRule {
     private static final int EVERY_PARTITION = -1;
 

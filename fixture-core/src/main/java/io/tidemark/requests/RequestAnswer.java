@@ -5,6 +5,7 @@ import io.tidemark.broker.faults.request.MessageFields.Field;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.broker.types.ApiStatus;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,6 +23,7 @@ import java.util.List;
  * @param version the version of the request and the answer
  * @param message the answer, with the fields named in Kafka's protocol guide
  */
+@ApiStatus.Experimental
 public record RequestAnswer(int nodeId, ApiKey api, int version, ApiMessage message) {
     /**
      * Returns the first error in the answer, at the top level or in one of its parts; {@code NONE} if there is none.

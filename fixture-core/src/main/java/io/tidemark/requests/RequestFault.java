@@ -5,6 +5,7 @@ import io.tidemark.broker.faults.request.FetchAction;
 import io.tidemark.broker.faults.request.RequestFaultSpec;
 import io.tidemark.broker.faults.request.RequestScope;
 import io.tidemark.broker.faults.request.Trigger;
+import io.tidemark.broker.types.ApiStatus;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import java.util.function.BooleanSupplier;
  * held.release();
  * }</pre>
  */
+@ApiStatus.Stable
 public final class RequestFault implements AutoCloseable {
     private static final long HALT_CHECK_MS = 20;
 

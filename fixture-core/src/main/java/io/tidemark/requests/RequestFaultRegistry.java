@@ -8,6 +8,7 @@ import io.tidemark.broker.faults.control.FaultCommand.ReleaseRequest;
 import io.tidemark.broker.faults.event.NodeEvent.MessageObserved;
 import io.tidemark.broker.faults.event.NodeEvent.RequestFaultTriggered;
 import io.tidemark.broker.faults.request.RequestFaultSpec;
+import io.tidemark.broker.types.ApiStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,7 +27,10 @@ import java.util.concurrent.atomic.AtomicLong;
  * }
  * registry.healAll();
  * }</pre>
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public final class RequestFaultRegistry {
     private static final String REFUSAL = "refusal of connections";
 

@@ -5,6 +5,7 @@ import io.tidemark.broker.faults.event.NodeEvent.MessageObserved;
 import io.tidemark.broker.faults.event.NodeEvent.RequestFaultTriggered;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.MessageReader;
+import io.tidemark.broker.types.ApiStatus;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -23,6 +24,7 @@ import org.slf4j.LoggerFactory;
  * }
  * }</pre>
  */
+@ApiStatus.Experimental
 public final class RequestObserver implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RequestObserver.class);
     private static final long CLOSE_SECONDS = 120;

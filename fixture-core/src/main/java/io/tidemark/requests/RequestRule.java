@@ -12,6 +12,7 @@ import io.tidemark.broker.faults.request.TimingAction;
 import io.tidemark.broker.faults.request.Trigger;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.broker.types.ApiStatus;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -38,6 +39,7 @@ import java.util.stream.IntStream;
  * If several faults match a request, they are applied in the order in which they were declared, until one of them ends
  * the request. Delays are measured by the cluster's clock.
  */
+@ApiStatus.Stable
 public final class RequestRule {
     private final Context context;
     private final RequestScope scope;

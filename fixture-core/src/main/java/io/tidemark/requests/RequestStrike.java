@@ -1,7 +1,10 @@
 package io.tidemark.requests;
 
+import io.tidemark.broker.types.ApiStatus;
+
 /** @deprecated Use {@link AffectedRequest}. */
 @Deprecated
+@ApiStatus.Stable
 public record RequestStrike(int nodeId, String api, short version, String clientId, String about) {
     static RequestStrike of(AffectedRequest request) {
         return new RequestStrike(

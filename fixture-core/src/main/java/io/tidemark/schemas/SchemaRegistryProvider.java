@@ -1,6 +1,7 @@
 package io.tidemark.schemas;
 
 import io.tidemark.ServiceSpec;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.security.Security;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -11,7 +12,10 @@ import java.util.ServiceLoader;
  * <pre>{@code
  * builder.service(SchemaRegistryProvider.find().spec(List.of(annotation.schemas())));
  * }</pre>
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public interface SchemaRegistryProvider {
     /** The name of the registry's class, to recognize a parameter without loading the module. */
     String SERVICE_CLASS = "io.tidemark.registry.SchemaRegistry";

@@ -1,5 +1,6 @@
 package io.tidemark.security;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -24,7 +25,10 @@ import java.util.regex.Pattern;
  * CertificateAuthority authority = CertificateAuthority.create("test");
  * CertificateAuthority.Identity broker = authority.issue("broker-1", List.of("localhost", "127.0.0.1"));
  * }</pre>
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public final class CertificateAuthority {
     private static final byte[] ECDSA_WITH_SHA_256 = Der.sequence(Der.id("1.2.840.10045.4.3.2"));
     private static final String COMMON_NAME = "2.5.4.3";

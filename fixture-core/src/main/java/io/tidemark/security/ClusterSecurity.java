@@ -1,5 +1,6 @@
 package io.tidemark.security;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.SecurityProtocol;
 import io.tidemark.layout.SaslMechanisms;
 import io.tidemark.security.CertificateAuthority.Identity;
@@ -22,7 +23,10 @@ import org.jspecify.annotations.Nullable;
  * ClusterSecurity security = new ClusterSecurity(spec);
  * Map<String, String> settings = security.clientConfig("billing");
  * }</pre>
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public final class ClusterSecurity implements AutoCloseable {
     private static final String MODULES = "org.apache.kafka.common.security.";
     private static final String TOKEN_CLASSES = MODULES + "oauthbearer.OAuthBearer";

@@ -1,5 +1,6 @@
 package io.tidemark.security;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.SecurityProtocol;
 
 /**
@@ -9,6 +10,7 @@ import io.tidemark.broker.types.SecurityProtocol;
  * Cluster cluster = Cluster.builder().security(Security.SCRAM_SHA_512_TLS).user("billing").start();
  * }</pre>
  */
+@ApiStatus.Stable
 public enum Security {
     /** Neither encryption nor a login: the default. Every client is the user {@code ANONYMOUS}. */
     NONE(SecurityProtocol.PLAINTEXT, ""),

@@ -1,5 +1,6 @@
 package io.tidemark.security;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -13,7 +14,10 @@ import java.util.regex.Pattern;
  * }</pre>
  *
  * @param users the password of each user, in the order of their declaration
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public record SecuritySpec(Security security, Map<String, String> users) {
     /** The user of clients if a test declares none. */
     private static final String DEFAULT_USER = "test";

@@ -1,5 +1,6 @@
 package io.tidemark.security;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.ClusterException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -19,7 +20,10 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * String certificate = ServedCertificate.at("127.0.0.1:9093");
  * }</pre>
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public final class ServedCertificate {
     private static final int TIMEOUT_MS = 10_000;
 

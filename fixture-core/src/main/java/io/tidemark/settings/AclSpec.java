@@ -5,6 +5,7 @@ import io.tidemark.broker.acl.AclOperation;
 import io.tidemark.broker.acl.PatternType;
 import io.tidemark.broker.acl.Permission;
 import io.tidemark.broker.acl.ResourceType;
+import io.tidemark.broker.types.ApiStatus;
 import java.util.List;
 
 /**
@@ -19,7 +20,10 @@ import java.util.List;
  * @param operations the operations, at least one
  * @param type the type of the resources
  * @param name the name of the resource; a prefix if it ends with {@code *}; {@code *} for all resources of the type
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public record AclSpec(
         String user, Permission permission, List<AclOperation> operations, ResourceType type, String name) {
     public AclSpec {

@@ -1,5 +1,7 @@
 package io.tidemark.settings;
 
+import io.tidemark.broker.types.ApiStatus;
+
 /**
  * Chooses the address that a broker advertises to the clients of one listener, for example the address of a proxy. It
  * is called once for each broker, before the broker starts, so it can also start the proxy.
@@ -13,6 +15,7 @@ package io.tidemark.settings;
  * }</pre>
  */
 @FunctionalInterface
+@ApiStatus.Stable
 public interface AdvertisedAddress {
     /**
      * Returns the address to advertise, as {@code host:port}.

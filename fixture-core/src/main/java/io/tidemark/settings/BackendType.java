@@ -8,6 +8,7 @@ import io.tidemark.backend.existing.ExistingClusterBackend;
 import io.tidemark.backend.process.ProcessBackend;
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.text.UserText;
+import io.tidemark.broker.types.ApiStatus;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.function.Supplier;
  * Cluster cluster = Cluster.builder().brokers(3).backend(BackendType.PROCESSES).start();
  * }</pre>
  */
+@ApiStatus.Stable
 public enum BackendType {
     /**
      * The backend that the system property {@value #PROPERTY} names for the whole test run; without it,

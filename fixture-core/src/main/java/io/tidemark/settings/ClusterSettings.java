@@ -10,6 +10,7 @@ import io.tidemark.broker.acl.ResourceType;
 import io.tidemark.broker.acl.StandardAuthorizer;
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.TieringConfigs;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.security.Security;
 import io.tidemark.security.SecuritySpec;
@@ -37,6 +38,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param <B> the type of the builder, which every method returns
  */
+@ApiStatus.Stable
 public abstract class ClusterSettings<B extends ClusterSettings<B>> {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterSettings.class);
 

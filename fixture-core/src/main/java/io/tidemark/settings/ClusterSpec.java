@@ -1,6 +1,7 @@
 package io.tidemark.settings;
 
 import io.tidemark.broker.config.BrokerConfigs;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.layout.DeclaredLayout;
 import io.tidemark.security.SecuritySpec;
 import java.nio.file.Path;
@@ -37,7 +38,10 @@ import org.jspecify.annotations.Nullable;
  * @param source the folder with the saved data that the cluster starts with; null for none
  * @param keepFiles true if the cluster's folder is kept when the cluster is closed
  * @param startTimeout how long the cluster may take to become ready
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public record ClusterSpec(
         int brokers,
         int controllers,

@@ -2,6 +2,7 @@ package io.tidemark.settings;
 
 import io.tidemark.Cluster;
 import io.tidemark.broker.config.TieringConfigs;
+import io.tidemark.broker.types.ApiStatus;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -14,6 +15,7 @@ import java.util.TreeMap;
  * Cluster.builder().config("group.initial.rebalance.delay.ms", "3000")
  * }</pre>
  */
+@ApiStatus.Stable
 public final class FixtureDefaults {
     private static final int INTERNAL_TOPIC_PARTITIONS = 5;
 

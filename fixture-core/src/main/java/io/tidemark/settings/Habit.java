@@ -1,6 +1,7 @@
 package io.tidemark.settings;
 
 import io.tidemark.broker.text.UserText;
+import io.tidemark.broker.types.ApiStatus;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
  * }
  * }</pre>
  */
+@ApiStatus.Stable
 public enum Habit {
     /** Each consumer gets its first 200 records from a broker one at a time, or batch by batch if they are compressed. */
     ONE_RECORD_PER_POLL,

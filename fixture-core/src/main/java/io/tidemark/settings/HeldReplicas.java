@@ -1,5 +1,7 @@
 package io.tidemark.settings;
 
+import io.tidemark.broker.types.ApiStatus;
+
 /**
  * Says what happens to the replicas on a broker that is removed from the cluster.
  *
@@ -7,6 +9,7 @@ package io.tidemark.settings;
  * cluster.removeBroker(3, HeldReplicas.MOVE);
  * }</pre>
  */
+@ApiStatus.Stable
 public enum HeldReplicas {
     /** The broker is not removed as long as it holds replicas. */
     REFUSE,

@@ -1,5 +1,6 @@
 package io.tidemark.settings;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Set;
@@ -11,7 +12,10 @@ import java.util.regex.Pattern;
  * <pre>{@code
  * String address = cluster.bootstrapServers(ListenerNames.DEFAULT);
  * }</pre>
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public final class ListenerNames {
     /** The listener for clients without security, and for the other brokers unless these have one of their own. */
     public static final String DEFAULT = "PLAINTEXT";

@@ -1,6 +1,7 @@
 package io.tidemark.settings;
 
 import io.tidemark.broker.text.UserText;
+import io.tidemark.broker.types.ApiStatus;
 import java.util.stream.Stream;
 
 /**
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
  * @KafkaCluster(brokers = 3, nearMisses = NearMisses.FAIL)
  * }</pre>
  */
+@ApiStatus.Stable
 public enum NearMisses {
     /** Follows the configuration parameter {@value #PROPERTY}, whose default is {@code ignore}. */
     DEFAULT,

@@ -1,5 +1,6 @@
 package io.tidemark.settings;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param replicas the broker ids of each partition's replicas, the preferred leader first; empty to let the cluster
  *     assign them
  */
+@ApiStatus.Stable
 public record TopicSpec(
         @Nullable String name,
         int partitions,

@@ -1,5 +1,6 @@
 package io.tidemark.spi;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Type;
@@ -22,6 +23,7 @@ import java.util.Set;
  * @param annotations the annotated parameter or field
  * @param description the description for messages, for example {@code parameter [producer] of OrdersTest.sends}
  */
+@ApiStatus.Experimental
 public record InjectionPoint(Type type, Class<?> rawType, AnnotatedElement annotations, String description) {
     /** Returns all annotations of a type: first those found as meta-annotations, then the direct ones. */
     public <A extends Annotation> List<A> annotationsOfType(Class<A> wanted) {

@@ -1,6 +1,7 @@
 package io.tidemark.spi;
 
 import io.tidemark.Cluster;
+import io.tidemark.broker.types.ApiStatus;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -16,6 +17,7 @@ import java.util.function.Supplier;
  * }
  * }</pre>
  */
+@ApiStatus.Experimental
 public interface InjectionScope {
     /** Returns the cluster for the parameter or field. */
     Cluster cluster();

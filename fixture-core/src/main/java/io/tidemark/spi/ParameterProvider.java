@@ -1,5 +1,7 @@
 package io.tidemark.spi;
 
+import io.tidemark.broker.types.ApiStatus;
+
 /**
  * Provides values for parameters and fields of tests. Implementations are registered in
  * {@code META-INF/services/io.tidemark.spi.ParameterProvider} and need a public constructor without arguments.
@@ -18,6 +20,7 @@ package io.tidemark.spi;
  * }
  * }</pre>
  */
+@ApiStatus.Experimental
 public interface ParameterProvider {
     /**
      * Returns true if this provider is responsible for the parameter or field. {@link #provide} then returns a value,

@@ -1,5 +1,6 @@
 package io.tidemark.spi;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.requests.ClientFault;
 import java.time.Duration;
 import java.util.Iterator;
@@ -17,6 +18,7 @@ import java.util.Set;
  * }
  * }</pre>
  */
+@ApiStatus.Experimental
 public interface TestRepeater {
     /**
      * Returns the runs of one test. The first one has no fault. The others depend on it, so each is requested only when

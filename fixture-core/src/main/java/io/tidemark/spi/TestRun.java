@@ -1,5 +1,6 @@
 package io.tidemark.spi;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.util.List;
 
 /**
@@ -11,6 +12,7 @@ import java.util.List;
  * }
  * }</pre>
  */
+@ApiStatus.Experimental
 public interface TestRun {
     /** Returns the name for reports, for example {@code killed after OFFSET_COMMIT 1}. */
     String name();

@@ -1,6 +1,7 @@
 package io.tidemark.state;
 
 import io.tidemark.Cluster;
+import io.tidemark.broker.types.ApiStatus;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
@@ -19,6 +20,7 @@ import java.util.stream.Collectors;
  * @param partitions all partitions, including those of internal topics, sorted by topic name
  * @param seed the seed of the cluster, see {@link Cluster.Builder#seed(long)}
  */
+@ApiStatus.Stable
 public record ClusterState(
         String clusterId, List<NodeStatus> nodes, OptionalInt controller, List<PartitionState> partitions, long seed) {
     public ClusterState {

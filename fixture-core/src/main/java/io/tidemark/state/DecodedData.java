@@ -1,5 +1,7 @@
 package io.tidemark.state;
 
+import io.tidemark.broker.types.ApiStatus;
+
 /**
  * The key or value of a record, decoded with its schema.
  *
@@ -9,6 +11,7 @@ package io.tidemark.state;
  *
  * @param text JSON on one line
  */
+@ApiStatus.Stable
 public record DecodedData(String text, int schemaId) {
     @Override
     public String toString() {

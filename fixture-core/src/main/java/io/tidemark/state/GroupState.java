@@ -1,5 +1,6 @@
 package io.tidemark.state;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param members the members of the group
  * @param committed the committed offset of each partition, by partition name as in {@code orders-0}
  */
+@ApiStatus.Stable
 public record GroupState(
         String groupId,
         int coordinator,

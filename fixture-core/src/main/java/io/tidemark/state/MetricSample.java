@@ -1,5 +1,6 @@
 package io.tidemark.state;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.StringJoiner;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
  * @param name the name, for example {@code kafka_server_replicamanager_underreplicatedpartitions}
  * @param labels the labels by name; {@code instance} is the node, for example {@code broker-1}
  */
+@ApiStatus.Stable
 public record MetricSample(String name, SortedMap<String, String> labels, double value) {
     public MetricSample {
         labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));

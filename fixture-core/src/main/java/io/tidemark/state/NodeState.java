@@ -1,5 +1,7 @@
 package io.tidemark.state;
 
+import io.tidemark.broker.types.ApiStatus;
+
 /**
  * The state of a node.
  *
@@ -7,6 +9,7 @@ package io.tidemark.state;
  * assertThat(cluster.broker(2).state()).isEqualTo(NodeState.KILLED);
  * }</pre>
  */
+@ApiStatus.Stable
 public enum NodeState {
     /** Created, but not ready yet. */
     STARTING,

@@ -1,5 +1,6 @@
 package io.tidemark.state;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -20,6 +21,7 @@ import java.util.OptionalLong;
  * @param leads the partitions that the node leads, as in {@code orders-0}, sorted
  * @param follows the partitions of which the node has a follower replica, as in {@code orders-0}, sorted
  */
+@ApiStatus.Stable
 public record NodeStatus(
         int nodeId,
         NodeState state,

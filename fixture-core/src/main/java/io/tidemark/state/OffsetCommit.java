@@ -1,5 +1,7 @@
 package io.tidemark.state;
 
+import io.tidemark.broker.types.ApiStatus;
+
 /**
  * An offset commit of a consumer group, as stored in {@code __consumer_offsets}. Immutable.
  *
@@ -17,6 +19,7 @@ package io.tidemark.state;
  * @param producerEpoch the epoch of that producer; -1 for none
  * @param transactionOutcome the outcome of that transaction; {@code PLAIN} if the commit is not part of a transaction
  */
+@ApiStatus.Stable
 public record OffsetCommit(
         String partition,
         long offset,

@@ -1,5 +1,7 @@
 package io.tidemark.state;
 
+import io.tidemark.broker.types.ApiStatus;
+
 /**
  * A hanging transaction that no coordinator knows. Consumers with {@code isolation.level=read_committed} receive
  * nothing from its first record on. No timeout ends it: an operator must abort it with
@@ -16,4 +18,5 @@ package io.tidemark.state;
  * @param producerEpoch the producer epoch of the records
  * @param firstOffset the offset of the first record
  */
+@ApiStatus.Stable
 public record OrphanTransaction(String topic, int partition, long producerId, int producerEpoch, long firstOffset) {}

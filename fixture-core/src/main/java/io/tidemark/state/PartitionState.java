@@ -1,6 +1,7 @@
 package io.tidemark.state;
 
 import io.tidemark.Cluster;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.ReplicaSnapshot;
 import java.util.List;
 import java.util.OptionalInt;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param metadataOffset the offset of the metadata log that the controller's decisions were read at
  * @param seed the seed of the cluster, see {@link Cluster.Builder#seed(long)}
  */
+@ApiStatus.Stable
 public record PartitionState(
         String topic,
         int partition,

@@ -1,5 +1,6 @@
 package io.tidemark.state;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.util.OptionalLong;
 
 /**
@@ -19,6 +20,7 @@ import java.util.OptionalLong;
  *     is none
  * @param transactionStartOffset the first offset of the open transaction; empty if no transaction is open
  */
+@ApiStatus.Stable
 public record ProducerState(
         long producerId,
         int producerEpoch,

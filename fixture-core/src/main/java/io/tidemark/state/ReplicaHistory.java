@@ -1,5 +1,6 @@
 package io.tidemark.state;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.util.List;
 
 /**
@@ -14,6 +15,7 @@ import java.util.List;
  * @param brokerId the id of the broker that has the replica
  * @param moments the states of the replica in chronological order; each one holds until the next
  */
+@ApiStatus.Stable
 public record ReplicaHistory(String topic, int partition, int brokerId, List<Moment> moments) {
     public ReplicaHistory {
         moments = List.copyOf(moments);

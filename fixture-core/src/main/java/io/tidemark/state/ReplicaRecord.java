@@ -3,6 +3,7 @@ package io.tidemark.state;
 import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.record.LogRecord;
 import io.tidemark.broker.record.RecordBatch;
+import io.tidemark.broker.types.ApiStatus;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  */
+@ApiStatus.Stable
 public final class ReplicaRecord {
     private final long offset;
     private final int leaderEpoch;

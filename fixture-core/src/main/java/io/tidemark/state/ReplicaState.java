@@ -1,5 +1,6 @@
 package io.tidemark.state;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.ReplicaSnapshot;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodeState the state of that broker
  * @param log the state of the replica's log; null if the broker does not run or has not opened the replica yet
  */
+@ApiStatus.Stable
 public record ReplicaState(
         int brokerId, NodeState nodeState, @Nullable ReplicaSnapshot log) {
     /** Returns for example {@code broker 2  leader    epoch 1  log 0..3  high watermark 3}. */

@@ -1,5 +1,6 @@
 package io.tidemark.state;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.TreeMap;
  * @param files the size in bytes of each file of the segment, by name: the log, its indexes and producer snapshots
  * @param records the records in the segment, without transaction markers
  */
+@ApiStatus.Stable
 public record SegmentState(
         long baseOffset, boolean active, SortedMap<String, Long> files, List<ReplicaRecord> records) {
     private static final String LOG_SUFFIX = ".log";

@@ -1,5 +1,6 @@
 package io.tidemark.state;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -18,6 +19,7 @@ import java.util.stream.LongStream;
  * @param lag the number of records that the group has not finished; -1 if it is unknown
  * @param inFlight the records from the start offset to the last one that was delivered, in the order of their offsets
  */
+@ApiStatus.Stable
 public record SharePartitionState(String partition, long startOffset, long lag, List<InFlight> inFlight) {
     public SharePartitionState {
         inFlight = List.copyOf(inFlight);

@@ -1,5 +1,6 @@
 package io.tidemark.state;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
@@ -17,6 +18,7 @@ import java.util.function.Function;
  * @param subtopologies the parts of the topology that are connected by topics only
  * @param members the tasks of each member
  */
+@ApiStatus.Stable
 public record StreamsGroupState(int topologyEpoch, List<Subtopology> subtopologies, List<MemberTasks> members) {
     public StreamsGroupState {
         subtopologies = List.copyOf(subtopologies);

@@ -1,5 +1,6 @@
 package io.tidemark.state;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.TierSnapshot;
 import java.util.Collections;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
  * @param partition the state of the partition, which has a leader
  * @param replicas the view of the leader and of each follower that runs, by broker id
  */
+@ApiStatus.Stable
 public record TierState(PartitionState partition, SortedMap<Integer, TierSnapshot> replicas) {
     public TierState {
         replicas = Collections.unmodifiableSortedMap(new TreeMap<>(replicas));

@@ -1,5 +1,6 @@
 package io.tidemark.state;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.util.OptionalInt;
 
 /**
@@ -16,6 +17,7 @@ import java.util.OptionalInt;
  * @param text a description of the event
  * @param leader the new leader; empty if there is none, and for kinds other than {@link Kind#LEADER}
  */
+@ApiStatus.Stable
 public record TimelineEvent(long timestampMs, Kind kind, String subject, String text, OptionalInt leader) {
     /** The kind of an event. */
     public enum Kind {

@@ -1,5 +1,7 @@
 package io.tidemark.state;
 
+import io.tidemark.broker.types.ApiStatus;
+
 /**
  * The outcome of the transaction that a record belongs to, according to the log that contains the record.
  *
@@ -9,6 +11,7 @@ package io.tidemark.state;
  *         .containsOnly(TransactionOutcome.COMMITTED);
  * }</pre>
  */
+@ApiStatus.Stable
 public enum TransactionOutcome {
     /** The record is not part of a transaction. */
     PLAIN,

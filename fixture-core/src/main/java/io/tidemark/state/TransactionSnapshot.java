@@ -1,5 +1,6 @@
 package io.tidemark.state;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.Set;
  * @param partitions the partitions of the open transaction as in {@code orders-0}, sorted; while the transaction ends,
  *     only those whose marker is not written yet
  */
+@ApiStatus.Stable
 public record TransactionSnapshot(
         String transactionalId,
         int coordinator,

@@ -1,6 +1,7 @@
 package io.tidemark.junit4;
 
 import io.tidemark.Cluster;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.settings.BackendType;
 import java.util.ArrayDeque;
@@ -29,6 +30,7 @@ import org.junit.runners.model.Statement;
  * suite have the same one. Put both annotations on that field: JUnit tells only a {@code @Rule} of each test, so only then
  * does a failed test leave evidence, and do its faults end with it. Classes that use one rule at the same time share its cluster.
  */
+@ApiStatus.Stable
 public final class ClusterRule implements TestRule {
     private final Consumer<Cluster.Builder> settings;
     private final String systemProperty;

@@ -1,6 +1,7 @@
 package io.tidemark.junit5;
 
 import io.tidemark.broker.acl.AclOperation;
+import io.tidemark.broker.types.ApiStatus;
 import java.lang.annotation.Documented;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -23,6 +24,7 @@ import java.lang.annotation.Target;
 @Target({})
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
+@ApiStatus.Stable
 public @interface Allow {
     /** The name of the user. {@code ANONYMOUS} is the user of clients without a login, {@code *} stands for all users. */
     String user() default "*";

@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -20,6 +21,7 @@ import java.lang.annotation.Target;
 @Target({ElementType.PARAMETER, ElementType.FIELD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
+@ApiStatus.Stable
 public @interface BootstrapServers {
     /**
      * The name of the listener whose address is injected, from {@link KafkaCluster#listeners()} or

@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Inherited;
@@ -33,4 +34,5 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
 @ExtendWith(ClientClockExtension.class)
+@ApiStatus.Stable
 public @interface ClientClock {}

@@ -1,6 +1,7 @@
 package io.tidemark.junit5;
 
 import io.tidemark.Cluster;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.settings.NearMisses;
 import java.lang.reflect.Method;
 import java.util.function.Consumer;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.extension.TestInstancePostProcessor;
  * }
  * }</pre>
  */
+@ApiStatus.Stable
 public final class ClusterExtension extends UnsupportedTestExtension
         implements BeforeAllCallback,
                 TestInstancePostProcessor,

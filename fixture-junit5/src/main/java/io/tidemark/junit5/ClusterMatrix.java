@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.settings.BackendType;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -50,6 +51,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestTemplate
 @ExtendWith(KafkaClusterExtension.class)
 @ExtendWith(MatrixInvocations.class)
+@ApiStatus.Stable
 public @interface ClusterMatrix {
     /** The backends, which run the nodes. By default that of {@link KafkaCluster#backend()}. */
     BackendType[] backends() default {};

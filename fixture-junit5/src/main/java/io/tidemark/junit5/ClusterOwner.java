@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.broker.types.ApiStatus;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * }
  * }</pre>
  */
+@ApiStatus.Experimental
 public interface ClusterOwner {
     /**
      * Returns true if a test class declares clusters and uses an application of this framework. Must not start

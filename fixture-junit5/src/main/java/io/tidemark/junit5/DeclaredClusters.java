@@ -1,6 +1,7 @@
 package io.tidemark.junit5;
 
 import io.tidemark.Cluster;
+import io.tidemark.broker.types.ApiStatus;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
  * }
  * }</pre>
  */
+@ApiStatus.Experimental
 public final class DeclaredClusters {
     private final Map<String, ClusterDeclaration> byName;
     private final Map<String, Field> fields;

@@ -1,5 +1,7 @@
 package io.tidemark.junit5;
 
+import io.tidemark.broker.types.ApiStatus;
+
 /**
  * The protocol of consumer groups, Kafka's setting {@code group.protocol}. See {@link ClusterMatrix#protocols()}.
  *
@@ -9,6 +11,7 @@ package io.tidemark.junit5;
  * // [1] brokers=1, controllers=1 apart, group.protocol=classic
  * }</pre>
  */
+@ApiStatus.Stable
 public enum GroupProtocol {
     /** The classic protocol: members join and sync, and one of them computes the assignment. */
     CLASSIC("classic"),

@@ -1,6 +1,7 @@
 package io.tidemark.junit5;
 
 import io.tidemark.Cluster;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.schemas.Schema;
 import io.tidemark.security.Security;
 import io.tidemark.settings.BackendType;
@@ -51,6 +52,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Documented
 @Repeatable(KafkaClusters.class)
 @ExtendWith(KafkaClusterExtension.class)
+@ApiStatus.Stable
 public @interface KafkaCluster {
     /** The name of the cluster for {@link FromCluster}. The default is no name, or the field's name on a field. */
     String name() default "";

@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.requests.ClientFault;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.SAME_THREAD)
 @ExtendWith(KafkaClusterExtension.class)
 @ExtendWith(KillInvocations.class)
+@ApiStatus.Stable
 public @interface KillEverywhere {
     /**
      * The {@code client.id} of the clients at whose requests the application is killed, or the beginning that their ids

@@ -1,6 +1,7 @@
 package io.tidemark.junit5;
 
 import io.tidemark.Cluster;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.Closing;
 import io.tidemark.junit5.ClusterDeclaration.Lease;
 import java.util.Collection;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * clusters.close(); // after the application
  * }</pre>
  */
+@ApiStatus.Experimental
 public final class OwnedClusters implements AutoCloseable {
     private final Map<String, Owned> byName = new LinkedHashMap<>();
 

@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.UnsupportedByBackendException;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
  *
  * @see UnsupportedByBackendException
  */
+@ApiStatus.Stable
 public sealed class UnsupportedTestExtension
         implements TestExecutionExceptionHandler, LifecycleMethodExecutionExceptionHandler
         permits ClusterExtension, KafkaClusterExtension {

@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.lang.annotation.Documented;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -15,6 +16,7 @@ import java.lang.annotation.Target;
 @Target({})
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
+@ApiStatus.Stable
 public @interface User {
     /** The user's name. */
     String value();

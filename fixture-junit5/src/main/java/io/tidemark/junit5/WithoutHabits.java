@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.settings.Habit;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -24,6 +25,7 @@ import java.lang.annotation.Target;
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
+@ApiStatus.Stable
 public @interface WithoutHabits {
     /** The habits to leave out; all of them if it is empty. */
     Habit[] value() default {};

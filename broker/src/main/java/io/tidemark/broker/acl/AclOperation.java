@@ -1,6 +1,9 @@
 package io.tidemark.broker.acl;
 
+import io.tidemark.broker.types.ApiStatus;
+
 /** An operation that an ACL allows or denies, with Kafka's codes. */
+@ApiStatus.Stable
 public enum AclOperation {
     UNKNOWN(0),
     /** In filters only: any operation. */

@@ -1,8 +1,10 @@
 package io.tidemark.broker.quota;
 
+import io.tidemark.broker.types.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** A quota of users and clients, or of IP addresses. */
+@ApiStatus.Stable
 public enum QuotaKey {
     PRODUCER_BYTE_RATE("producer_byte_rate", true),
     CONSUMER_BYTE_RATE("consumer_byte_rate", true),

@@ -2,6 +2,7 @@ package io.tidemark.connect;
 
 import io.tidemark.Cluster;
 import io.tidemark.ServiceSpec;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.exactlyonce.Pipeline;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  * <p>The jars of Kafka Connect 4.0 or later must be in {@code target/kafka}, or in the folder that the system property
  * {@code tidemark.kafka.jars} names.
  */
+@ApiStatus.Stable
 public final class Connect implements ServiceSpec<ConnectHandle> {
     private static final int MOST_WORKERS = 16;
 

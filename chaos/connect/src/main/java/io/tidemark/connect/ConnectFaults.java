@@ -1,6 +1,7 @@
 package io.tidemark.connect;
 
 import io.tidemark.ServiceFault;
+import io.tidemark.broker.types.ApiStatus;
 import java.util.function.Consumer;
 
 /**
@@ -13,6 +14,7 @@ import java.util.function.Consumer;
  * crash.heal(); // the worker runs again
  * }</pre>
  */
+@ApiStatus.Stable
 public final class ConnectFaults {
     private final Deployment deployment;
     private final Consumer<ServiceFault> listener;

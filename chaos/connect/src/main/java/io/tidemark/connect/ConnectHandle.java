@@ -3,6 +3,7 @@ package io.tidemark.connect;
 import io.tidemark.Cluster;
 import io.tidemark.FaultyService;
 import io.tidemark.ServiceFault;
+import io.tidemark.broker.types.ApiStatus;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.function.Consumer;
  * ConnectorAssert.assertThat(ledger).eventually().isRunning();
  * }</pre>
  */
+@ApiStatus.Stable
 public final class ConnectHandle implements FaultyService<ConnectFaults> {
     private final Cluster cluster;
     private final Connect settings;

@@ -1,5 +1,6 @@
 package io.tidemark.connect;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.spi.InjectionPoint;
 import io.tidemark.spi.InjectionScope;
 import io.tidemark.spi.ParameterProvider;
@@ -13,7 +14,10 @@ import io.tidemark.spi.ParameterProvider;
  *     assertThat(connect.connectors()).isEmpty();
  * }
  * }</pre>
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public final class ConnectParameters implements ParameterProvider {
     @Override
     public boolean supports(InjectionPoint point) {

@@ -1,5 +1,7 @@
 package io.tidemark.connect;
 
+import io.tidemark.broker.types.ApiStatus;
+
 /**
  * Thrown when Kafka Connect refuses a request, for example for an invalid config. The message has the worker's reason.
  *
@@ -9,6 +11,7 @@ package io.tidemark.connect;
  *         .hasMessageContaining("topics");
  * }</pre>
  */
+@ApiStatus.Stable
 public final class ConnectRequestException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

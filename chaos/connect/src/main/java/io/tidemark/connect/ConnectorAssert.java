@@ -1,5 +1,6 @@
 package io.tidemark.connect;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.connect.ConnectorState.State;
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.assertj.core.api.AbstractAssert;
  * ConnectorAssert.assertThat(ledger).eventually().hasRunningTasks(2).hasOffset("orders", 0, 100);
  * }</pre>
  */
+@ApiStatus.Stable
 public final class ConnectorAssert extends AbstractAssert<ConnectorAssert, ConnectorHandle> {
     private final Duration timeout;
 

@@ -1,5 +1,6 @@
 package io.tidemark.connect;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.connect.ConnectorState.State;
 import io.tidemark.errors.ClusterException;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.function.Predicate;
  * refuses, {@link ClusterException} if a change has no effect in 90 seconds, and {@link IllegalStateException} if all
  * workers have a fault.
  */
+@ApiStatus.Stable
 public final class ConnectorHandle {
     private final Workers workers;
     private final String name;

@@ -1,5 +1,6 @@
 package io.tidemark.connect;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,6 +16,7 @@ import java.util.TreeMap;
  * @param partition the source partition, as the connector defines it
  * @param offset the source offset, as the connector defines it
  */
+@ApiStatus.Stable
 public record ConnectorOffset(Map<String, ?> partition, Map<String, ?> offset) {
     public ConnectorOffset {
         partition = normalized(partition);

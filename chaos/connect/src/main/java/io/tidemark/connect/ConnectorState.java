@@ -1,6 +1,7 @@
 package io.tidemark.connect;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.broker.types.ApiStatus;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  * @param connector the status of the connector itself, which can run while its tasks have failed
  * @param tasks the status of each task, by its number
  */
+@ApiStatus.Stable
 public record ConnectorState(String name, Status connector, SortedMap<Integer, Status> tasks) {
     /** The states of connectors and tasks. Only a connector can be {@code STOPPED} (KIP-875). */
     public enum State {

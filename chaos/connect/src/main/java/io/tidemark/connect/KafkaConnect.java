@@ -1,5 +1,6 @@
 package io.tidemark.connect;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Inherited;
@@ -24,6 +25,7 @@ import java.lang.annotation.Target;
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD, ElementType.FIELD, ElementType.PARAMETER})
+@ApiStatus.Stable
 public @interface KafkaConnect {
     /** The number of distributed workers, from 1 to 16. */
     int workers() default 1;

@@ -1,6 +1,7 @@
 package io.tidemark.connect;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.broker.types.ApiStatus;
 
 /**
  * A response of the REST API of a worker.
@@ -12,6 +13,7 @@ import com.fasterxml.jackson.databind.JsonNode;
  * @param status the HTTP status; 0 if the worker did not answer
  * @param body JSON or nothing; with status 0, the reason
  */
+@ApiStatus.Stable
 public record RestResponse(int status, String body) {
     boolean isSuccess() {
         return status / 100 == 2;

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.exactlyonce;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.spi.TestRepeater;
 import io.tidemark.spi.TestRun;
 import java.util.Iterator;
@@ -14,6 +15,7 @@ import java.util.Iterator;
  *                 "billing", Set.of(ClientFault.KILL), Set.of("bills"), Duration.ofMinutes(1)));
  * }</pre>
  */
+@ApiStatus.Experimental
 public final class ApplicationKiller implements TestRepeater {
     @Override
     public Iterator<TestRun> runs(Settings settings) {

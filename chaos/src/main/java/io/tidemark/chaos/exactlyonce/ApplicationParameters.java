@@ -1,6 +1,7 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.Cluster;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.spi.InjectionPoint;
 import io.tidemark.spi.InjectionScope;
 import io.tidemark.spi.ParameterProvider;
@@ -14,7 +15,10 @@ import io.tidemark.spi.ParameterProvider;
  *     application.start(servers -> new Billing(servers));
  * }
  * }</pre>
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public final class ApplicationParameters implements ParameterProvider {
     @Override
     public boolean supports(InjectionPoint point) {

@@ -1,6 +1,7 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.Cluster;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.exactlyonce.Observation.Content;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * begins with the number of its input record. {@link #inputRecord} and {@link #outputNumber} support other formats.
  * Records that other producers write to the topics are ignored. Not thread-safe.
  */
+@ApiStatus.Stable
 public final class ExactlyOnce {
     /** Longer than Kafka's clients wait for an answer or for their own end by default, which is 30 seconds. */
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -1,6 +1,7 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.Cluster;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.chaos.exactlyonce.Observation.Event;
 import io.tidemark.chaos.exactlyonce.Observation.Input;
@@ -32,6 +33,7 @@ import org.slf4j.LoggerFactory;
  * run.send(50).awaitOutputs(20).kill(0).start(0);
  * }</pre>
  */
+@ApiStatus.Stable
 public final class ExactlyOnceRun implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ExactlyOnceRun.class);
     /** The time to wait for the markers of transactions that have ended. */

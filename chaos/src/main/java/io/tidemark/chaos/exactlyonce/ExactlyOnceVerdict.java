@@ -1,5 +1,6 @@
 package io.tidemark.chaos.exactlyonce;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.exactlyonce.Finding.Kind;
 import java.util.Arrays;
@@ -21,6 +22,7 @@ import java.util.stream.Collectors;
  * @param findings all violations of exactly-once processing
  * @param unknown input records whose outcome is unknown, one line each
  */
+@ApiStatus.Stable
 public record ExactlyOnceVerdict(
         String summary, int kills, int killsAtWork, List<Finding> findings, List<String> unknown) {
     /** The line of {@link #unknown} for a run whose kills and disturbances ended early, without a finding. */

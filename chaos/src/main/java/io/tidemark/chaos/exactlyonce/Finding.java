@@ -1,5 +1,6 @@
 package io.tidemark.chaos.exactlyonce;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.util.List;
 
 /**
@@ -15,6 +16,7 @@ import java.util.List;
  * @param evidence the evidence, one line each: the places of input and output records, the producer, the offset
  *     commits, and the faults around that time
  */
+@ApiStatus.Stable
 public record Finding(Kind kind, long number, String key, List<String> evidence) {
     /** The kinds of violations. */
     public enum Kind {

@@ -1,6 +1,7 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.Cluster;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.requests.ClientFault;
 import io.tidemark.spi.TestRepeater.Settings;
 import io.tidemark.spi.TestRun;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Not thread-safe.
  */
+@ApiStatus.Stable
 public final class KillTest {
     private final List<Cluster> clusters;
     private String clientId = "";

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.exactlyonce;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.exactlyonce.KillTest.Outcome;
 import java.util.Comparator;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
  * @param findings the failures of the test, in the order of the kills that led to them
  * @param leftOut the kills that were not tried, with the reasons
  */
+@ApiStatus.Stable
 public record KillVerdict(List<String> kills, List<AssertionError> findings, List<String> leftOut) {
     public KillVerdict {
         kills = List.copyOf(kills);

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.exactlyonce;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.gateway.sql.JdbcUrl;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *         .pipeline(2, instance -> Pipeline.of(() -> new Billing(instance.bootstrapServers(), instance.number())));
  * }</pre>
  */
+@ApiStatus.Stable
 public interface Pipeline {
     /** Starts the instance, which works in its own threads. */
     void start();

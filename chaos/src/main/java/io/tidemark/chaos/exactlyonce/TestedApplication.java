@@ -1,6 +1,7 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.Cluster;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.gateway.Gateway;
 import io.tidemark.chaos.gateway.Gateways;
 import io.tidemark.errors.Closing;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>In a test with a plain {@code @Test}, the application is started once. In all tests it is closed at the end.
  * Thread-safe.
  */
+@ApiStatus.Stable
 public final class TestedApplication implements AutoCloseable {
     private final Cluster cluster;
     private final List<RestartablePipeline> restartable = new ArrayList<>();

@@ -1,10 +1,12 @@
 package io.tidemark.chaos.history;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.util.Collection;
 import java.util.Set;
 
 /** @deprecated Use {@link AllowedAnomalies}. */
 @Deprecated
+@ApiStatus.Stable
 public record Allowances(int transactionsVersion, Set<String> compacted, boolean otherWriters) {
     public Allowances {
         compacted = Set.copyOf(compacted);

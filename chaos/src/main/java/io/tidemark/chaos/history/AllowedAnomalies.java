@@ -1,5 +1,6 @@
 package io.tidemark.chaos.history;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.util.Collection;
 import java.util.Set;
 
@@ -18,6 +19,7 @@ import java.util.Set;
  *     older one with the same key
  * @param otherWriters true if producers that are not recorded write to the same topics
  */
+@ApiStatus.Stable
 public record AllowedAnomalies(int transactionsVersion, Set<String> compacted, boolean otherWriters) {
     public AllowedAnomalies {
         compacted = Set.copyOf(compacted);

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.history;
 
+import io.tidemark.broker.types.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param evidence what was sent and polled, with the numbers of the steps
  * @param allowedBy the reason why the anomaly is allowed; null for a fault
  */
+@ApiStatus.Stable
 public record Anomaly(
         Kind kind, String where, String evidence, @Nullable String allowedBy) {
     /** The kinds of anomalies. Most have the names of Jepsen's workload for Kafka. */

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.history;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param transactions all transactions, in the order in which they began
  * @param logEnds the ends to which {@link HistoryRecorder#readToEnd} read partitions
  */
+@ApiStatus.Stable
 public record History(
         List<Send> sends,
         List<Poll> polls,

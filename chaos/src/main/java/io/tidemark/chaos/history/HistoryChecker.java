@@ -1,5 +1,6 @@
 package io.tidemark.chaos.history;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.history.History.Send;
 import io.tidemark.chaos.history.History.SendOutcome;
 import io.tidemark.chaos.history.HistoryIndex.Standing;
@@ -23,6 +24,7 @@ import java.util.List;
  * verdict.assertHolds();
  * }</pre>
  */
+@ApiStatus.Stable
 public final class HistoryChecker {
     private final AllowedAnomalies allowances;
 

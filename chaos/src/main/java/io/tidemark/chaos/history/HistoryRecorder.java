@@ -1,5 +1,6 @@
 package io.tidemark.chaos.history;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.history.History.LogEnd;
 import io.tidemark.chaos.history.History.Poll;
 import io.tidemark.chaos.history.History.Position;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * new HistoryChecker().check(recorder.history()).assertHolds();
  * }</pre>
  */
+@ApiStatus.Stable
 public final class HistoryRecorder {
     private static final Duration POLL = Duration.ofMillis(50);
 

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.history;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.history.Anomaly.Kind;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.List;
  * @param unknown operations whose outcome is unknown, one line each
  * @param counts the number of sends, transactions and polled records, as text
  */
+@ApiStatus.Stable
 public record HistoryVerdict(List<Anomaly> anomalies, List<String> unknown, String counts) {
     private static final int MOST = 20;
 

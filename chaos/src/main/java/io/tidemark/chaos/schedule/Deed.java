@@ -1,7 +1,10 @@
 package io.tidemark.chaos.schedule;
 
+import io.tidemark.broker.types.ApiStatus;
+
 /** @deprecated Use {@link FaultType}, whose constants these are. */
 @Deprecated
+@ApiStatus.Stable
 public final class Deed {
     public static final FaultType KILL = FaultType.KILL;
     public static final FaultType STOP = FaultType.STOP;

@@ -1,5 +1,7 @@
 package io.tidemark.chaos.schedule;
 
+import io.tidemark.broker.types.ApiStatus;
+
 /**
  * The severity of an action, measured by what a cluster of three brokers whose topics have
  * {@code min.insync.replicas=2}, with clients that retry, must survive.
@@ -8,6 +10,7 @@ package io.tidemark.chaos.schedule;
  * assertThat(FaultType.KILL.severity()).isEqualTo(FaultSeverity.BROKER);
  * }</pre>
  */
+@ApiStatus.Stable
 public enum FaultSeverity {
     /** Heals or restarts something. */
     NONE,

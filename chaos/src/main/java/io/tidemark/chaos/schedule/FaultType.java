@@ -1,6 +1,7 @@
 package io.tidemark.chaos.schedule;
 
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.Chaos;
 import io.tidemark.requests.RequestRule;
 import io.tidemark.settings.HeldReplicas;
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
  * Schedule.random(42, 1, 2, 3).with(FaultType.KILL, FaultType.LOSE_ANSWER).build();
  * }</pre>
  */
+@ApiStatus.Stable
 public enum FaultType {
     /** Kills a node at once. Its crash is noticed immediately. */
     KILL("kill", FaultSeverity.BROKER, false, context -> context.chaos().kill(context.number(0)), ArgumentType.NODE),

@@ -1,7 +1,10 @@
 package io.tidemark.chaos.schedule;
 
+import io.tidemark.broker.types.ApiStatus;
+
 /** @deprecated Use {@link FaultSeverity}, whose constants these are. */
 @Deprecated
+@ApiStatus.Stable
 public final class Harm {
     public static final FaultSeverity NONE = FaultSeverity.NONE;
     public static final FaultSeverity PASSING = FaultSeverity.PASSING;

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.schedule;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.schedule.Schedule.Step;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ import java.util.stream.Stream;
  * System.out.println(schedule); // to be pasted into Schedule.parse
  * }</pre>
  */
+@ApiStatus.Stable
 public final class RandomSchedule {
     private final SplittableRandom random;
     private final List<Integer> brokers;

@@ -1,6 +1,7 @@
 package io.tidemark.chaos.schedule;
 
 import io.tidemark.Cluster;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.Chaos;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.stream.Collectors;
  *
  * @param steps sorted by time, followed by the steps that wait for a condition
  */
+@ApiStatus.Stable
 public record Schedule(List<Step> steps) {
     public Schedule {
         steps = List.copyOf(steps);

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.schedule;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.DeclaredFault;
 import io.tidemark.chaos.schedule.Schedule.Step;
 import java.util.EnumMap;
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
  *
  * @param done the steps in the order in which they were played
  */
+@ApiStatus.Stable
 public record ScheduleResult(List<PlayedStep> done) {
     public ScheduleResult {
         done = List.copyOf(done);

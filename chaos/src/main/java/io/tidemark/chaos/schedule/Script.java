@@ -2,6 +2,7 @@ package io.tidemark.chaos.schedule;
 
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.schedule.Schedule.Step;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
  * Schedule.script().at(Duration.ofMillis(100)).kill(1).at(Duration.ofMillis(800)).heal().build();
  * }</pre>
  */
+@ApiStatus.Stable
 public final class Script {
     private final List<Step> steps = new ArrayList<>();
 

@@ -2,6 +2,7 @@ package io.tidemark.containers;
 
 import io.tidemark.backend.Backend;
 import io.tidemark.backend.BackendProvider;
+import io.tidemark.broker.types.ApiStatus;
 
 /**
  * Creates the backend for {@code BackendType.APACHE_KAFKA_CONTAINERS}. {@link java.util.ServiceLoader} finds this class.
@@ -9,7 +10,10 @@ import io.tidemark.backend.BackendProvider;
  * <pre>{@code
  * Cluster cluster = Cluster.builder().brokers(3).backend(BackendType.APACHE_KAFKA_CONTAINERS).start();
  * }</pre>
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public final class ApacheKafkaContainerProvider implements BackendProvider {
     @Override
     public String id() {

@@ -10,6 +10,7 @@ import io.tidemark.backend.process.ProcessBackend;
 import io.tidemark.backend.process.ProcessNode;
 import io.tidemark.broker.BrokerConfig;
 import io.tidemark.broker.faults.event.NodeListener;
+import io.tidemark.broker.types.ApiStatus;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Cluster cluster = Cluster.builder().backend(BackendType.CONTAINERS).start(new ContainerBackend(options));
  * }</pre>
  */
+@ApiStatus.Experimental
 public final class ContainerBackend implements Backend {
     /** A port that is only open on the loopback address of the container cannot be published. */
     private static final String ANY_HOST = "0.0.0.0";

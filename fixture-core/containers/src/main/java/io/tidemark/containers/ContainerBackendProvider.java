@@ -2,6 +2,7 @@ package io.tidemark.containers;
 
 import io.tidemark.backend.Backend;
 import io.tidemark.backend.BackendProvider;
+import io.tidemark.broker.types.ApiStatus;
 import java.util.Objects;
 import org.testcontainers.containers.GenericContainer;
 
@@ -11,7 +12,10 @@ import org.testcontainers.containers.GenericContainer;
  * <pre>{@code
  * Cluster cluster = Cluster.builder().brokers(3).backend(BackendType.CONTAINERS).start();
  * }</pre>
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public final class ContainerBackendProvider implements BackendProvider {
     @Override
     public String id() {

@@ -3,6 +3,7 @@ package io.tidemark.containers;
 import io.tidemark.backend.apache.KafkaNodeProgram;
 import io.tidemark.backend.process.NodeProgram;
 import io.tidemark.broker.text.UserText;
+import io.tidemark.broker.types.ApiStatus;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.GenericContainer;
@@ -22,6 +23,7 @@ import org.testcontainers.containers.Network;
  * @param alias the start of the host names that the nodes have in that network, followed by a dash and the node's id
  * @param change is called with each container before it starts, for example to add a log consumer
  */
+@ApiStatus.Stable
 public record ContainerOptions(
         String image,
         boolean isApacheKafka,

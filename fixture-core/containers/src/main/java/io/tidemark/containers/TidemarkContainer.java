@@ -7,6 +7,7 @@ import com.github.dockerjava.api.model.Ports;
 import com.github.dockerjava.api.model.Ports.Binding;
 import io.tidemark.backend.process.JvmCommand;
 import io.tidemark.backend.process.SingleNodeProgram;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.Uuid;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.settings.FixtureDefaults;
@@ -37,6 +38,7 @@ import org.testcontainers.utility.DockerImageName;
  * settings.put("bootstrap.servers", kafka.getBootstrapServers());
  * }</pre>
  */
+@ApiStatus.Stable
 public final class TidemarkContainer extends GenericContainer<TidemarkContainer> {
     private static final int PORT = 9092;
     private static final int NETWORK_PORT = 9093;

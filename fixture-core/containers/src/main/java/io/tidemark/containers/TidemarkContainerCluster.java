@@ -1,6 +1,7 @@
 package io.tidemark.containers;
 
 import io.tidemark.Cluster;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.settings.BackendType;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ import org.testcontainers.lifecycle.Startable;
  * }
  * }</pre>
  */
+@ApiStatus.Stable
 public final class TidemarkContainerCluster implements Startable {
     /** The listener for clients in the same network. */
     private static final String NETWORK_LISTENER = "NETWORK";

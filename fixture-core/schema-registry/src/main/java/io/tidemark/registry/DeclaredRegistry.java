@@ -1,6 +1,7 @@
 package io.tidemark.registry;
 
 import io.tidemark.ServiceSpec;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.registry.schema.SchemaReference;
 import io.tidemark.registry.schema.SchemaSource;
 import io.tidemark.schemas.Schema;
@@ -14,7 +15,10 @@ import java.util.List;
  * <pre>{@code
  * @KafkaCluster(schemaRegistry = true)
  * }</pre>
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public final class DeclaredRegistry implements SchemaRegistryProvider {
     @Override
     public RegistrySpec spec(List<Schema> schemas) {

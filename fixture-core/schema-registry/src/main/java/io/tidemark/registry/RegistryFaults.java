@@ -1,6 +1,7 @@
 package io.tidemark.registry;
 
 import io.tidemark.ServiceFault;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.registry.http.Denial;
 import io.tidemark.registry.http.HttpFault;
 import io.tidemark.registry.http.RegistryServer;
@@ -27,6 +28,7 @@ import java.util.function.Supplier;
  * chaos.service(SchemaRegistry.class).answer500();
  * }</pre>
  */
+@ApiStatus.Stable
 public final class RegistryFaults {
     private final RegistryServer server;
     private final SchemaStore store;

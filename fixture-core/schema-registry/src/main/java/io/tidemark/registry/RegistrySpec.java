@@ -2,6 +2,7 @@ package io.tidemark.registry;
 
 import io.tidemark.Cluster;
 import io.tidemark.ServiceSpec;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.registry.schema.Compatibility;
 import io.tidemark.registry.schema.SchemaSource;
 import io.tidemark.security.Security;
@@ -19,6 +20,7 @@ import java.util.Map;
  *
  * @param schemas the subjects and schemas to register at the start and after a reset, in order
  */
+@ApiStatus.Stable
 public record RegistrySpec(
         InetSocketAddress address,
         Compatibility compatibility,

@@ -3,6 +3,7 @@ package io.tidemark.registry;
 import io.tidemark.Cluster;
 import io.tidemark.FaultyService;
 import io.tidemark.ServiceFault;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.registry.http.RegistryServer;
 import io.tidemark.registry.schema.Compatibility;
 import io.tidemark.registry.schema.RegistryException;
@@ -29,6 +30,7 @@ import java.util.function.Consumer;
  * }
  * }</pre>
  */
+@ApiStatus.Stable
 public final class SchemaRegistry implements FaultyService<RegistryFaults> {
     private final RegistrySpec spec;
     private final RegistrySecurity security;

@@ -2,6 +2,7 @@ package io.tidemark.registry;
 
 import io.tidemark.Cluster;
 import io.tidemark.ServiceSpec;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.security.Security;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *         .start();
  * }</pre>
  */
+@ApiStatus.Stable
 public final class SecuredRegistrySpec implements ServiceSpec<SchemaRegistry> {
     private final RegistrySpec spec;
     private final Security security;

@@ -1,5 +1,6 @@
 package io.tidemark.registry;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.registry.schema.Compatibility;
 import io.tidemark.registry.schema.SchemaSource;
 import io.tidemark.registry.schema.SchemaVersion;
@@ -16,6 +17,7 @@ import org.assertj.core.api.AbstractAssert;
  * assertThat(registry.subject("orders-value")).keepsConsumersWorkingWith(withoutAmount);  // fails and names the field
  * }</pre>
  */
+@ApiStatus.Stable
 public final class SubjectAssert extends AbstractAssert<SubjectAssert, SubjectHandle> {
     SubjectAssert(SubjectHandle subject) {
         super(subject, SubjectAssert.class);

@@ -1,5 +1,6 @@
 package io.tidemark.registry;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.registry.schema.Compatibility;
 import io.tidemark.registry.schema.SchemaReference;
 import io.tidemark.registry.schema.SchemaSource;
@@ -17,6 +18,7 @@ import org.assertj.core.api.AssertProvider;
  * int id = registry.subject("orders-value").register(SchemaSource.file("order.avsc")).id();
  * }</pre>
  */
+@ApiStatus.Stable
 public final class SubjectHandle implements AssertProvider<SubjectAssert> {
     private final SchemaStore store;
     private final String name;

@@ -1,6 +1,7 @@
 package io.tidemark.dropin;
 
 import io.tidemark.Cluster;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.dropin.fixtures.StandIn;
 import io.tidemark.dropin.fixtures.StandIns;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.List;
  * Chaos.on(cluster).kill(cluster.partition("orders", 0).leader());
  * }</pre>
  */
+@ApiStatus.Stable
 public final class DropIn {
     private static final String WHEN =
             " A fixture has a cluster from its start to its end, unless the run has" + " -Dtidemark.drop-in=false";

@@ -1,5 +1,6 @@
 package io.tidemark.spring;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.junit5.DeclaredClusters;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +21,11 @@ import org.springframework.test.context.TestContextAnnotationUtils;
  * @KafkaCluster(brokers = 3, topics = @Topic(name = "orders"))
  * class OrdersTest {}
  * }</pre>
+ *
+ * @hidden
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
+@ApiStatus.Internal
 public final class ClusterContextCustomizerFactory implements ContextCustomizerFactory {
     @Override
     public @Nullable ContextCustomizer createContextCustomizer(

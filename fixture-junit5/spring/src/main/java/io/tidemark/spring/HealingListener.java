@@ -1,5 +1,6 @@
 package io.tidemark.spring;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.junit5.OwnedClusters;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.Ordered;
@@ -17,7 +18,10 @@ import org.springframework.test.context.TestExecutionListener;
  *     cluster.broker(1).kill(); // restarted after the last test of the class
  * }
  * }</pre>
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public final class HealingListener implements TestExecutionListener, Ordered {
     /**
      * Returns the lowest precedence: Spring calls {@code afterTestClass} in reverse order, so this listener is first.

@@ -1,5 +1,6 @@
 package io.tidemark.spring;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.exactlyonce.Pipeline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,6 +30,7 @@ import org.springframework.util.FileSystemUtils;
  *         .pipeline(2, SpringBootPipeline.of(LedgerApplication.class, "spring.datasource.url=" + url));
  * }</pre>
  */
+@ApiStatus.Stable
 public final class SpringBootPipeline implements Pipeline {
     private static final Logger LOG = LoggerFactory.getLogger(SpringBootPipeline.class);
     private static final List<String> DATABASE_URLS =

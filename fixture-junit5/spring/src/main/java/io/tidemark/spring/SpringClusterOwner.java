@@ -1,5 +1,6 @@
 package io.tidemark.spring;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.junit5.ClusterOwner;
 import io.tidemark.junit5.OwnedClusters;
 import io.tidemark.junit5.frameworks.SpringContexts;
@@ -18,7 +19,10 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
  * @Test
  * void billsAreWritten(Cluster cluster, Chaos chaos) {} // both refer to the application's cluster
  * }</pre>
+ *
+ * @hidden
  */
+@ApiStatus.Internal
 public final class SpringClusterOwner implements ClusterOwner {
     @Override
     public boolean owns(Class<?> testClass) {

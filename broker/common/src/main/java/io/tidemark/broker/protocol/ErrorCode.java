@@ -1,10 +1,13 @@
 package io.tidemark.broker.protocol;
 
+import io.tidemark.broker.types.ApiStatus;
+
 /**
  * Kafka's error codes, and how Kafka's clients react to them.
  *
  * <p>Brokers of the 4.x line never send {@link #DUPLICATE_SEQUENCE_NUMBER} and {@link #UNKNOWN_PRODUCER_ID}.
  */
+@ApiStatus.Stable
 public enum ErrorCode {
     UNKNOWN_SERVER_ERROR(-1, false, false),
     NONE(0, false, false),

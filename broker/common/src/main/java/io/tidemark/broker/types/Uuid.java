@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param mostSignificantBits the first eight bytes on the wire
  * @param leastSignificantBits the last eight bytes on the wire
  */
+@ApiStatus.Stable
 public record Uuid(long mostSignificantBits, long leastSignificantBits) implements Comparable<Uuid> {
     /** An absent or unknown id. */
     public static final Uuid ZERO = new Uuid(0, 0);

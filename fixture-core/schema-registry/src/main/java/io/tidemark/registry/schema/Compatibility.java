@@ -1,5 +1,7 @@
 package io.tidemark.registry.schema;
 
+import io.tidemark.broker.types.ApiStatus;
+
 /**
  * The condition under which a subject accepts a new version.
  *
@@ -7,6 +9,7 @@ package io.tidemark.registry.schema;
  * registry.subject("orders-value").compatibility(Compatibility.FULL_TRANSITIVE);
  * }</pre>
  */
+@ApiStatus.Stable
 public enum Compatibility {
     /** Every valid schema is accepted. */
     NONE,

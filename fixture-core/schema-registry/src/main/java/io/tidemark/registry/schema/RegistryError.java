@@ -1,5 +1,6 @@
 package io.tidemark.registry.schema;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
  * assertThat(refusal.error()).isEqualTo(RegistryError.INCOMPATIBLE);
  * }</pre>
  */
+@ApiStatus.Stable
 public enum RegistryError {
     BAD_REQUEST(400),
     UNKNOWN_PATH(404),

@@ -1,5 +1,6 @@
 package io.tidemark.registry.schema;
 
+import io.tidemark.broker.types.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * assertThatThrownBy(() -> subject.register(incompatible)).isInstanceOf(RegistryException.class);
  * }</pre>
  */
+@ApiStatus.Stable
 public final class RegistryException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

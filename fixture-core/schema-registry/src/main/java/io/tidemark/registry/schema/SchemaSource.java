@@ -1,5 +1,6 @@
 package io.tidemark.registry.schema;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -11,6 +12,7 @@ import java.util.Locale;
  * SchemaSource order = SchemaSource.file("schemas/order.avsc").withReference("shop.Address", "address", 1);
  * }</pre>
  */
+@ApiStatus.Stable
 public record SchemaSource(SchemaType type, String text, List<SchemaReference> references) {
     public SchemaSource {
         references = List.copyOf(references);

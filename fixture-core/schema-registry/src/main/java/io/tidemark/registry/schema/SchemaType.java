@@ -1,5 +1,7 @@
 package io.tidemark.registry.schema;
 
+import io.tidemark.broker.types.ApiStatus;
+
 /**
  * The language of a schema, with the names of the REST API.
  *
@@ -7,6 +9,7 @@ package io.tidemark.registry.schema;
  * SchemaSource schema = SchemaSource.of(SchemaType.JSON, "{}");
  * }</pre>
  */
+@ApiStatus.Stable
 public enum SchemaType {
     AVRO,
     JSON,

@@ -1,5 +1,6 @@
 package io.tidemark.registry.schema;
 
+import io.tidemark.broker.types.ApiStatus;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
@@ -15,6 +16,7 @@ import java.util.UUID;
  * @param globalId Apicurio's id of this version
  * @param isDeleted true after a soft deletion
  */
+@ApiStatus.Stable
 public record SchemaVersion(String subject, int version, int id, int globalId, SchemaSource schema, boolean isDeleted) {
     /**
      * Returns an id for the headers of records, which depends only on the schema. The registry knows it, but gives its

@@ -1,0 +1,31 @@
+package io.tidemark.broker.types;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Target;
+
+/**
+ * Says whom a public type is for. A nested type has the status of the type around it, and a type without a status is
+ * internal. The status does not limit the promise that programs keep working.
+ *
+ * <p>These annotations are not those of API Guardian, because an automatic module cannot require that library: javac
+ * would warn in each module that requires Tidemark and not JUnit 5.
+ */
+public final class ApiStatus {
+    private ApiStatus() {}
+
+    /** A type for users. */
+    @Documented
+    @Target(ElementType.TYPE)
+    public @interface Stable {}
+
+    /** A type for users who extend Tidemark or work with raw requests. A later release may offer a better one. */
+    @Documented
+    @Target(ElementType.TYPE)
+    public @interface Experimental {}
+
+    /** A type that is public only for Tidemark's other packages or for a framework. The Javadoc leaves it out. */
+    @Documented
+    @Target(ElementType.TYPE)
+    public @interface Internal {}
+}
