@@ -12,6 +12,16 @@
  *
  * <p>A fault is in effect when its method returns. A fault that cannot be injected throws an exception: if it were
  * ignored, the test would pass without testing anything. All classes in this package are thread-safe.
+ *
+ * <h2>Implementation</h2>
+ *
+ * <p>Faults of nodes, disks, links, requests and clocks are injected in implementations of the four interfaces.
+ * {@code ChaosLeadership}, {@code ChaosGroup} and {@code ChaosTransaction} disturb leaders, groups and transactional
+ * ids mostly as an operator or another client would, with Kafka's own requests, sent through a node's request router.
+ *
+ * <p>A fault is in force when its method returns. A kill therefore waits for the election ({@code Failover}), unless
+ * other faults may prevent it ({@code Obstacles}). {@code ClusterHealing} heals both a whole cluster and the faults of
+ * one {@code Chaos} ({@code FaultSet}).
  */
 @NullMarked
 package io.tidemark.chaos;

@@ -7,6 +7,17 @@
  *
  * <p>Plugins are created by the thread that starts their node, and called on the node's loop. An exception of a plugin fails
  * the request, never the node.
+ *
+ * <h2>Between the broker and a plugin</h2>
+ *
+ * <p>A user's policies and assignors implement interfaces from Kafka's jars, which the broker does not have. The
+ * controller knows only {@code Policies}, and the group coordinator only {@code Assignors}. If a config names a class,
+ * {@code NodePlugins} finds a {@code PluginLoader} with {@code ServiceLoader}. Its implementation is in the fixture's
+ * package {@code plugins}, and translates in both directions. {@code PluginContract} runs the same plugins in Tidemark
+ * and in Apache Kafka.
+ *
+ * <p>An authorizer and a principal builder are loaded in the same way. The nodes themselves bypass both, so that a
+ * plugin for applications cannot break the cluster.
  */
 @NullMarked
 package io.tidemark.plugins;

@@ -6,6 +6,14 @@
  * meanwhile is reported as missing.
  *
  * <p>The objects are used by one thread.
+ *
+ * <h2>Opening an instant</h2>
+ *
+ * <p>A recording ({@code ClusterRecording}) has one copy of each log, and the high watermarks over time, which the
+ * journal keeps. To open an instant, {@code RecordedInstant} cuts each log at its high watermark of that time. The
+ * metadata of that time becomes the bootstrap records of a new cluster, so topic ids stay, and no address or session of
+ * the recorded nodes does. The brokers then recover as after a crash, and the coordinators load groups and transactions
+ * from the cut logs.
  */
 @NullMarked
 package io.tidemark.recording;

@@ -21,6 +21,37 @@
  * start to the next stop or crash.
  *
  * <p>Thread rule: each run uses one thread and starts no other. Several runs may execute in parallel.
+ *
+ * <h2>What is simulated</h2>
+ *
+ * <p>The tests in {@code io.tidemark.broker.simulation} simulate all four interfaces. One event queue and one thread
+ * run whole clusters of real nodes, and clients that speak the protocol, in virtual time and from one seed. The same
+ * seed gives the same run, event for event, in every JVM.
+ *
+ * <ul>
+ *   <li><b>Cluster:</b> the seed determines three to five brokers, and one, three or five controllers, which are
+ *       separate nodes or combined with brokers.
+ *   <li><b>Faults:</b> kills, power losses, pauses, network partitions in one or both directions, broken and delayed
+ *       links, slow and failing disks, wrong clocks. Meanwhile, admin clients reassign partitions, change configs, and
+ *       add and remove voters.
+ *   <li><b>Checks:</b> {@code ClusterOracle} sees every node and checks the invariants after every event. At the end,
+ *       all faults are healed and the cluster has to recover.
+ *   <li><b>Transactions:</b> a quarter of the seeds have them. Clients take transactional ids from each other, on each
+ *       version of the feature, and {@code TransactionOracle} checks the committed state, records and offsets.
+ *   <li><b>Groups:</b> a ninth of the seeds have them. Members of consumer, classic, share and streams groups join,
+ *       leave, crash and stall, and groups change their protocol. {@code GroupOracle} checks the committed records of
+ *       the coordinators, and that another coordinator has the same groups.
+ *   <li><b>Defaults of the fixture:</b> odd seeds beyond 250 or -250 have them. {@code FixtureDefaultsTest} keeps their
+ *       list current. Only the scenarios have the fixture's size of index files, which would fill the heap of a long
+ *       run.
+ *   <li><b>Logs without files:</b> with half of these seeds, and with even seeds beyond 500 or -500, a log gets its
+ *       files with its first record.
+ *   <li><b>Scenarios</b> script orders of events that random faults rarely produce. The same oracles check them.
+ *   <li><b>Tiered storage:</b> negative seeds have it, with a store that fails and waits. {@code TierOracle} checks
+ *       that no local segment goes before its copy is finished, and that remote reads return what the local log had.
+ *   <li><b>Mutations</b> test the simulation itself. Each mutation in a table removes one rule from the broker, and the
+ *       simulation has to detect it.
+ * </ul>
  */
 @NullMarked
 package io.tidemark.broker.simulation;

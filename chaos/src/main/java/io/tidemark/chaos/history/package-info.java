@@ -9,6 +9,11 @@
  * <p>Every value must be sent only once, because it identifies its write. A write whose outcome the client does not
  * know is indeterminate and never an anomaly. Steps are numbered in one order across all threads: a send at its call, a
  * poll at its return. The recorder is thread-safe; everything else is immutable.
+ *
+ * <h2>Implementation</h2>
+ *
+ * <p>{@code HistoryChecker} is a pure function over the recorded history of producers and consumers. It reports the
+ * anomalies, and which of them Kafka's protocol allows.
  */
 @NullMarked
 package io.tidemark.chaos.history;

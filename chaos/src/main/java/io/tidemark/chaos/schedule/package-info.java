@@ -6,6 +6,12 @@
  * step is delayed, never skipped. At the end all faults are healed, and the cluster has to recover in time. A generated
  * schedule contains only faults that a cluster of three must survive, unless the test allows more: see
  * {@link io.tidemark.chaos.schedule.FaultSeverity}. Builders are not thread-safe.
+ *
+ * <h2>Survivable faults</h2>
+ *
+ * <p>A {@code Schedule} is a list of faults with times. Its text can be parsed back to an equal schedule.
+ * {@code SurvivableFaults} defines which faults a cluster of three brokers with {@code min.insync.replicas=2} must
+ * survive. A random schedule contains only those, unless the test allows more.
  */
 @NullMarked
 package io.tidemark.chaos.schedule;

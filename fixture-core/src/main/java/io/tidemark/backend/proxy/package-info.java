@@ -6,6 +6,14 @@
  * and each connection to it has one connection to the node. A connection has one request at a time, as in Apache Kafka.
  *
  * <p>Thread rule: each proxy has one event loop, on which everything runs that has to do with connections.
+ *
+ * <h2>Faults on Apache Kafka</h2>
+ *
+ * <p>A {@code NodeProxy} listens at the addresses of each such node, and forwards whole requests to it. It uses
+ * {@code InterceptingHost} and {@code LinkFaults}, so faults on requests and links are the same as for Tidemark's own
+ * nodes. A link between two nodes is recognized by the client id of its first request ({@code KafkaClientIds}), and is
+ * held at the node that accepts it. The proxy is always there, because a test can declare a fault at any time. It costs
+ * a thread for each node, and one more hop.
  */
 @NullMarked
 package io.tidemark.backend.proxy;

@@ -8,6 +8,14 @@
  * {@link io.tidemark.spring.ClusterContextCustomizerFactory} by {@code META-INF/spring.factories}. The JUnit extension
  * finds {@link io.tidemark.spring.SpringClusterOwner} by {@link java.util.ServiceLoader}. Tested with Spring Boot 3.5
  * and 4.2. Thread-safe.
+ *
+ * <h2>Implementation</h2>
+ *
+ * <p>This module makes the clusters of a Spring test part of its context's cache key. {@code ClusterContextCustomizer}
+ * starts them before the application's beans and closes them after these. {@code SpringClusterOwner}, a
+ * {@code ClusterOwner}, gives the JUnit extension the same clusters. The JUnit extension requests them after the
+ * {@code beforeAll} of every other extension, because this starts the application, which may need what those extensions
+ * start. Without this module, {@code SpringContexts} closes a context with its cluster.
  */
 @NullMarked
 package io.tidemark.spring;
