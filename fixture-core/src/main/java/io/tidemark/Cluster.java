@@ -25,6 +25,9 @@ import java.util.function.Consumer;
  * A running Kafka cluster for tests. It is ready for use when {@link Builder#start()} returns. {@link #close()} stops
  * its nodes and deletes its files. Thread-safe.
  *
+ * <p>Use a cluster to look, {@code Chaos} to inject faults, and {@code TidemarkAssertions.assertThat} to check. The
+ * methods for faults here are those on which {@code Chaos} is built; it also heals its faults when the test ends.
+ *
  * <pre>{@code
  * try (Cluster cluster = Cluster.builder()
  *         .brokers(3)
@@ -32,7 +35,7 @@ import java.util.function.Consumer;
  *         .start()) {
  *     Producer<String, String> producer = cluster.clients().producer(String.class, String.class);
  *     producer.send(new ProducerRecord<>("orders", "key", "value")).get();
- *     cluster.broker(1).kill();
+ *     assertThat(cluster.partition("orders", 0)).eventually().hasIsr(1, 2, 3);
  * }
  * }</pre>
  */
@@ -246,7 +249,8 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
     }
 
     /**
-     * Returns the network links between the nodes, which a test can cut.
+     * Returns the network links between the nodes, which a test can cut. Prefer {@code chaos.cut},
+     * {@code chaos.isolate} and {@code chaos.split}, which are healed when the test ends.
      *
      * @throws UnsupportedOperationException if the backend cannot cut links
      */
@@ -257,10 +261,11 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
 
     /**
      * Starts a rule that makes requests of clients or nodes fail, wait or get lost. The rule selects the requests, says
-     * when it applies, and names the fault.
+     * when it applies, and names the fault. Prefer {@code chaos.requests()}, which also heals the fault, and fails the
+     * test if it was never triggered.
      *
      * <pre>{@code
-     * cluster.requests().on(ApiKey.PRODUCE).topic("orders").once().answer(ErrorCode.NOT_ENOUGH_REPLICAS);
+     * chaos.requests().on(ApiKey.PRODUCE).topic("orders").once().answer(ErrorCode.NOT_ENOUGH_REPLICAS);
      * }</pre>
      *
      * @throws UnsupportedOperationException if the backend cannot do that
@@ -313,19 +318,22 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
         return new ClusterTokens(running.security(), new SecurityChange.Recorder(faultLog()));
     }
 
-    /** Returns the operations that change the leaders of partitions. */
+    /** Returns the operations that change the leaders of partitions. Prefer {@code chaos.leadership()}. */
     public ClusterLeadership leadership() {
         running.requireManaged();
         return new ClusterLeadership(this);
     }
 
-    /** Returns the operations that disturb consumer groups. */
+    /** Returns the operations that disturb consumer groups. Prefer {@code chaos.group(id)}. */
     public ClusterGroups groups() {
         running.requireManaged();
         return new ClusterGroups(this);
     }
 
-    /** Returns the operations that create hanging transactions and disturb transactional ids. */
+    /**
+     * Returns the operations that create hanging transactions and disturb transactional ids. Prefer
+     * {@code chaos.openTransaction}, {@code chaos.orphanTransaction} and {@code chaos.transaction(id)}.
+     */
     public ClusterTransactions transactions() {
         running.requireOpen();
         return transactions;
@@ -385,7 +393,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      * resumed; stopped, killed and failed nodes are restarted. Topics, records, groups and configs are kept.
      *
      * <pre>{@code
-     * cluster.broker(1).kill();
+     * chaos.kill(1);
      * cluster.heal(); // broker 1 serves again
      * }</pre>
      *

@@ -28,6 +28,8 @@ import java.util.Set;
 /**
  * Disturbs groups on purpose, of any type. Thread-safe.
  *
+ * <p>In a test, prefer {@code chaos.group(id)}, which is built on this class.
+ *
  * <pre>{@code
  * cluster.groups().expireMember("billing", "billing-app-2"); // its client learns of it at the next heartbeat
  * cluster.groups().moveCoordinator("billing");

@@ -11,6 +11,8 @@ import java.util.SplittableRandom;
  * Changes the leaders of partitions. The controller elects them, as for an operator's tools. On return the new leader
  * has taken over, and the former one has stepped down unless a fault keeps it from learning of that. Thread-safe.
  *
+ * <p>In a test, prefer {@code chaos.leadership()}, which is built on this class.
+ *
  * <pre>{@code
  * cluster.leadership().elect("orders", 0, 3);
  * cluster.leadership().shuffle(42);

@@ -16,6 +16,9 @@ import java.util.stream.Collectors;
  * packet: connections are not refused, and data that the sender has not given up arrives after the link is healed.
  * Data of a node that ends before then is lost. Links of clients are not affected. Thread-safe.
  *
+ * <p>In a test, prefer {@code chaos.cut}, {@code chaos.isolate} and {@code chaos.split},
+ * which are built on this class.
+ *
  * <pre>{@code
  * try (LinkFault cut = cluster.links().isolate(1)) {
  *     // broker 1 reaches no other node; clients still reach broker 1

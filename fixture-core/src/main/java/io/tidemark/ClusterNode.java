@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
  * that cause a fault return when the fault is in effect. They throw at once if the node's state does not allow it or
  * the backend does not support it. Thread-safe.
  *
+ * <p>Prefer the methods of {@code Chaos} with the same names for faults, because it heals them when the test ends.
+ *
  * <pre>{@code
- * ClusterNode broker = cluster.broker(2);
- * broker.kill();
- * broker.restart();
- * assertThat(cluster.partition("orders", 0)).eventually().hasIsr(1, 2, 3);
+ * chaos.kill(2);
+ * assertThat(cluster.broker(2).state()).isEqualTo(NodeState.KILLED);
  * }</pre>
  */
 @ApiStatus.Stable
@@ -206,7 +206,7 @@ public final class ClusterNode {
      * Until then, the partitions that it led have no leader that clients can reach.
      *
      * <pre>{@code
-     * cluster.broker(1).killSilently();
+     * chaos.killSilently(1);
      * }</pre>
      */
     public void killSilently() {

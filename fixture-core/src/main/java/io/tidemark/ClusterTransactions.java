@@ -17,6 +17,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * Creates hanging transactions, in every way in which they occur in production. While a transaction hangs, the last
  * stable offset of its partition does not advance, and read_committed consumers receive nothing beyond it. Thread-safe.
  *
+ * <p>In a test, prefer {@code chaos.openTransaction} and {@code chaos.transaction(id)},
+ * which are built on this class.
+ *
  * <pre>{@code
  * OpenTransaction stuck = cluster.transactions().open("payments", cluster.partition("orders", 0), "order-1");
  * // how does the application behave while it receives nothing?

@@ -182,7 +182,7 @@ public abstract sealed class InspectableCluster permits Cluster {
      * Returns the active controller. If an election is in progress, this waits for its result.
      *
      * <pre>{@code
-     * cluster.controller().kill();
+     * chaos.kill(cluster.controller().id());
      * cluster.createTopic("orders", topic -> {});     // served by the controller that took over
      * }</pre>
      *
@@ -243,7 +243,7 @@ public abstract sealed class InspectableCluster permits Cluster {
      * Returns the metrics of all nodes and consumer groups.
      *
      * <pre>{@code
-     * cluster.broker(3).kill();
+     * chaos.kill(3);
      * assertThat(cluster.metrics())
      *         .eventually()
      *         .fires("kafka_server_replicamanager_underreplicatedpartitions > 0");

@@ -11,6 +11,8 @@ import java.time.Duration;
  * takes the log directory offline, and a broker without a log directory stops. Its state is then
  * {@link NodeState#FAILED}, and its log names the file and the cause. Thread-safe.
  *
+ * <p>In a test, prefer {@code chaos.disk(id)}, which is built on this class.
+ *
  * <pre>{@code
  * cluster.broker(2).disk().failWrites();
  * assertThat(cluster.partition("orders", 0)).eventually().hasIsr(1, 3);
