@@ -1,0 +1,200 @@
+package io.tidemark.samples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.ModifiersTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
+import com.sun.source.util.JavacTask;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.lang.model.element.Modifier;
+import javax.tools.JavaCompiler;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Keeps the types for users apart from the internal ones. It reads sources, so that it covers every module. */
+class ApiStatusTest {
+    /** Released signatures, which have to stay. Add no line. */
+    private static final String INTERNAL_TYPES_IN_SIGNATURES = """
+            AcknowledgedWrite -> broker.protocol.message.ProduceResponse
+            BackendType -> backend.Backend
+            Cluster -> backend.Backend
+            ClusterNode -> broker.protocol.ApiMessage
+            ClusterSettings -> backend.Backend
+            ClusterSettings -> broker.acl.ResourceType
+            ClusterSettings -> settings.ClusterSpec
+            ContainerBackend -> backend.Backend
+            ContainerBackend -> backend.BackendNode
+            ContainerBackend -> backend.NodeSpec
+            ContainerBackend -> broker.faults.event.NodeListener
+            KafkaRequests -> broker.protocol.message.EndTxnRequest
+            KafkaRequests -> broker.protocol.message.OffsetCommitRequest
+            KafkaRequests -> broker.protocol.message.ProduceRequest
+            ObservedMessage -> broker.protocol.ApiMessage
+            PageCacheReport -> broker.disk.PageResidency
+            PageCacheReport -> broker.types.TopicPartition
+            ReplicaRecord -> broker.record.LogRecord
+            ReplicaRecord -> broker.record.RecordBatch
+            ReplicaState -> broker.types.ReplicaSnapshot
+            RequestAnswer -> broker.protocol.ApiMessage
+            RequestRule -> requests.FaultListener
+            RequestRule -> requests.RequestFaultRegistry
+            TierState -> broker.types.TierSnapshot
+            """;
+
+    /** The API as the root pom lists it: packages and single types. */
+    private static final List<String> LISTED = new ArrayList<>();
+    /** The public top-level types of the API, by their full names. */
+    private static final Map<String, ApiType> TYPES = new TreeMap<>();
+
+    private record ApiType(CompilationUnitTree file, ClassTree tree, String text) {
+        List<String> statuses() {
+            return all("(?m)^@ApiStatus\\.(\\w+)", text);
+        }
+
+        boolean isInternal() {
+            return statuses().contains("Internal");
+        }
+    }
+
+    @BeforeAll
+    static void parseTheApi() throws IOException {
+        String pom = Files.readString(DocsTest.ROOT.resolve("pom.xml"));
+        LISTED.addAll(all("<include>(io\\.tidemark.*)</include>", pom));
+        Set<Path> sources = new TreeSet<>();
+        for (String module : all("<module>(.+)</module>", pom)) {
+            for (String name : LISTED) {
+                sources.addAll(sourcesOf(DocsTest.ROOT.resolve(module + "/src/main/java/" + name.replace('.', '/'))));
+            }
+        }
+        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
+            JavacTask task = (JavacTask) compiler.getTask(
+                    null, files, null, List.of("-proc:none"), null, files.getJavaFileObjectsFromPaths(sources));
+            for (CompilationUnitTree file : task.parse()) {
+                for (Tree declaration : file.getTypeDecls()) {
+                    if (declaration instanceof ClassTree type && isVisible(type.getModifiers(), false)) {
+                        String text = file.getSourceFile().getCharContent(true).toString();
+                        TYPES.put(file.getPackageName() + "." + type.getSimpleName(), new ApiType(file, type, text));
+                    }
+                }
+            }
+        }
+        assertThat(TYPES).containsKey("io.tidemark.Cluster");
+    }
+
+    @Test
+    void eachPublicTypeOfTheApiHasOneStatus() {
+        assertThat(TYPES.keySet().stream()
+                        .filter(name -> TYPES.get(name).statuses().size() != 1))
+                .as("types that need one of @ApiStatus.Stable, @ApiStatus.Experimental and @ApiStatus.Internal")
+                .isEmpty();
+    }
+
+    @Test
+    void javadocHidesExactlyTheInternalTypes() {
+        assertThat(TYPES.keySet().stream()
+                        .filter(name -> TYPES.get(name).isInternal()
+                                != TYPES.get(name).text().contains("\n * @hidden")))
+                .as("types that have only one of @ApiStatus.Internal and the Javadoc tag @hidden")
+                .isEmpty();
+    }
+
+    @Test
+    void noNewInternalTypeIsInASignatureForUsers() {
+        Set<String> found = new TreeSet<>();
+        TYPES.values().stream().filter(type -> !type.isInternal()).forEach(type -> namedBy(type).stream()
+                .filter(name -> TYPES.containsKey(name) ? TYPES.get(name).isInternal() : !LISTED.contains(name))
+                .forEach(name -> found.add(type.tree().getSimpleName() + " -> " + name.replace("io.tidemark.", ""))));
+
+        assertThat(found)
+                .as("internal types in signatures for users; use a type for users, or make the member package-private")
+                .containsExactlyInAnyOrderElementsOf(
+                        INTERNAL_TYPES_IN_SIGNATURES.lines().toList());
+    }
+
+    /** Returns the full names of Tidemark's top-level types in the visible signatures of a type. */
+    private static List<String> namedBy(ApiType type) {
+        Map<String, String> imports = new HashMap<>();
+        for (String name : all("(?m)^import (io\\.tidemark\\..*);", type.text())) {
+            imports.put(name.substring(name.lastIndexOf('.') + 1), name);
+        }
+        String signatures = signaturesOf(type.tree()).toString();
+        List<String> names = new ArrayList<>(all("(io\\.tidemark\\.[\\w.]+)", signatures));
+        for (String word : all("(?<![\\w.])([A-Z]\\w*)", signatures)) {
+            String neighbour = type.file().getPackageName() + "." + word;
+            if (imports.containsKey(word) || TYPES.containsKey(neighbour)) {
+                names.add(imports.getOrDefault(word, neighbour));
+            }
+        }
+        return names.stream()
+                .map(name -> name.replaceFirst("(\\.[A-Z]\\w*).*", "$1"))
+                .toList();
+    }
+
+    private static List<Tree> signaturesOf(ClassTree type) {
+        List<Tree> trees = new ArrayList<>(type.getImplementsClause());
+        trees.add(type.getExtendsClause());
+        trees.addAll(type.getTypeParameters());
+        boolean isInterface = type.getKind() == Tree.Kind.INTERFACE || type.getKind() == Tree.Kind.ANNOTATION_TYPE;
+        for (Tree member : type.getMembers()) {
+            if (member instanceof ClassTree nested && isVisible(nested.getModifiers(), isInterface)) {
+                trees.addAll(signaturesOf(nested));
+            } else if (member instanceof MethodTree method && isVisible(method.getModifiers(), isInterface)) {
+                trees.add(method.getReturnType());
+                trees.addAll(method.getTypeParameters());
+                trees.addAll(method.getThrows());
+                method.getParameters().forEach(parameter -> trees.add(parameter.getType()));
+            } else if (member instanceof VariableTree field) {
+                boolean isComponent = type.getKind() == Tree.Kind.RECORD
+                        && !field.getModifiers().getFlags().contains(Modifier.STATIC);
+                if (isComponent || isVisible(field.getModifiers(), isInterface)) {
+                    trees.add(field.getType());
+                }
+            }
+        }
+        return trees;
+    }
+
+    private static boolean isVisible(ModifiersTree modifiers, boolean isInInterface) {
+        Set<Modifier> flags = modifiers.getFlags();
+        return isInInterface
+                ? !flags.contains(Modifier.PRIVATE)
+                : flags.contains(Modifier.PUBLIC) || flags.contains(Modifier.PROTECTED);
+    }
+
+    /** Returns the source files of a package or of a single type; none if the module does not have it. */
+    private static List<Path> sourcesOf(Path path) throws IOException {
+        if (!Files.isDirectory(path)) {
+            return Stream.of(Path.of(path + ".java")).filter(Files::exists).toList();
+        }
+        try (Stream<Path> files = Files.list(path)) {
+            return files.filter(file -> file.toString().endsWith(".java")).toList();
+        }
+    }
+
+    private static List<String> all(String regex, String text) {
+        return Pattern.compile(regex)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+}
