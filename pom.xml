@@ -708,8 +708,42 @@
                   <doclint>none</doclint>
                   <quiet>true</quiet>
                   <use>false</use>
-                  <!-- Generated from Kafka's specs, and no API. -->
-                  <excludePackageNames>io.tidemark.broker.protocol.*</excludePackageNames>
+                  <!-- The API, as the profile api lists it. The tag @hidden leaves out its internal types. -->
+                  <sourceFileIncludes>
+                    <sourceFileInclude>io/tidemark/*.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/assertions/*.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/chaos/*.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/chaos/exactlyonce/*.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/chaos/history/*.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/chaos/schedule/*.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/clients/*.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/connect/*.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/containers/*.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/dropin/*.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/errors/*.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/evidence/*.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/junit4/*.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/junit5/*.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/registry/*.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/registry/schema/*.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/requests/*.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/schemas/*.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/security/*.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/settings/*.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/spi/*.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/spring/*.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/state/*.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/backend/Capability.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/broker/PageCacheReport.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/broker/acl/AclOperation.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/broker/protocol/ApiKey.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/broker/protocol/ErrorCode.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/broker/quota/QuotaKey.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/broker/types/Uuid.java</sourceFileInclude>
+                    <!-- Maven Central demands a Javadoc of the two jars without API too. -->
+                    <sourceFileInclude>io/tidemark/standalone/Main.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/broker/faults/control/NodeCommand.java</sourceFileInclude>
+                  </sourceFileIncludes>
                   <notimestamp>true</notimestamp>
                   <locale>en</locale>
                   <bottom>Licensed under Apache-2.0.</bottom>

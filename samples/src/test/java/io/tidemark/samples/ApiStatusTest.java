@@ -118,6 +118,15 @@ class ApiStatusTest {
     }
 
     @Test
+    void javadocOfAReleaseHasTheWholeApi() throws IOException {
+        String pom = Files.readString(DocsTest.ROOT.resolve("pom.xml"));
+
+        assertThat(all("<sourceFileInclude>(.+?)(?:/\\*)?\\.java<", pom))
+                .map(path -> path.replace('/', '.'))
+                .containsAll(LISTED);
+    }
+
+    @Test
     void noNewInternalTypeIsInASignatureForUsers() {
         Set<String> found = new TreeSet<>();
         TYPES.values().stream().filter(type -> !type.isInternal()).forEach(type -> namedBy(type).stream()

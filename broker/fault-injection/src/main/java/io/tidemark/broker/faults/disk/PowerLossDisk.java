@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * A disk that can simulate a power loss of the files on another disk. It records which changes were not forced. {@link
  * #losePower} then changes the files and folders to a state that a real machine could have after a power loss: of the
  * changes that were not forced some are there, some are lost and some are torn, depending on the seed. The model is the
- * same as for the {@code SimulatedDisk} of the tests. Meant for the nodes of a test: recording an append takes two numbers, and a
- * deleted file is moved aside until no power loss can bring it back.
+ * same as for the {@code SimulatedDisk} of the tests. Meant for the nodes of a test: recording an append takes two
+ * numbers, and a deleted file is moved aside until no power loss can bring it back.
  *
  * <p>Changes are recorded for all folders that are created through this disk, or already exist when they are "created";
  * only the names of these folders themselves count as durable. Use one disk for all restarts of a node. When the power

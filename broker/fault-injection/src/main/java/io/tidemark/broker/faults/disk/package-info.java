@@ -1,7 +1,6 @@
 /**
- * Disks for tests: one that fails on request, one that simulates a power loss with real files, and one that keeps its
- * files in memory. All of them implement {@link io.tidemark.broker.disk.Disk}, pass the same contract tests and can
- * wrap each other.
+ * Disks for tests: one that fails on request, and one that simulates a power loss with real files. Both implement
+ * {@link io.tidemark.broker.disk.Disk} and can wrap each other. Their tests are in the module of the broker.
  *
  * <p>Facts: a power loss keeps everything that was forced and a part of the rest, chosen by a seed. Renames and
  * deletions are kept or lost in the same way.
