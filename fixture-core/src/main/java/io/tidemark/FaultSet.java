@@ -24,6 +24,7 @@ import java.util.function.Consumer;
  * @hidden
  */
 @ApiStatus.Internal
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class FaultSet implements AutoCloseable {
     private static final Duration HEAL_TIMEOUT = Duration.ofSeconds(60);
 

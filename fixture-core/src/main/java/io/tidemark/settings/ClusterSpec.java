@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @ApiStatus.Internal
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public record ClusterSpec(
         int brokers,
         int controllers,
