@@ -1,5 +1,5 @@
 /**
- * Producers, consumers and admin clients for a cluster under test. Only this package and {@link
+ * Producers, consumers and admin clients for a cluster under test. Only this package and {@code
  * io.tidemark.clients.injection} need kafka-clients on the class path, version 2.8 or newer. No other class refers to
  * its types, so a cluster runs without it.
  *
