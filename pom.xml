@@ -744,6 +744,14 @@
                     <sourceFileInclude>io/tidemark/standalone/Main.java</sourceFileInclude>
                     <sourceFileInclude>io/tidemark/broker/faults/control/NodeCommand.java</sourceFileInclude>
                   </sourceFileIncludes>
+                  <!-- The selected files refer to the other classes of their module. -->
+                  <additionalDependencies>
+                    <additionalDependency>
+                      <groupId>${project.groupId}</groupId>
+                      <artifactId>${project.artifactId}</artifactId>
+                      <version>${project.version}</version>
+                    </additionalDependency>
+                  </additionalDependencies>
                   <notimestamp>true</notimestamp>
                   <locale>en</locale>
                   <bottom>Licensed under Apache-2.0.</bottom>
