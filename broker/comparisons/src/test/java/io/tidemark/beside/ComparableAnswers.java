@@ -132,10 +132,19 @@ public final class ComparableAnswers {
         } else if (value.isTextual()) {
             String text =
                     nameByLongId.getOrDefault(value.asText(), value.asText()).replace(folder, "<folder>");
-            return TextNode.valueOf(
-                    text.contains(":") ? text.replaceAll("127\\.0\\.0\\.1:\\d+", "127.0.0.1:<port>") : text);
+            return TextNode.valueOf(text.contains(":") ? withNamedParts(text) : text);
         }
         return value;
+    }
+
+    /** Names the port of an address, and the topic in the key of a share partition, which is group:id:partition. */
+    private String withNamedParts(String text) {
+        String[] parts =
+                text.replaceAll("127\\.0\\.0\\.1:\\d+", "127.0.0.1:<port>").split(":", -1);
+        for (int i = 0; i < parts.length; i++) {
+            parts[i] = nameByLongId.getOrDefault(parts[i], parts[i]);
+        }
+        return String.join(":", parts);
     }
 
     /** Sorting by this keeps the entries of two answers side by side when their error codes differ. */
