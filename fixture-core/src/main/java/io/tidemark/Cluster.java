@@ -340,7 +340,8 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
     }
 
     /**
-     * Creates a topic. On return it has its leaders and its full ISR, and every running broker knows it.
+     * Creates a topic. On return it has its leaders, every running broker knows it, and each replica on a running broker is
+     * in the ISR.
      *
      * @return the name
      */

@@ -201,7 +201,7 @@ public final class PartitionHandle {
      * @throws IllegalArgumentException if the broker does not exist
      */
     public ReplicaSegments segments(int brokerId) {
-        return new ReplicaSegments(brokerId, this, inspection.folderOn(brokerId));
+        return new ReplicaSegments(brokerId, this, inspection);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.tidemark;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.files.ReplicaFiles;
+import io.tidemark.inspection.PartitionInspection;
 import io.tidemark.state.SegmentState;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,12 +24,14 @@ import java.util.TreeMap;
 public final class ReplicaSegments {
     private final int brokerId;
     private final PartitionHandle partition;
+    private final PartitionInspection inspection;
     private final Path folder;
 
-    ReplicaSegments(int brokerId, PartitionHandle partition, Path folder) {
+    ReplicaSegments(int brokerId, PartitionHandle partition, PartitionInspection inspection) {
         this.brokerId = brokerId;
         this.partition = partition;
-        this.folder = folder;
+        this.inspection = inspection;
+        this.folder = inspection.folderOn(brokerId);
     }
 
     /** Returns the id of the broker. */
@@ -48,7 +51,8 @@ public final class ReplicaSegments {
      * @throws ClusterException if a file cannot be read; the message names it
      */
     public List<SegmentState> snapshot() {
-        SortedMap<Long, SortedMap<String, Long>> files = ReplicaFiles.segmentFiles(folder);
+        SortedMap<Long, SortedMap<String, Long>> files =
+                inspection.isOfEarlierTopic(folder) ? new TreeMap<>() : ReplicaFiles.segmentFiles(folder);
         if (files.isEmpty() && isEmptyReplica()) {
             // A replica of a large topic gets its files with its first record.
             files.put(0L, new TreeMap<>());

@@ -2,11 +2,14 @@ package io.tidemark.files;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.tidemark.broker.disk.FileSystemDisk;
+import io.tidemark.broker.log.directory.PartitionMetadata;
 import io.tidemark.broker.record.CorruptBatchException;
 import io.tidemark.broker.record.EndTransactionMarker;
 import io.tidemark.broker.record.LogRecord;
 import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.record.RecordBatches;
+import io.tidemark.broker.types.Uuid;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TransactionOutcome;
@@ -22,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -155,6 +159,18 @@ public final class ReplicaFiles {
         List<ReplicaRecord> records = new ArrayList<>();
         forEachBatchOf(segment(folder, baseOffset), batch -> addRecords(batch, records));
         return records;
+    }
+
+    /** Returns the id of the topic to which a folder belongs; empty if the folder does not say. */
+    public static Optional<Uuid> topicId(Path folder) {
+        try {
+            return Optional.of(PartitionMetadata.read(
+                            FileSystemDisk.withoutForces(), folder.resolve("partition.metadata")))
+                    .filter(id -> !id.equals(Uuid.ZERO));
+        } catch (IOException e) {
+            // The broker is just replacing or deleting the file, or a test has damaged it.
+            return Optional.empty();
+        }
     }
 
     /** Returns the size of all segments, without their indexes. */

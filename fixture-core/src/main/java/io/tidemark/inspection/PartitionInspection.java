@@ -1,8 +1,10 @@
 package io.tidemark.inspection;
 
+import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.broker.types.Uuid;
 import io.tidemark.files.RecordScan;
 import io.tidemark.files.ReplicaFiles;
 import io.tidemark.node.ClusterNodes;
@@ -82,7 +84,18 @@ public record PartitionInspection(ClusterNodes nodes, TopicPartition partition) 
             return new TierInspection(broker, partition)::forEachBatch;
         }
         Path folder = broker.recordsOf(partition);
-        return take -> ReplicaFiles.forEachBatch(folder, take);
+        return isOfEarlierTopic(folder) ? take -> {} : take -> ReplicaFiles.forEachBatch(folder, take);
+    }
+
+    /**
+     * Returns true if a folder belongs to a deleted topic with this name. A broker that is down still has such a folder if
+     * it has missed the deletion, or if a power loss has undone it.
+     */
+    public boolean isOfEarlierTopic(Path folder) {
+        Optional<Uuid> stored = ReplicaFiles.topicId(folder);
+        MetadataReport metadata = stored.isEmpty() ? null : nodes.view().metadata();
+        MetadataReport.Topic current = metadata == null ? null : metadata.topic(partition.topic());
+        return current != null && !stored.equals(Optional.of(current.id()));
     }
 
     /** Returns the records below the high watermark. */

@@ -29,7 +29,7 @@ final class ClusterTopics {
         this.nodes = nodes;
     }
 
-    /** Creates topics. On return they have their leaders and their full ISR, and every running broker knows them. */
+    /** Creates topics. On return they have their leaders, and every running broker knows them and is in their ISRs. */
     List<String> create(List<TopicSpec> wanted, long timeoutMs) {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         List<Integer> running = nodes.runningBrokerIds();
@@ -40,7 +40,7 @@ final class ClusterTopics {
         List<String> names = named.stream()
                 .map(topic -> Objects.requireNonNull(topic.name()))
                 .toList();
-        Readiness.await(nodes, running, names, millisUntil(deadline));
+        Readiness.awaitAmong(nodes, running, names, millisUntil(deadline));
         return names;
     }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -34,6 +35,16 @@ public final class Readiness {
     public static void await(
             ClusterNodes nodes, Collection<Integer> brokerIds, Collection<String> topics, long timeoutMs) {
         awaitNothing(nodes, () -> missing(nodes.view(), brokerIds, topics), "The cluster is not ready", timeoutMs);
+    }
+
+    /** Like {@link #await}, but a replica on any other broker may be missing from its ISR. */
+    public static void awaitAmong(
+            ClusterNodes nodes, Collection<Integer> brokerIds, Collection<String> topics, long timeoutMs) {
+        awaitNothing(
+                nodes,
+                () -> missing(nodes.view(), brokerIds, topics, brokerIds::contains),
+                "The cluster is not ready",
+                timeoutMs);
     }
 
     /** Waits until a list is empty or a node has halted. The exception after a timeout shows the list. */
@@ -126,6 +137,11 @@ public final class Readiness {
     }
 
     public static List<String> missing(ClusterView view, Collection<Integer> brokerIds, Collection<String> topics) {
+        return missing(view, brokerIds, topics, id -> true);
+    }
+
+    private static List<String> missing(
+            ClusterView view, Collection<Integer> brokerIds, Collection<String> topics, IntPredicate mustBeInSync) {
         List<String> missing = new ArrayList<>();
         for (int brokerId : brokerIds) {
             NodeReport snapshot = view.snapshots().get(brokerId);
@@ -140,14 +156,19 @@ public final class Readiness {
                 }
             }
             for (String topic : topics) {
-                addMissing(missing, view, brokerId, topic, metadata);
+                addMissing(missing, view, brokerId, topic, metadata, mustBeInSync);
             }
         }
         return missing;
     }
 
     private static void addMissing(
-            List<String> missing, ClusterView view, int brokerId, String topic, MetadataReport metadata) {
+            List<String> missing,
+            ClusterView view,
+            int brokerId,
+            String topic,
+            MetadataReport metadata,
+            IntPredicate mustBeInSync) {
         Topic image = metadata.topic(topic);
         if (image == null) {
             missing.add("broker " + brokerId + " does not know topic " + topic);
@@ -157,7 +178,8 @@ public final class Readiness {
             String name = topic + "-" + number;
             if (!registration.hasLeader()) {
                 missing.add("broker " + brokerId + " sees no leader of " + name);
-            } else if (registration.isr().size() < registration.replicas().size()) {
+            } else if (registration.replicas().stream()
+                    .anyMatch(id -> mustBeInSync.test(id) && !registration.isr().contains(id))) {
                 missing.add("broker " + brokerId + " sees ISR " + registration.isr() + " of replicas "
                         + registration.replicas() + " for " + name);
             } else if (registration.replicas().contains(brokerId)

@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -32,11 +33,11 @@ public final class RecordingWriter {
     private final ClusterJournal journal;
 
     /** The end of one copy of a log. The copy with the highest epoch, and then offset, has all committed records. */
-    private record LogEnd(Path folder, int leaderEpoch, long offset) {
+    private record LogEnd(int leaderEpoch, long offset) {
         static LogEnd of(Path folder) {
-            AtomicReference<LogEnd> end = new AtomicReference<>(new LogEnd(folder, -1, 0));
+            AtomicReference<LogEnd> end = new AtomicReference<>(new LogEnd(-1, 0));
             ReplicaFiles.forEachIntactBatch(
-                    folder, batch -> end.set(new LogEnd(folder, batch.partitionLeaderEpoch(), batch.nextOffset())));
+                    folder, batch -> end.set(new LogEnd(batch.partitionLeaderEpoch(), batch.nextOffset())));
             return Objects.requireNonNull(end.get());
         }
     }
@@ -53,7 +54,7 @@ public final class RecordingWriter {
      * @return false if nothing was written
      */
     public boolean write(RecordingFile.Header header, Path file, long mostBytes) throws IOException {
-        Path metadata = newest(InternalTopics.CLUSTER_METADATA + "-0");
+        Path metadata = newest(copies(InternalTopics.CLUSTER_METADATA + "-0")).orElseThrow();
         List<RecordBatch> batches = new ArrayList<>();
         ReplicaFiles.forEachIntactBatch(metadata, batches::add);
         Collection<TopicImage> topics = RecordedMetadata.at(Long.MAX_VALUE, batches)
@@ -98,10 +99,13 @@ public final class RecordingWriter {
             zip.write(journal.highWatermarks(partition).toBytes());
             begin(name + RecordingFile.LOG, zip, entries);
             int leader = entry.getValue().leader();
-            Path folder = nodes.brokerIds().contains(leader)
-                    ? nodes.broker(leader).file(partition.toString())
-                    : newest(partition.toString());
-            ReplicaFiles.forEachIntactBatch(folder, batch -> write(batch, zip));
+            Stream<Path> copies = nodes.brokerIds().contains(leader)
+                    ? Stream.of(nodes.broker(leader).file(partition.toString()))
+                    : copies(partition.toString());
+            // A broker that is down may still have the folder of an earlier topic with this name.
+            newest(copies.filter(folder ->
+                            ReplicaFiles.topicId(folder).map(topic.id()::equals).orElse(true)))
+                    .ifPresent(folder -> ReplicaFiles.forEachIntactBatch(folder, batch -> write(batch, zip)));
         }
     }
 
@@ -122,12 +126,10 @@ public final class RecordingWriter {
                 .sum();
     }
 
-    private Path newest(String partition) {
-        return copies(partition)
-                .map(LogEnd::of)
-                .max(Comparator.comparingInt(LogEnd::leaderEpoch).thenComparingLong(LogEnd::offset))
-                .orElseThrow()
-                .folder();
+    /** Reads the logs only if there is more than one. */
+    private static Optional<Path> newest(Stream<Path> copies) {
+        return copies.max(Comparator.comparing(
+                LogEnd::of, Comparator.comparingInt(LogEnd::leaderEpoch).thenComparingLong(LogEnd::offset)));
     }
 
     private Stream<Path> copies(String partition) {
