@@ -32,13 +32,6 @@ public final class HttpGuard {
     private static final int MAX_SHOWN_CHARS = 300;
     private static final Pattern LOOPBACK = Pattern.compile("(.*\\.)?localhost|127(\\.\\d{1,3}){3}|\\[::1]");
 
-    /** The last labels of names that are reserved or customary for private networks, and are not in the public DNS. */
-    private static final Set<String> PRIVATE_DOMAINS = Set.of(
-            "localhost", "localdomain", "local", "internal", "test", "lan", "svc", "default", "docker", "podman");
-
-    /** The form of every public top-level domain. An address or a network such as {@code shop_default} has another. */
-    private static final Pattern TOP_LEVEL_DOMAIN = Pattern.compile("[a-z]+|xn--.*");
-
     private final Set<String> names;
 
     /** @param ownNames the names that the server was told to listen at or to advertise */
@@ -80,12 +73,10 @@ public final class HttpGuard {
 
     private boolean isOwn(String host) {
         int dot = host.lastIndexOf('.');
-        String lastLabel = host.substring(dot + 1);
         return dot < 0
-                || !TOP_LEVEL_DOMAIN.matcher(lastLabel).matches()
-                || PRIVATE_DOMAINS.contains(lastLabel)
                 || names.contains(host)
-                || names.contains("*");
+                || names.contains("*")
+                || !TopLevelDomains.isPublic(host.substring(dot + 1));
     }
 
     private static String withoutScheme(String url) {

@@ -2,8 +2,10 @@ package io.tidemark.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -19,6 +21,9 @@ class HttpGuardTest {
                 "172.17.0.2:8080",
                 "kafka:8080",
                 "shop-kafka-1.shop_default:8080",
+                "kafka.mynet:8080",
+                "kafka.backend",
+                "kafka.staging.svc",
                 "host.docker.internal:8080",
                 "kafka.tests.svc.cluster.local.:8080",
                 "kafka.ci.example:1"
@@ -36,6 +41,10 @@ class HttpGuardTest {
                 "evil.example..",
                 "localhost.evil.example",
                 "127.0.0.1.evil.example:80",
+                "evil.com",
+                "evil.co.uk",
+                "evil.ck",
+                "evil.app",
                 "a.xn--p1ai"
             })
     void refusesAHostThatAnybodyCanRegister(String host) {
@@ -53,6 +62,14 @@ class HttpGuardTest {
             })
     void refusesPagesOfOtherMachines(String origin) {
         assertThat(guard.refusal(List.of("localhost:8080"), List.of(origin))).contains("Origin is [" + origin + "]");
+    }
+
+    @Test
+    void withoutTheListOfDomainsOnlyReservedNamesArePrivate(@TempDir Path folder) {
+        Path missing = folder.resolve("missing");
+
+        assertThat(TopLevelDomains.isPublic("com", missing)).isTrue();
+        assertThat(TopLevelDomains.isPublic("internal", missing)).isFalse();
     }
 
     @Test
