@@ -150,6 +150,10 @@ class SavedClusterIT {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Cluster.builder().from(saved).start())
                 .withMessageContaining("has the format [3]");
+        Files.writeString(format, "");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Cluster.builder().from(saved).start())
+                .withMessageContaining("names no format");
         Files.writeString(format, "format=2\ncomplete=false\n");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Cluster.builder().from(saved).start())

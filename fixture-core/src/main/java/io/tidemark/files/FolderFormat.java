@@ -37,6 +37,10 @@ final class FolderFormat {
             throw new ClusterException("Could not read [" + file + "]: " + e.getMessage(), e);
         }
         String format = UserText.strip(properties.getOrDefault("format", ""));
+        if (format.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "File [" + file + "] names no format, so it is damaged or was cut; save the cluster again");
+        }
         if (!format.equals(FORMAT)) {
             throw new IllegalArgumentException("Folder [" + root + "] has the format [" + format + "] in its " + FILE
                     + ", and this version of Tidemark reads formats up to " + FORMAT

@@ -78,9 +78,17 @@ record ClientSecurity(@Nullable TlsContext tls, @Nullable PeerLogin login) imple
         ListenerSecurity listener = new ListenerSecurity("clients", protocol, ssl, own);
         return new ClientSecurity(
                 protocol.isEncrypted() ? TlsContext.ofPeers(listener, new FileSystemDisk()) : null,
-                protocol.hasLogin()
-                        ? PeerLogin.of(listener, mechanism, MECHANISM, System::currentTimeMillis, new SecureRandom())
-                        : null);
+                protocol.hasLogin() ? login(listener, mechanism) : null);
+    }
+
+    private static PeerLogin login(ListenerSecurity listener, String mechanism) {
+        try {
+            return PeerLogin.of(listener, mechanism, MECHANISM, System::currentTimeMillis, new SecureRandom());
+        } catch (InvalidConfigException e) {
+            // The user has written the name without the prefix of a listener.
+            String prefix = listener.nameOf(mechanism.toLowerCase(Locale.ROOT) + ".");
+            throw new InvalidConfigException(String.valueOf(e.getMessage()).replace(prefix, ""));
+        }
     }
 
     private static SecurityProtocol protocol(String name) {

@@ -70,7 +70,7 @@ public record PeerLogin(String mechanism, Supplier<ClientExchange> exchanges) {
         String value = login == null ? null : login.options().get(name);
         if (value == null) {
             throw new InvalidConfigException("Config " + prefix + SecurityConfigs.SASL_JAAS_CONFIG + " has no option ["
-                    + name + "], with which this node logs in to other nodes; add it to the login module");
+                    + name + "], which the login to a node needs; add it to the login module");
         }
         return value;
     }

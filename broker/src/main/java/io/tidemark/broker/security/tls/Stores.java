@@ -9,9 +9,11 @@ import io.tidemark.broker.disk.SmallFile;
 import io.tidemark.broker.text.UserText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.UnrecoverableKeyException;
 import java.util.Collections;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
@@ -125,10 +127,30 @@ final class Stores {
     private KeyStore load(String type, String location, @Nullable String password)
             throws GeneralSecurityException, IOException {
         KeyStore store = KeyStore.getInstance(type);
-        store.load(
-                new ByteArrayInputStream(SmallFile.read(disk, Path.of(location))),
-                password == null ? null : password.toCharArray());
+        byte[] bytes = SmallFile.read(disk, Path.of(location));
+        try {
+            store.load(new ByteArrayInputStream(bytes), password == null ? null : password.toCharArray());
+        } catch (IOException | GeneralSecurityException e) {
+            throw e.getCause() instanceof UnrecoverableKeyException
+                    ? new IOException("the password is incorrect, or the file was changed", e)
+                    : new IOException(whyUnreadable(type, new String(bytes, StandardCharsets.ISO_8859_1)), e);
+        }
         return store;
+    }
+
+    /** The JDK's own messages name a detail of DER, or are null. */
+    private static String whyUnreadable(String type, String content) {
+        if (content.isEmpty()) {
+            return "the file is empty";
+        }
+        if (content.contains("-----BEGIN ")) {
+            return "the file is in PEM format, but the type of the store is [" + type + "]";
+        }
+        if (content.chars().allMatch(c -> c < 0x80)) {
+            return "the file is text, such as Base64 or a pointer of Git LFS, but a " + type + " store is binary";
+        }
+        return "the file is not a complete " + type
+                + " store; a copy as text damages it, as Maven's filtering of resources does";
     }
 
     private InvalidConfigException problem(String kind, @Nullable String location, Exception cause) {
