@@ -10,6 +10,9 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <spring.kafka.version>3.3.16</spring.kafka.version>
+    <testcontainers.version>1.21.4</testcontainers.version>
+    <strimzi.version>0.113.0</strimzi.version>
   </properties>
 
   <dependencies>
@@ -28,19 +31,19 @@
     <dependency>
       <groupId>org.testcontainers</groupId>
       <artifactId>kafka</artifactId>
-      <version>1.21.4</version>
+      <version>${testcontainers.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.strimzi</groupId>
       <artifactId>strimzi-test-container</artifactId>
-      <version>0.113.0</version>
+      <version>${strimzi.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.springframework.kafka</groupId>
       <artifactId>spring-kafka-test</artifactId>
-      <version>3.3.16</version>
+      <version>${spring.kafka.version}</version>
       <scope>test</scope>
       <!-- With these, Surefire would not use its provider for JUnit 4. -->
       <exclusions>

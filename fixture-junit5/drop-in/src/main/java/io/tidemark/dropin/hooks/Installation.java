@@ -143,7 +143,8 @@ final class Installation {
                         STRIMZI,
                         "StrimziKafkaCluster",
                         "WaitException",
-                        Diversion.to(StrimziCalls.class, "start", "stop")));
+                        Diversion.to(
+                                StrimziCalls.class, "start", "stop", "getZookeeper", "getInternalZooKeeperConnect")));
     }
 
     private static void apply(Patch patch) {
