@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -16,17 +17,23 @@ import org.apache.kafka.common.TopicPartition;
 /** Reads topics from their start with a Kafka consumer, at one isolation level. */
 final class TopicReader implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(5);
+    private static final Duration PARTITION_CHECK = Duration.ofMillis(500);
 
+    private final Cluster cluster;
+    private final List<String> topics;
     private final Consumer<byte[], byte[]> consumer;
-    private final List<TopicPartition> partitions;
+    private final List<TopicPartition> partitions = new ArrayList<>();
     private final Function<ConsumerRecord<byte[], byte[]>, Content> content;
     private final List<Output> read = new ArrayList<>();
+    private long checkedNanos = System.nanoTime();
 
     TopicReader(
             Cluster cluster,
             List<String> topics,
             String isolation,
             Function<ConsumerRecord<byte[], byte[]>, Content> content) {
+        this.cluster = cluster;
+        this.topics = topics;
         this.content = content;
         Map<String, Object> config = new HashMap<>(cluster.adminConfig());
         config.put("isolation.level", isolation);
@@ -37,16 +44,34 @@ final class TopicReader implements AutoCloseable {
         // Without a group, close() does not have to leave one.
         config.put("group.id", null);
         this.consumer = cluster.clients().consumer(byte[].class, byte[].class, config);
-        this.partitions = topics.stream()
+        add(topics.stream()
                 .flatMap(topic -> consumer.partitionsFor(topic).stream())
-                .map(partition -> new TopicPartition(partition.topic(), partition.partition()))
-                .toList();
-        consumer.assign(partitions);
-        consumer.seekToBeginning(partitions);
+                .map(partition -> new TopicPartition(partition.topic(), partition.partition())));
+    }
+
+    private void add(Stream<TopicPartition> existing) {
+        List<TopicPartition> added =
+                existing.filter(partition -> !partitions.contains(partition)).toList();
+        if (!added.isEmpty()) {
+            partitions.addAll(added);
+            consumer.assign(partitions);
+            consumer.seekToBeginning(added);
+        }
+    }
+
+    /** Asks the nodes, because the consumer keeps its metadata for minutes. */
+    private void addNewPartitions() {
+        checkedNanos = System.nanoTime();
+        add(cluster.partitions().stream()
+                .filter(state -> topics.contains(state.topic()))
+                .map(state -> new TopicPartition(state.topic(), state.partition())));
     }
 
     /** Polls once and returns all records so far. */
     List<Output> poll() {
+        if (System.nanoTime() - checkedNanos > PARTITION_CHECK.toNanos()) {
+            addNewPartitions();
+        }
         for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
             read.add(new Output(
                     content.apply(record),
@@ -59,6 +84,7 @@ final class TopicReader implements AutoCloseable {
 
     /** Reads up to the current end of the topic and returns all records so far. */
     List<Output> readToEnd(Duration patience) {
+        addNewPartitions();
         Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
         long deadlineNanos = System.nanoTime() + patience.toNanos();
         while (!partitions.stream()
