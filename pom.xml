@@ -522,7 +522,7 @@
       </modules>
       <properties>
         <excludedGroups />
-        <it.test>io/tidemark/gallery/**/*IT</it.test>
+        <it.test>io/tidemark/gallery/**/*IT,LedgerTest</it.test>
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
         <test>none</test>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>

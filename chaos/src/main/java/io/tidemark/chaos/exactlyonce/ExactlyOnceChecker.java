@@ -133,21 +133,19 @@ final class ExactlyOnceChecker {
         Kind kind = Kind.LOST;
         String why;
         if (observation.committed().getOrDefault(partition, 0L) > input.offset()) {
-            why = ", but the group committed an offset past it; ";
+            why = ", but the group committed an offset past it";
         } else if (!partition.equals(Input.SOURCE) && reached.getOrDefault(partition, -1L) > input.offset()) {
-            why = ", but later records of its partition came out; ";
+            why = ", but later records of its partition came out";
         } else {
             kind = Kind.UNPROCESSED;
-            why = " in time; ";
+            why = " in time";
         }
         List<Output> elsewhere = inLogs.getOrDefault(input.number(), List.of()).stream()
                 .filter(output -> promise.identity(output).equals(missing))
                 .toList();
-        add(
-                kind,
-                input,
-                elsewhere,
-                "has no " + missing + why + (elsewhere.isEmpty() ? "no broker's log has one" : "it is only here:"));
+        // The rows of a sink are in no log.
+        String inNoLog = inLogs.isEmpty() ? "" : "; no broker's log has one";
+        add(kind, input, elsewhere, "has no " + missing + why + (elsewhere.isEmpty() ? inNoLog : "; it is only here:"));
     }
 
     private void add(Promise.WrongValue wrong) {

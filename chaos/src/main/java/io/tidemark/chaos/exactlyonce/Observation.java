@@ -76,7 +76,10 @@ record Observation(
 
         @Override
         public String toString() {
-            return partition == null ? "nowhere: " + fate : partition + " offset " + offset;
+            if (partition == null) {
+                return fate == InputFate.ABORTED ? "in an aborted transaction" : "not in the input topic";
+            }
+            return partition + " offset " + offset;
         }
     }
 
@@ -102,6 +105,9 @@ record Observation(
             long producerId,
             short producerEpoch,
             TransactionOutcome fate) {
+        /** The partition of the rows of a sink. */
+        static final String SINK = "the sink";
+
         /** Creates an output whose producer is unknown. */
         Output(Content content, String partition, long offset, long timestampMs) {
             this(content, partition, offset, 0, timestampMs, -1, (short) -1, TransactionOutcome.PLAIN);
@@ -123,6 +129,9 @@ record Observation(
 
         @Override
         public String toString() {
+            if (partition.equals(SINK)) {
+                return "row " + (offset + 1) + " of the sink";
+            }
             return partition + " offset " + offset + (broker == 0 ? "" : " in the log of broker " + broker)
                     + (producerId < 0 ? "" : ", producer " + producerId + " epoch " + producerEpoch)
                     + (fate == TransactionOutcome.PLAIN ? ", outside of any transaction" : ", transaction " + fate);

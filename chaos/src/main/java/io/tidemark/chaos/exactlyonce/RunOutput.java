@@ -42,7 +42,7 @@ final class RunOutput implements AutoCloseable {
         List<Output> rows = new ArrayList<>();
         Objects.requireNonNull(settings.sink)
                 .get()
-                .forEach(row -> rows.add(new Output(row, "the sink", rows.size(), -1)));
+                .forEach(row -> rows.add(new Output(row, Output.SINK, rows.size(), -1)));
         return rows;
     }
 

@@ -50,7 +50,10 @@ class ExactlyOnceCheckerTest {
         commit(1, -1, TransactionOutcome.PLAIN);
 
         assertKinds(Kind.LOST);
-        assertThat(verdict().report()).contains("no broker's log has one", "outside of any transaction");
+        assertThat(verdict().report()).contains("outside of any transaction").doesNotContain("broker");
+
+        inLogs.add(new Output(new Content(1, "out", "", ""), "out-0", 0, NOW_MS));
+        assertThat(verdict().report()).contains("past it; no broker's log has one");
     }
 
     @Test
@@ -124,9 +127,10 @@ class ExactlyOnceCheckerTest {
     @Test
     void abortedInputThatComesOutIsVisible() {
         input(0, InputFate.ABORTED);
-        out(0, 0, 5, TransactionOutcome.COMMITTED);
+        visible.add(new Output(new Content(0, "", "", "0"), Output.SINK, 0, -1));
 
         assertKinds(Kind.ABORTED_VISIBLE);
+        assertThat(verdict().report()).contains("row 1 of the sink\n", "input: in an aborted transaction");
     }
 
     @Test
@@ -306,7 +310,7 @@ class ExactlyOnceCheckerTest {
                   killed 3 times, 2 of them in the middle of its work
                   LOST (1): 1
                     [1] of key odd
-                      has no output, but the group committed an offset past it; no broker's log has one
+                      has no output, but the group committed an offset past it
                       input: in-0 offset 1
                       the group's first commit past it: 2 of in-0 at __consumer_offsets-3 offset 0,\
                  outside of any transaction
