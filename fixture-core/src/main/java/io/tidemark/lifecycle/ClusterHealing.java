@@ -109,7 +109,12 @@ public final class ClusterHealing {
         }
         recover(nodeIds, timeout, listener);
         steps.nodeIds.removeAll(nodeIds);
+        boolean hasUndos = !steps.undos.isEmpty();
         runAll(steps.undos);
+        if (hasUndos && isUndisturbed() && !hasAbandonedReplicas()) {
+            // An undo may move a leader back, whose high watermark lags until its followers have fetched.
+            recover(Set.of(), timeout, listener);
+        }
         return true;
     }
 
