@@ -26,7 +26,7 @@ final class Activity {
     boolean isJoining;
     boolean mustRejoin;
 
-    /** The step whose requests are held until the instance is killed. */
+    /** The step whose requests are held until the instance is killed or resumed. */
     @Nullable
     Step slowStep;
 

@@ -69,6 +69,7 @@ final class GroupStrikes {
                 REBALANCE,
                 () -> traffic.with(instance, activity -> activity.heartbeats > heartbeats || activity.isJoining));
         Waits.pause(REACTION);
+        traffic.slowDown(instance, null);
         return (isAlone ? "saw a member join and leave" : "saw instance " + absent + " leave and join")
                 + (hasLearned ? " during " : ", but only after ")
                 + hit.request();

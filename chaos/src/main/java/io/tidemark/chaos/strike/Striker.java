@@ -69,7 +69,12 @@ public final class Striker {
                             // Otherwise another instance could do the same work, and hide that this one drops it.
                             traffic.slowDown(strike.step());
                         };
-                    case REBALANCE -> Exchange::hold;
+                    case REBALANCE ->
+                        exchange -> {
+                            exchange.hold();
+                            // Otherwise its requests to other brokers would finish a part of the batch.
+                            traffic.slowDown(exchange.gateway().instance(), strike.step());
+                        };
                     case KILL_TIMED -> exchange -> {};
                     case LOST_ANSWER -> Exchange::disconnect;
                     case ABORTABLE_ERROR ->

@@ -106,6 +106,13 @@ public final class Traffic implements Interceptor {
         instances.values().forEach(instance -> instance.slowStep = step);
     }
 
+    /** Holds the requests of a step for one instance; with null, no further ones. */
+    synchronized void slowDown(int instance, @Nullable Step step) {
+        Activity activity = Objects.requireNonNull(instances.get(instance));
+        activity.slowStep = step;
+        activity.isHeld = false;
+    }
+
     /** Holds no further requests of these instances, unless one of them is held already: then returns false. */
     synchronized boolean endSlowDown(List<Integer> of) {
         if (of.stream().anyMatch(instance -> with(instance, activity -> activity.isHeld))) {
