@@ -9,9 +9,10 @@ import io.tidemark.chaos.exactlyonce.Finding.Kind;
 import io.tidemark.chaos.exactlyonce.Pipeline;
 import java.time.Duration;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Tests the default verdicts on Parallel Consumer 0.5.3.3 and Reactor Kafka 1.3.23. */
+/** Tests the verdicts on Parallel Consumer 0.5.3.3 and Reactor Kafka 1.3.23. */
 class LibrariesIT {
     @Test
     void parallelConsumerRepeatsRecordsWithTwoInstances() throws Exception {
@@ -21,8 +22,15 @@ class LibrariesIT {
     }
 
     @Test
-    void parallelConsumerHoldsWithOneInstance() throws Exception {
-        verdict(1, ParallelBilling::new).assertHolds();
+    void parallelConsumerRepeatsRecordsWithOneInstanceIfAMemberJoins() throws Exception {
+        ExactlyOnceVerdict verdict = verdict(1, ParallelBilling::new);
+
+        assertThat(verdict.kinds()).as("%s", verdict).contains(Kind.DUPLICATED);
+    }
+
+    @Test
+    void parallelConsumerHoldsWithOneInstanceThatIsOnlyKilled() throws Exception {
+        verdict(1, ParallelBilling::new, ExactlyOnce::withoutDisturbances).assertHolds();
     }
 
     @Test
@@ -32,13 +40,19 @@ class LibrariesIT {
 
     private static ExactlyOnceVerdict verdict(int instances, BiFunction<String, Integer, AutoCloseable> application)
             throws Exception {
+        return verdict(instances, application, UnaryOperator.identity());
+    }
+
+    private static ExactlyOnceVerdict verdict(
+            int instances, BiFunction<String, Integer, AutoCloseable> application, UnaryOperator<ExactlyOnce> settings)
+            throws Exception {
         try (Cluster cluster = Cluster.builder()
                 .brokers(2)
                 .startTimeout(Duration.ofMinutes(3))
                 .topic("orders", topic -> topic.partitions(2))
                 .topic("bills", topic -> topic.partitions(2))
                 .start()) {
-            ExactlyOnceVerdict verdict = ExactlyOnce.on(cluster)
+            ExactlyOnceVerdict verdict = settings.apply(ExactlyOnce.on(cluster))
                     .from("orders")
                     .to("bills")
                     .group("billing")
