@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /**
  * Sends commands to the nodes of a cluster. The effect of a command lasts until it is ended: a node that is created
@@ -24,6 +25,7 @@ public final class ClusterCommands {
 
     private final Backend backend;
     private volatile HaltCheck halts = () -> {};
+    private volatile Consumer<FaultCommand> beginnings = command -> {};
     /** The latest run of each node, by its id. */
     private final Map<Integer, BackendNode> nodes = new ConcurrentHashMap<>();
     /** The commands that later nodes get too, in the order in which they were first sent. */
@@ -69,6 +71,7 @@ public final class ClusterCommands {
         CompletableFuture<Void> replies;
         synchronized (this) {
             lasting.put(new Effect(EVERY_NODE, key), command);
+            beginnings.accept(command);
             replies = sendToAll(command);
         }
         replies.join();
@@ -101,6 +104,7 @@ public final class ClusterCommands {
     /** Starts an effect on one node, see {@link #begin(Object, FaultCommand)}. The result is the reply. */
     public synchronized CompletableFuture<Void> begin(int nodeId, Object key, FaultCommand command) {
         lasting.put(new Effect(nodeId, key), command);
+        beginnings.accept(command);
         return send(nodeId, command);
     }
 
@@ -141,6 +145,11 @@ public final class ClusterCommands {
     /** Sets the check of the nodes, for those who wait for the effect of a command. */
     public void watchHalts(HaltCheck check) {
         halts = check;
+    }
+
+    /** Sets who is told of each lasting effect that begins. The listener must not block. */
+    public void watchBeginnings(Consumer<FaultCommand> listener) {
+        beginnings = listener;
     }
 
     public HaltCheck halts() {

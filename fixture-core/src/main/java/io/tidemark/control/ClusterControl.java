@@ -44,6 +44,7 @@ public final class ClusterControl {
 
     private final Backend backend;
     private final ClusterCommands commands;
+    private final Obstacles obstacles;
     private final ClusterTime clock;
     private final ClusterJournal journal;
     private final LinkHolds links;
@@ -60,6 +61,8 @@ public final class ClusterControl {
     public ClusterControl(Backend backend) {
         this.backend = backend;
         this.commands = new ClusterCommands(backend);
+        this.obstacles = new Obstacles(commands);
+        commands.watchBeginnings(obstacles::onBegin);
         this.clock = new ClusterTime(commands);
         this.journal = new ClusterJournal(clock::wallTimeMs);
         this.fetchWatches = new FetchWatches(commands);
@@ -150,7 +153,7 @@ public final class ClusterControl {
 
     /** Returns what the faults in force keep nodes from doing. */
     public Obstacles obstacles() {
-        return new Obstacles(commands);
+        return obstacles;
     }
 
     /** Returns the watches on the fetches of consumers. Requires {@link Capability#REQUEST_FAULTS}. */

@@ -9,7 +9,10 @@ import io.tidemark.broker.faults.control.FaultCommand.RefuseConnections;
 import io.tidemark.broker.faults.request.ObserveAction;
 import io.tidemark.broker.faults.request.RequestFaultSpec;
 import io.tidemark.broker.faults.request.RequestScope;
+import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.types.InternalTopics;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Tells which faults may keep nodes from working together, so that nobody waits for what cannot happen. A fault counts if it
@@ -21,6 +24,7 @@ import io.tidemark.broker.types.InternalTopics;
  */
 public final class Obstacles {
     private final ClusterCommands commands;
+    private final AtomicBoolean mayHaveLostHeartbeats = new AtomicBoolean();
 
     Obstacles(ClusterCommands commands) {
         this.commands = commands;
@@ -55,6 +59,33 @@ public final class Obstacles {
                         || fault instanceof RefuseConnections
                         || fault instanceof InjectDiskFault
                         || (fault instanceof DeclareRequestFault declared && disturbsNodes(declared.fault())));
+    }
+
+    void onBegin(FaultCommand fault) {
+        if (mayBlockHeartbeats(fault)) {
+            noteLostHeartbeats();
+        }
+    }
+
+    /** Records that heartbeats of a broker may not have reached the controller. */
+    public void noteLostHeartbeats() {
+        mayHaveLostHeartbeats.set(true);
+    }
+
+    /** Returns true if heartbeats may have been lost since the last call. */
+    public boolean takeLostHeartbeats() {
+        return mayHaveLostHeartbeats.getAndSet(false);
+    }
+
+    private static boolean mayBlockHeartbeats(FaultCommand fault) {
+        if (fault instanceof HoldLinks hold) {
+            return hold.scope().purpose().isEmpty();
+        }
+        if (fault instanceof DeclareRequestFault declared && disturbsNodes(declared.fault())) {
+            Set<ApiKey> apis = declared.fault().scope().apis();
+            return apis.isEmpty() || apis.contains(ApiKey.BROKER_HEARTBEAT);
+        }
+        return fault instanceof RefuseConnections || fault instanceof InjectDiskFault;
     }
 
     private boolean hasDiskFault(int nodeId) {

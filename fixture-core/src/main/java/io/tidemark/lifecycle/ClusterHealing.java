@@ -35,9 +35,11 @@ public final class ClusterHealing {
     private final ClusterNodes nodes;
     private final ClusterControl control;
     private final Supplier<Failover> failover;
+    private final SessionRenewal sessions;
     private final Queue<Runnable> postponed = new ConcurrentLinkedQueue<>();
 
-    ClusterHealing(ClusterNodes nodes, ClusterControl control, Supplier<Failover> failover) {
+    ClusterHealing(ClusterNodes nodes, ClusterControl control, Supplier<Failover> failover, SessionRenewal sessions) {
+        this.sessions = sessions;
         this.failover = failover;
         this.nodes = nodes;
         this.control = control;
@@ -169,8 +171,27 @@ public final class ClusterHealing {
                 listener);
     }
 
-    /** Resumes or restarts nodes until they all run and the cluster lacks nothing. */
+    /** Brings nodes back, and makes sure that the faults that have ended get no broker fenced afterwards. */
     private void recover(
+            Collection<Node> healed,
+            Function<ClusterView, List<String>> lacks,
+            long timeoutMs,
+            Consumer<Node> listener) {
+        bringBack(healed, lacks, timeoutMs, listener);
+        if (!control.obstacles().takeLostHeartbeats()) {
+            return;
+        }
+        if (isUndisturbed()) {
+            sessions.await();
+            bringBack(healed, lacks, timeoutMs, listener);
+        } else {
+            // For the heal of the other faults.
+            control.obstacles().noteLostHeartbeats();
+        }
+    }
+
+    /** Resumes or restarts nodes until they all run and the cluster lacks nothing. */
+    private void bringBack(
             Collection<Node> healed,
             Function<ClusterView, List<String>> lacks,
             long timeoutMs,

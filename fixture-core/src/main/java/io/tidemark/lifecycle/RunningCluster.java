@@ -96,7 +96,8 @@ public final class RunningCluster {
         this.faultLog = new FaultLog(control::wallTimeMs);
         this.membership = new ClusterMembership(nodes, layout, control, faultLog);
         this.topics = new ClusterTopics(random, nodes);
-        this.healing = new ClusterHealing(nodes, control, this::failover);
+        this.healing = new ClusterHealing(
+                nodes, control, this::failover, new SessionRenewal(nodes, control, faultLog, spec.config()));
         this.metrics = new MetricReader(nodes);
         this.metricsEndpoint = new PrometheusEndpoint(metrics::all);
     }

@@ -372,6 +372,7 @@ public final class Node {
             throw refused("resume", "only a paused node can be resumed");
         }
         current.resume();
+        control.obstacles().noteLostHeartbeats();
         state = NodeState.RUNNING;
         recordAction("resumed");
         awaitListeners(listenerChange, "change the listeners of");

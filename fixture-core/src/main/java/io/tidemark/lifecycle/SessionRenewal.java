@@ -1,0 +1,90 @@
+package io.tidemark.lifecycle;
+
+import io.tidemark.backend.Capability;
+import io.tidemark.broker.config.BrokerConfigs;
+import io.tidemark.broker.protocol.ApiKey;
+import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.broker.protocol.message.BrokerHeartbeatRequest;
+import io.tidemark.broker.protocol.message.BrokerHeartbeatResponse;
+import io.tidemark.control.ClusterControl;
+import io.tidemark.node.ClusterNodes;
+import io.tidemark.node.Readiness;
+import io.tidemark.requests.FaultListener;
+import io.tidemark.requests.ObservedMessage;
+import io.tidemark.requests.RequestObserver;
+import io.tidemark.requests.RequestRule;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Waits until the controller has accepted a new heartbeat of each broker. A fault that ends just before a session expires
+ * leaves the broker unfenced, but its next heartbeat may come too late. Thread-safe.
+ */
+final class SessionRenewal {
+    /** A test that sets a longer session or heartbeat interval does not want to wait for it. */
+    private static final long LONGEST_WAIT_MS = 10_000;
+
+    private final ClusterNodes nodes;
+    private final ClusterControl control;
+    private final FaultListener faultLog;
+    private final Map<String, String> config;
+
+    SessionRenewal(ClusterNodes nodes, ClusterControl control, FaultListener faultLog, Map<String, String> config) {
+        this.nodes = nodes;
+        this.control = control;
+        this.faultLog = faultLog;
+        this.config = config;
+    }
+
+    /**
+     * On return each session was renewed or has expired, and all nodes know which. Where heartbeats cannot be observed, that
+     * takes the whole session timeout.
+     */
+    void await() {
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(longestWaitMs());
+        Set<Integer> renewed = ConcurrentHashMap.newKeySet();
+        Map<String, Integer> senders = new HashMap<>();
+        try (RequestObserver ignored = control.capabilities().contains(Capability.REQUEST_FAULTS)
+                ? heartbeats().observe(message -> onMessage(message, senders, renewed))
+                : null) {
+            Readiness.awaitNothing(
+                    nodes,
+                    () -> System.nanoTime() - deadline > 0
+                            ? List.of()
+                            : nodes.brokerIds().stream()
+                                    .filter(id -> !renewed.contains(id))
+                                    .toList(),
+                    "Brokers have sent no heartbeat",
+                    2 * LONGEST_WAIT_MS);
+        }
+        Readiness.awaitNewestMetadata(nodes);
+    }
+
+    /** The controller looks for expired sessions only now and then. */
+    private long longestWaitMs() {
+        String session = config.get(BrokerConfigs.BROKER_SESSION_TIMEOUT_MS);
+        return session == null ? LONGEST_WAIT_MS : Math.min(LONGEST_WAIT_MS, Long.parseLong(session.strip()) * 3 / 2);
+    }
+
+    private RequestRule heartbeats() {
+        return new RequestRule(control.requestFaults(), id -> {}, faultLog, 0)
+                .fromAnyone()
+                .on(ApiKey.BROKER_HEARTBEAT);
+    }
+
+    private static void onMessage(ObservedMessage message, Map<String, Integer> senders, Set<Integer> renewed) {
+        if (message.body() instanceof BrokerHeartbeatRequest request) {
+            senders.put(message.clientId(), request.brokerId());
+        }
+        Integer sender = senders.get(message.clientId());
+        if (sender != null
+                && message.body() instanceof BrokerHeartbeatResponse response
+                && response.errorCode() == ErrorCode.NONE.code()) {
+            renewed.add(sender);
+        }
+    }
+}
