@@ -3,7 +3,6 @@ package io.tidemark.files;
 import io.tidemark.broker.disk.Disk;
 import io.tidemark.broker.disk.FileSystemDisk;
 import io.tidemark.broker.log.directory.OffsetCheckpoint;
-import io.tidemark.broker.log.directory.PartitionMetadata;
 import io.tidemark.broker.types.ReplicaSnapshot;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.layout.LogDirectories;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Brings the log start offsets in a copy of a broker's folder up to date. As in Kafka, a running broker writes them only
@@ -34,11 +34,9 @@ final class LogStarts {
         OffsetCheckpoint checkpoint = new OffsetCheckpoint(disk, directory.resolve(CHECKPOINT));
         Map<TopicPartition, Long> starts = new HashMap<>(checkpoint.read());
         for (ReplicaSnapshot replica : replicas) {
-            Path topicId =
-                    directory.resolve(replica.topicPartition().toString()).resolve("partition.metadata");
+            Path folder = directory.resolve(replica.topicPartition().toString());
             // The folder of a broker that is down may belong to an earlier topic with this name.
-            if (replica.logStartOffset() > 0
-                    && PartitionMetadata.read(disk, topicId).equals(replica.topicId())) {
+            if (replica.logStartOffset() > 0 && ReplicaFiles.topicId(folder).equals(Optional.of(replica.topicId()))) {
                 starts.merge(replica.topicPartition(), replica.logStartOffset(), Math::max);
             }
         }

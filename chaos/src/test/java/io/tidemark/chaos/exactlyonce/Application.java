@@ -96,6 +96,14 @@ final class Application implements Pipeline {
         end(true);
     }
 
+    /** Returns a pipeline that always shuts down cleanly: it finishes its batch even after a kill. */
+    Pipeline politely() {
+        return Pipeline.of(() -> {
+            start();
+            return this::stop;
+        });
+    }
+
     private void end(boolean isHard) {
         isOver = true;
         Thread lives = thread.getAndSet(null);

@@ -27,14 +27,8 @@ class GrowingOutputIT {
                     .kills(1)
                     .withoutDisturbances()
                     .patience(Duration.ofSeconds(20))
-                    .pipeline(
-                            1,
-                            instance -> Pipeline.of(() -> {
-                                Application application =
-                                        new Application(instance, RightPipelines.plainTransactionalLoop());
-                                application.start();
-                                return application::stop;
-                            }))
+                    .pipeline(1, instance -> new Application(instance, RightPipelines.plainTransactionalLoop())
+                            .politely())
                     .during(run -> {
                         run.stop(0);
                         cluster.clients()

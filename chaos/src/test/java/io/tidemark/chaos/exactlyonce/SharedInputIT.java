@@ -73,13 +73,7 @@ class SharedInputIT {
                 .records(40)
                 .kills(2)
                 .withoutDisturbances()
-                .pipeline(
-                        1,
-                        instance -> Pipeline.of(() -> {
-                            Application application = new Application(instance, body);
-                            application.start();
-                            return application::stop;
-                        }));
+                .pipeline(1, instance -> new Application(instance, body).politely());
     }
 
     private void sendOfOthers(int first, int count) {

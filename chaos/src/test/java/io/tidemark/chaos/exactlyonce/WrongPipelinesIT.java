@@ -200,14 +200,6 @@ class WrongPipelinesIT {
         return life -> body.live(life.onConsumerProtocol());
     }
 
-    /** Returns a pipeline that always shuts down cleanly: it finishes its batch even after a kill. */
-    private static Pipeline politely(Application application) {
-        return Pipeline.of(() -> {
-            application.start();
-            return application::stop;
-        });
-    }
-
     /**
      * Sends the input in parts, optionally with records of other producers in between. The pipelines show their faults
      * during this, before any kill.
@@ -299,7 +291,7 @@ class WrongPipelinesIT {
                     .patience(PATIENCE)
                     .pipeline(instances, instance -> {
                         Application application = new Application(instance, body);
-                        return isHarder ? politely(application) : application;
+                        return isHarder ? application.politely() : application;
                     })
                     .during(run -> send(run, name + "-in", parts, isHarder))
                     .verdict();
