@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.chaos.exactlyonce.Finding.Kind;
 import io.tidemark.gallery.spring.TransactionalApplication;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,9 +18,13 @@ class MistakesIT {
             pair.accident.play(accident);
             accident.stop();
 
-            assertThat(accident.processed())
-                    .isSubsetOf(accident.orders())
-                    .hasSize(accident.orders().size() + (pair.damage == Kind.DUPLICATED ? 1 : -1));
+            List<String> orders = accident.orders();
+            if (pair.damage == Kind.DUPLICATED) {
+                // Each step of an application may repeat the order.
+                assertThat(accident.processed()).hasSameElementsAs(orders).hasSizeGreaterThan(orders.size());
+            } else {
+                assertThat(accident.processed()).isSubsetOf(orders).hasSize(orders.size() - 1);
+            }
         }
     }
 
