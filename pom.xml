@@ -54,11 +54,12 @@
     <!-- False in the modules that are published; see the profiles release and api. -->
     <release.skip>true</release.skip>
     <maven.compiler.release>17</maven.compiler.release>
-    <!-- Tests with these tags run with -Pslow and with ".ci/soak backends". -->
-    <excludedGroups>backends,slow</excludedGroups>
+    <!-- Tests with these tags run with ".ci/soak backends", -Plint and -Pslow. -->
+    <excludedGroups>backends,lint,slow</excludedGroups>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- For the JVMs that run tests. Most run for seconds, in which the optimizing compiler costs more than it saves. -->
-    <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+    <!-- For the JVMs that run tests. Most run for seconds, in which the optimizing compiler costs more than it saves.
+         Without it the code cache shrinks to 48 MB, and a JVM whose cache is full compiles nothing more. -->
+    <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m</argLine>
 
     <!-- The one Kafka version whose message specs we generate from and whose behaviour is the arbiter. -->
     <kafka.version>4.4.0</kafka.version>
@@ -97,9 +98,6 @@
     <nullaway.version>0.12.10</nullaway.version>
     <!-- Checks are off that the code breaks on purpose, or whose advice is a matter of style. -->
     <error.prone>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF -Xep:DoNotCallSuggester:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:EnumOrdinal:OFF -Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:CanonicalDuration:OFF -Xep:IdentityHashMapUsage:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InlineMeSuggester:OFF -Xep:JdkObsolete:OFF -Xep:LongDoubleConversion:OFF -Xep:ModifyCollectionInEnhancedForLoop:OFF -Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:RedundantControlFlow:OFF -Xep:ReferenceEquality:OFF -Xep:StaticAssignmentOfThrowable:OFF -Xep:StringConcatToTextBlock:OFF -Xep:StringSplitter:OFF</error.prone>
-    <!-- Warnings take half of the compilation's time. The profile lint computes them, and checks the tests too. -->
-    <error.prone.warnings>-XepDisableAllWarnings</error.prone.warnings>
-    <error.prone.tests>-proc:none</error.prone.tests>
     <!-- Also orders imports and drops the unused ones. -->
     <palantir.format.version>2.80.0</palantir.format.version>
   </properties>
@@ -403,8 +401,8 @@
 
   <profiles>
     <profile>
-      <!-- Every build that names no profile: with the checks, and with what Apache Kafka's own jars say of ours. -->
-      <id>checked</id>
+      <!-- Every build that names no profile: with what Apache Kafka's own jars say of ours, and with the logs in files. -->
+      <id>default</id>
       <activation>
         <activeByDefault>true</activeByDefault>
       </activation>
@@ -412,10 +410,26 @@
         <module>broker/comparisons</module>
       </modules>
       <properties>
+        <!-- Kafka's server brings the annotation processor of Log4j, which slows the compiler. -->
+        <maven.compiler.proc>none</maven.compiler.proc>
         <!-- The console gets only failures. Logs and stack traces go to target/*-reports. -->
         <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
         <surefire.printSummary>false</surefire.printSummary>
         <failsafe.printSummary>false</failsafe.printSummary>
+      </properties>
+    </profile>
+    <profile>
+      <!-- mvn -Plint clean test: checks the format, NullAway, each warning of Error Prone, and the rules of the architecture. -->
+      <id>lint</id>
+      <modules>
+        <module>broker/comparisons</module>
+        <module>chaos/gallery</module>
+        <module>chaos/gallery/libraries</module>
+      </modules>
+      <properties>
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+        <groups>lint</groups>
+        <excludedGroups />
       </properties>
       <build>
         <pluginManagement>
@@ -427,7 +441,7 @@
                 <compilerArgs combine.children="append">
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>${error.prone} ${error.prone.warnings} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</arg>
+                  <arg>${error.prone} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>
@@ -449,7 +463,8 @@
                     <compilerArgs combine.self="override">
                       <arg>-XDcompilePolicy=simple</arg>
                       <arg>--should-stop=ifError=FLOW</arg>
-                      <arg>${error.prone.tests}</arg>
+                      <!-- Tests hand in nulls on purpose and have fields that the framework fills. -->
+                      <arg>${error.prone} -Xep:NullAway:OFF</arg>
                       <arg>-Xlint:-options</arg>
                     </compilerArgs>
                   </configuration>
@@ -465,20 +480,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- mvn -Pchecked,lint test-compile: fails on each warning of Error Prone, in the tests too. CI does this once. -->
-      <id>lint</id>
-      <modules>
-        <module>chaos/gallery</module>
-        <module>chaos/gallery/libraries</module>
-      </modules>
-      <properties>
-        <error.prone.warnings />
-        <!-- Tests hand in nulls on purpose and have fields that the framework fills. -->
-        <error.prone.tests>${error.prone} -Xep:NullAway:OFF</error.prone.tests>
-        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
-      </properties>
     </profile>
     <profile>
       <!-- mvn -q -Pdemo: builds what the first sample needs, runs it, and prints its story. -->
@@ -944,7 +945,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- For the inner loop: no format check, no Error Prone, and the logs of tests on the console. -->
+      <!-- For the inner loop: all modules with tests, and the logs of tests on the console. -->
       <id>quick</id>
       <modules>
         <module>broker/comparisons</module>

@@ -205,9 +205,8 @@
           <properties>
             <!-- Each class waits most of its time for a broker of its own. -->
             <configurationParameters>
-              junit.jupiter.execution.parallel.mode.classes.default=concurrent
-              junit.jupiter.execution.parallel.config.fixed.parallelism=4
-              junit.jupiter.execution.parallel.config.fixed.max-pool-size=4
+              junit.jupiter.execution.parallel.config.fixed.parallelism=6
+              junit.jupiter.execution.parallel.config.fixed.max-pool-size=6
             </configurationParameters>
           </properties>
         </configuration>

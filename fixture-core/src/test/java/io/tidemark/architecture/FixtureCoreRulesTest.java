@@ -10,8 +10,10 @@ import io.tidemark.rules.GeneralRules;
 import io.tidemark.rules.ModuleCode;
 import java.util.Map;
 import org.apache.kafka.clients.producer.internals.ProducerBatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("lint")
 class FixtureCoreRulesTest {
     private static final ArchRule KNOWS_NOTHING_ABOVE_IT = noClasses()
             .should()

@@ -9,9 +9,11 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.tidemark.rules.GeneralRules;
 import io.tidemark.rules.ModuleCode;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the architecture rules of this module, and that each rule detects a violation. */
+@Tag("lint")
 class JUnitRulesTest {
     private static final ArchRule KEEPS_TO_ITS_SIDE = noClasses()
             .should()

@@ -5,8 +5,10 @@ import io.tidemark.rules.ModuleCode;
 import io.tidemark.rules.Reachability;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("lint")
 class CodeRulesTest {
     @Test
     void brokerFollowsTheRulesForEveryModule() {

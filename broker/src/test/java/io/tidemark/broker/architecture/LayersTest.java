@@ -2,8 +2,10 @@ package io.tidemark.broker.architecture;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("lint")
 class LayersTest {
     @Test
     void brokerImportsOnlyFromLowerLayers() {

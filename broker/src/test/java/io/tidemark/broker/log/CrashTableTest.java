@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -39,21 +40,32 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @Execution(ExecutionMode.CONCURRENT)
 class CrashTableTest {
+    /** Only every second seed compacts in all actions. */
+    private static final int FEW_SEEDS = 2;
+
     private static final int SEEDS = 8;
-    private static final int LEAST_POINTS = 2_000;
+    private static final int LEAST_POINTS_PER_SEED = 250;
 
     @Test
     void whereverANodeStopsItsLogComesUpWhole() {
-        long first = Long.getLong("tidemark.crash.seed", 1);
-        long seconds = Long.getLong("tidemark.crash.seconds", 0);
+        crashWithSeeds(Long.getLong("tidemark.crash.seed", 1), FEW_SEEDS, Long.getLong("tidemark.crash.seconds", 0));
+    }
+
+    @Test
+    @Tag("slow")
+    void whereverANodeStopsItsLogComesUpWholeWithMoreSeeds() {
+        crashWithSeeds(1 + FEW_SEEDS, SEEDS - FEW_SEEDS, 0);
+    }
+
+    private static void crashWithSeeds(long first, int seeds, long seconds) {
         long until = System.nanoTime() + seconds * 1_000_000_000L;
         int points = 0;
-        for (long seed = first; seed < first + SEEDS || System.nanoTime() < until; seed++) {
+        for (long seed = first; seed < first + seeds || System.nanoTime() < until; seed++) {
             for (CrashScript.Action action : CrashScript.Action.values()) {
                 points += crashAtEachPoint(seed, action);
             }
         }
-        assertThat(points).as("crash points").isGreaterThanOrEqualTo(LEAST_POINTS);
+        assertThat(points).as("crash points").isGreaterThanOrEqualTo(seeds * LEAST_POINTS_PER_SEED);
     }
 
     private static int crashAtEachPoint(long seed, CrashScript.Action action) {

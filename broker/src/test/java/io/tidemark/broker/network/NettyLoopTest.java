@@ -15,7 +15,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("looks for threads of Netty in the whole JVM")
 class NettyLoopTest {
     private final ManualClock clock = new ManualClock();
     private final List<Throwable> faults = new ArrayList<>();

@@ -49,7 +49,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("looks for threads of Netty in the whole JVM")
 class NettyNetworkTest {
     private static final String HOST = "127.0.0.1";
     private static final int LIMIT = 10_000_000;

@@ -57,6 +57,7 @@ class ClusterSimulationTest {
         assertThat(outcome.isSound()).as(outcome.report()).isTrue();
     }
 
+    @Tag("slow")
     @ParameterizedTest(name = "{1}")
     @CsvSource({
         "-334, a late commit for a revoked partition",

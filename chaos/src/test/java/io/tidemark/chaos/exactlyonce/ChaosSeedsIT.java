@@ -22,16 +22,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Tests correct clients under random schedules of all faults that must be survived. No record may be lost, duplicated
- * or reordered, and no verdict may report that. The build tries 25 seeds, {@code .ci/soak chaos-seeds} 1,000.
+ * or reordered, and no verdict may report that. The build tries 3 seeds, the gate 25, {@code .ci/soak chaos-seeds} 1,000.
  * {@code -Dtidemark.chaos.seed=17} repeats a single one.
  */
-@Isolated // it runs many seeds in parallel itself
 class ChaosSeedsIT {
-    private static final int SEEDS = Integer.getInteger("tidemark.chaos.seeds", 25);
+    private static final int SEEDS = Integer.getInteger("tidemark.chaos.seeds", 3);
     private static final long FIRST_SEED = Long.getLong("tidemark.chaos.first.seed", 1);
     private static final long ONLY_SEED = Long.getLong("tidemark.chaos.seed", 0);
     private static final int AT_ONCE = Integer.getInteger("tidemark.chaos.seeds.at.once", 8);

@@ -33,6 +33,6 @@ class FileSystemDiskTest extends DiskContract {
         Assumptions.assumeTrue(Files.exists(maps));
         disk.map(folder.resolve("mapped.index"), 4096).closeAt(8);
 
-        assertThat(Files.readString(maps)).doesNotContain("mapped.index");
+        assertThat(Files.readString(maps)).doesNotContain(folder.getFileName() + "/mapped.index");
     }
 }

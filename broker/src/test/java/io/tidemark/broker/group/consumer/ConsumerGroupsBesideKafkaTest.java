@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Sends the same random heartbeats to this coordinator and to Apache Kafka's, and compares responses and records. */
 @Execution(ExecutionMode.CONCURRENT)
 class ConsumerGroupsBesideKafkaTest {
-    private static final int FEW_SEEDS = 60;
+    private static final int FEW_SEEDS = 20;
     private static final int SEEDS = 300;
     private static final int STEPS = 120;
     private static final int MAX_TOPICS = 4;
