@@ -428,6 +428,7 @@
       </modules>
       <properties>
         <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+        <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
         <groups>lint</groups>
         <excludedGroups />
       </properties>

@@ -41,8 +41,8 @@ final class SessionRenewal {
     }
 
     /**
-     * On return each session was renewed or has expired, and all nodes know which. Where heartbeats cannot be observed, that
-     * takes the whole session timeout.
+     * Waits until each session was renewed or has expired, and all nodes know which. Where heartbeats cannot be observed,
+     * that takes the whole session timeout.
      */
     void await() {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(longestWaitMs());
