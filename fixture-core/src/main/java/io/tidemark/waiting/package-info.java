@@ -1,0 +1,13 @@
+/**
+ * Internal: the one way in which the fixture waits, {@link io.tidemark.waiting.Wait}. A wait ends when a node has halted or
+ * its thread is interrupted, and its timeout does not count the time for which a breakpoint has frozen the JVM.
+ *
+ * <p>Awaitility does not fit here: its timeouts count all time, and its defaults are static, so that those of a user's tests
+ * would apply to the fixture.
+ *
+ * <p>All waits run in the calling thread.
+ */
+@NullMarked
+package io.tidemark.waiting;
+
+import org.jspecify.annotations.NullMarked;
