@@ -104,7 +104,7 @@ public final class ClusterHabits implements AutoCloseable {
     private RequestObserver afterEachWrite(RequestRule all, ObjIntConsumer<PartitionState> onLeader) {
         return all.on(ApiKey.PRODUCE).intercept(message -> {
             if (message.body() instanceof ProduceResponse response) {
-                AcknowledgedWrite.in(response, cluster.partitions())
+                AcknowledgedWrite.in(response, cluster.partitionsNow())
                         .forEach(write -> onLeader.accept(write.partition(), message.nodeId()));
             }
         });
@@ -125,7 +125,10 @@ public final class ClusterHabits implements AutoCloseable {
         Readiness.awaitNothing(
                 cluster.members(),
                 () -> replicated.isDone()
-                                || !now.snapshot().logEndOffset(leader).equals(partition.logEndOffset(leader))
+                                || !cluster.view()
+                                        .partition(now.topic(), now.partition())
+                                        .logEndOffset(leader)
+                                        .equals(partition.logEndOffset(leader))
                         ? List.of()
                         : List.of(now),
                 "The leader has not appended a marker",

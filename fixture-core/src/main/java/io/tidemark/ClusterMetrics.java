@@ -2,7 +2,9 @@ package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.UnsupportedByBackendException;
+import io.tidemark.inspection.Selection;
 import io.tidemark.metrics.MetricBeans;
+import io.tidemark.metrics.MetricReader;
 import io.tidemark.metrics.MetricSelector;
 import io.tidemark.state.MetricSample;
 import java.net.URI;
@@ -40,7 +42,13 @@ public final class ClusterMetrics {
 
     /** Returns the current samples of all metrics. A node that does not run has only {@code up}. */
     public List<MetricSample> samples() {
-        return cluster.running().metrics().all();
+        return settledMetrics().all();
+    }
+
+    private MetricReader settledMetrics() {
+        MetricReader metrics = cluster.running().metrics();
+        cluster.settling().await(Selection.all());
+        return metrics;
     }
 
     /**
@@ -53,7 +61,7 @@ public final class ClusterMetrics {
      * @throws IllegalArgumentException if the selector is malformed, or if no metric has this name
      */
     public List<MetricSample> samples(String selector) {
-        return cluster.running().metrics().matching(MetricSelector.parse(selector));
+        return settledMetrics().matching(MetricSelector.parse(selector));
     }
 
     /**

@@ -8,6 +8,7 @@ import io.tidemark.node.Node;
 import io.tidemark.node.Readiness;
 import io.tidemark.state.OrphanTransaction;
 import io.tidemark.state.TransactionSnapshot;
+import io.tidemark.transactions.TransactionRequests;
 import io.tidemark.transactions.TransactionalProducer;
 import java.time.Duration;
 import java.util.List;
@@ -62,7 +63,7 @@ public final class ClusterTransactions {
      * is fenced.
      *
      * @param timeout how long until the coordinator aborts the transaction; at most {@code transaction.max.timeout.ms}
-     * @param values the values of the records, at least one; the records have no key
+     * @param values the values of the records, at least one; only in a compacted topic do they have keys, all different
      * @throws ClusterException if the cluster refuses the transaction
      */
     public OpenTransaction open(
@@ -124,25 +125,35 @@ public final class ClusterTransactions {
 
     /**
      * Appends records of a transaction that no coordinator knows. This is what a delayed produce request caused before
-     * brokers verified transactions (KIP-890).
+     * brokers verified transactions (KIP-890). On return the ISR has the records, unless a fault holds them back.
      *
-     * @param values the values of the records, at least one; the records have no key
+     * @param values the values of the records, at least one; only in a compacted topic do they have keys, all different
      * @throws UnsupportedOperationException if the backend cannot do that
      */
     public OrphanTransaction orphan(PartitionHandle partition, String... values) {
         requireValues(List.of(values));
         long producerId = nextOrphanProducerId.getAndIncrement();
         short producerEpoch = 0;
+        boolean needsKeys = new TransactionRequests(cluster.members()).isCompacted(partition.topicPartition());
         Node leader = cluster.members().broker(partition.leader());
         long firstOffset = leader.appendUnverified(
                 partition.topicPartition(),
-                TransactionalProducer.batch(producerId, producerEpoch, 0, cluster.wallTimeMs(), List.of(values))
+                TransactionalProducer.batch(
+                                producerId, producerEpoch, 0, cluster.wallTimeMs(), List.of(values), needsKeys)
                         .build()
                         .nioBuffer());
         cluster.faultLog()
                 .add(
                         "transactions",
                         "orphan in " + partition.topic() + "-" + partition.partition() + " at offset " + firstOffset);
+        try {
+            partition.settle();
+        } catch (ClusterException e) {
+            // After an interrupt the caller still needs the orphan, to abort it.
+            if (!Thread.currentThread().isInterrupted()) {
+                throw e;
+            }
+        }
         return new OrphanTransaction(partition.topic(), partition.partition(), producerId, producerEpoch, firstOffset);
     }
 

@@ -6,6 +6,7 @@ import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.inspection.GroupInspection;
 import io.tidemark.inspection.ReadPositions;
+import io.tidemark.inspection.Selection;
 import io.tidemark.inspection.ShareGroupInspection;
 import io.tidemark.inspection.StreamsGroupInspection;
 import io.tidemark.names.KnownNames;
@@ -17,6 +18,7 @@ import io.tidemark.state.PartitionState;
 import io.tidemark.state.SharePartitionState;
 import io.tidemark.state.StreamsGroupState;
 import io.tidemark.timeline.GroupTimeline;
+import io.tidemark.waiting.Deadline;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -75,7 +77,14 @@ public final class GroupHandle {
 
     /** Returns the current state of the group, or an empty result if no running broker knows it. */
     public Optional<GroupState> snapshotIfPresent() {
+        settle();
         return GroupInspection.of(cluster.members(), groupId);
+    }
+
+    /** Returns the partition that stores the group, if there is one, when its load and its markers are no longer under way. */
+    private List<PartitionState> settle() {
+        Selection stored = Selection.storing(InternalTopics.CONSUMER_OFFSETS, groupId);
+        return stored.in(cluster.settling().await(stored));
     }
 
     /**
@@ -84,6 +93,7 @@ public final class GroupHandle {
      * for a group that only has committed offsets.
      */
     public OptionalInt generation() {
+        settle();
         return GroupTimeline.generation(cluster.members(), groupId);
     }
 
@@ -106,7 +116,7 @@ public final class GroupHandle {
         SortedMap<String, Long> lag = new TreeMap<>();
         GroupState group = snapshot();
         if (group.type().equals(GroupState.SHARE)) {
-            ShareGroupInspection.partitions(cluster.members(), group).forEach((name, partition) -> {
+            deliveries(group).forEach((name, partition) -> {
                 if (partition.lag() >= 0) {
                     lag.put(name, partition.lag());
                 }
@@ -140,6 +150,11 @@ public final class GroupHandle {
             throw new IllegalArgumentException("Group [" + groupId + "] is a " + group.type()
                     + " group, which has committed offsets instead of deliveries; see snapshot().committed()");
         }
+        return deliveries(group);
+    }
+
+    private SortedMap<String, SharePartitionState> deliveries(GroupState group) {
+        cluster.settling().await(Selection.all());
         return ShareGroupInspection.partitions(cluster.members(), group);
     }
 
@@ -164,9 +179,8 @@ public final class GroupHandle {
      * They are read from the files of {@code __consumer_offsets}; empty while the partition has no leader.
      */
     public List<OffsetCommit> commits() {
-        return cluster.partitions().stream()
-                .filter(partition -> partition.topic().equals(InternalTopics.CONSUMER_OFFSETS)
-                        && partition.leader().isPresent())
+        return settle().stream()
+                .filter(partition -> partition.leader().isPresent())
                 .flatMap(partition -> GroupTimeline.commits(
                         groupId,
                         partition.name(),
@@ -204,7 +218,7 @@ public final class GroupHandle {
      * @throws ClusterException if the partitions are not assigned in time; the message shows the group
      */
     public void awaitAssigned(String topic, Duration timeout) {
-        long startNanos = System.nanoTime();
+        Deadline deadline = Deadline.after(timeout);
         List<PartitionHandle> partitions = cluster.topic(topic).partitions();
         Readiness.awaitNothing(
                 cluster.members(),
@@ -213,9 +227,7 @@ public final class GroupHandle {
                 timeout.toMillis());
         if (cluster.running().control().capabilities().contains(Capability.REQUEST_FAULTS)) {
             try {
-                awaitReading(
-                        topic,
-                        Collections.min(List.of(FETCH_PATIENCE, timeout.minusNanos(System.nanoTime() - startNanos))));
+                awaitReading(topic, Collections.min(List.of(FETCH_PATIENCE, Duration.ofMillis(deadline.leftMs()))));
             } catch (ClusterException e) {
                 cluster.requireNoHalt();
                 cluster.warn(

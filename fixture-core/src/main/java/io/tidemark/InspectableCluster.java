@@ -3,9 +3,12 @@ package io.tidemark;
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.inspection.GroupInspection;
+import io.tidemark.inspection.Selection;
+import io.tidemark.inspection.Settling;
 import io.tidemark.inspection.TransactionInspection;
 import io.tidemark.journal.ClusterJournal;
 import io.tidemark.lifecycle.RunningCluster;
@@ -28,6 +31,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The methods of {@link Cluster} that read or await its state without changing it. Thread-safe.
@@ -40,6 +44,8 @@ import java.util.stream.Collectors;
 @ApiStatus.Stable
 public abstract sealed class InspectableCluster permits Cluster {
     private final ClusterServices services = new ClusterServices(this);
+
+    private volatile @Nullable Settling settling;
 
     InspectableCluster() {}
 
@@ -104,6 +110,15 @@ public abstract sealed class InspectableCluster permits Cluster {
     /** Returns the current state of all nodes. */
     ClusterView view() {
         return running().view();
+    }
+
+    Settling settling() {
+        Settling known = settling;
+        if (known == null) {
+            known = new Settling(members(), running().control(), faultLog()::warn);
+            settling = known;
+        }
+        return known;
     }
 
     /** Returns the log of what a test does to the cluster. */
@@ -231,11 +246,13 @@ public abstract sealed class InspectableCluster permits Cluster {
 
     /** Returns the ids of all groups that running brokers coordinate, in alphabetical order. */
     public List<String> groupIds() {
+        settling().await(Selection.topic(InternalTopics.CONSUMER_OFFSETS));
         return GroupInspection.ids(members());
     }
 
     /** Returns all transactional ids that running brokers coordinate, in alphabetical order. */
     public List<String> transactionalIds() {
+        settling().await(Selection.topic(InternalTopics.TRANSACTION_STATE));
         return TransactionInspection.ids(members());
     }
 
@@ -298,7 +315,7 @@ public abstract sealed class InspectableCluster permits Cluster {
      * @throws ClusterException if a partition is still under-replicated when the time is up; the message shows it
      */
     public void awaitNoUnderReplicated(Duration timeout) {
-        Readiness.awaitNoUnderReplicated(members(), this::snapshot, timeout.toMillis());
+        Readiness.awaitNoUnderReplicated(members(), () -> view().toState(clusterId()), timeout.toMillis());
     }
 
     /**
@@ -314,12 +331,15 @@ public abstract sealed class InspectableCluster permits Cluster {
      */
     public List<String> unfinishedWork() {
         require(Capability.REQUEST_FAULTS);
+        if (settling().await(Selection.all()).hasTopic(InternalTopics.TRANSACTION_STATE)) {
+            settling().awaitTransactions();
+        }
         return new QuietCheck(members()).openWork();
     }
 
     /** Returns the current state of the cluster: its nodes and all partitions. */
     public ClusterState snapshot() {
-        return view().toState(clusterId());
+        return settling().await(Selection.all()).toState(clusterId());
     }
 
     /**
@@ -387,6 +407,11 @@ public abstract sealed class InspectableCluster permits Cluster {
 
     /** Returns the current state of all partitions, including those of internal topics, sorted by topic name. */
     public List<PartitionState> partitions() {
+        return settling().await(Selection.all()).partitions();
+    }
+
+    /** Returns {@link #partitions()} at once, without waiting for replication and transaction markers that are under way. */
+    public List<PartitionState> partitionsNow() {
         return view().partitions();
     }
 

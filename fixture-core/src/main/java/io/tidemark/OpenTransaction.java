@@ -69,7 +69,7 @@ public final class OpenTransaction {
     /**
      * Writes more records into the first partition of the transaction.
      *
-     * @param values the values of the records, at least one; the records have no key
+     * @param values the values of the records, at least one; only in a compacted topic do they have keys, all different
      * @return the offset of the first of these records
      * @throws ClusterException if the producer is fenced, or the transaction has ended
      */
@@ -86,6 +86,34 @@ public final class OpenTransaction {
             throw new IllegalArgumentException("Nothing to write to " + partition + ": give at least one value");
         }
         return producer.append(partition.topicPartition(), cluster.wallTimeMs(), List.of(values));
+    }
+
+    /**
+     * Adds an offset of a group to the transaction, as {@code sendOffsetsToTransaction} does. Until the transaction ends, a
+     * consumer of the group that is assigned the partition gets no position there, and so no records (KIP-447). The offset counts
+     * only after a commit.
+     *
+     * <pre>{@code
+     * OpenTransaction hung = chaos.openTransaction("old-instance", bills, "bill-1").sendOffset("billing", orders, 1);
+     * }</pre>
+     *
+     * @param offset the offset of the next record that the group is to read
+     * @return this transaction
+     * @throws IllegalArgumentException if the partition does not exist, or the offset is negative
+     * @throws ClusterException if the producer is fenced, or the transaction has ended
+     */
+    public OpenTransaction sendOffset(String groupId, PartitionHandle partition, long offset) {
+        String name = partition.snapshot().name();
+        if (offset < 0) {
+            throw new IllegalArgumentException(
+                    "A group cannot have the offset [" + offset + "] in " + name + ": 0 or more");
+        }
+        producer.sendOffset(groupId, partition.topicPartition(), offset);
+        cluster.faultLog()
+                .add(
+                        "transactions",
+                        transactionalId + " holds offset " + offset + " of group " + groupId + " in " + name);
+        return this;
     }
 
     public String transactionalId() {

@@ -4,6 +4,8 @@ import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.inspection.PartitionInspection;
+import io.tidemark.inspection.Selection;
+import io.tidemark.node.ClusterView;
 import io.tidemark.node.Readiness;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ProducerState;
@@ -17,6 +19,9 @@ import java.util.function.Consumer;
 /**
  * Gives access to the state and the records of a partition. Each call requests the current state from the brokers. Use
  * {@link #snapshot()} to read several values of the same moment. The partition need not exist. Thread-safe.
+ *
+ * <p>A call that reads offsets, records or producers first waits for replication and transaction markers that are under way,
+ * unless a fault holds them back.
  *
  * <pre>{@code
  * PartitionHandle orders = cluster.partition("orders", 0);
@@ -57,7 +62,7 @@ public final class PartitionHandle {
      * @throws IllegalStateException if the partition has no leader
      */
     public int leader() {
-        PartitionState state = snapshot();
+        PartitionState state = inspection.state();
         return state.leader()
                 .orElseThrow(() -> new IllegalStateException("No broker leads " + this
                         + " now; wait for one with assertThat(partition).eventually().hasLeader(id).\n" + state));
@@ -65,12 +70,12 @@ public final class PartitionHandle {
 
     /** Returns the leader epoch, which is 0 for the first leader and rises by one with each election. */
     public int leaderEpoch() {
-        return snapshot().leaderEpoch();
+        return inspection.state().leaderEpoch();
     }
 
     /** Returns the in-sync replicas as committed by the controller, in ascending order. */
     public List<Integer> isr() {
-        return snapshot().isr();
+        return inspection.state().isr();
     }
 
     /**
@@ -79,7 +84,7 @@ public final class PartitionHandle {
      * {@code min.insync.replicas} members.
      */
     public List<Integer> elr() {
-        return snapshot().elr();
+        return inspection.state().elr();
     }
 
     /**
@@ -88,7 +93,7 @@ public final class PartitionHandle {
      * @throws IllegalStateException if the partition has no leader that is ready
      */
     public long highWatermark() {
-        return inspection.highWatermark();
+        return inspection.highWatermark(snapshot());
     }
 
     /**
@@ -98,7 +103,7 @@ public final class PartitionHandle {
      * @throws IllegalStateException if the partition has no leader that is ready
      */
     public long lastStableOffset() {
-        return inspection.lastStableOffset();
+        return inspection.lastStableOffset(snapshot());
     }
 
     /**
@@ -107,7 +112,7 @@ public final class PartitionHandle {
      * @throws IllegalStateException if the partition has no leader that is ready
      */
     public long logStartOffset() {
-        return inspection.logStartOffset();
+        return inspection.logStartOffset(snapshot());
     }
 
     /**
@@ -136,11 +141,13 @@ public final class PartitionHandle {
      * @throws IllegalArgumentException if the broker does not exist
      */
     public List<ReplicaRecord> recordsOn(int brokerId) {
+        settle();
         return cluster.services().decode(topic(), inspection.recordsOn(brokerId));
     }
 
     /** Passes on the records of {@link #recordsOn} one by one, so the log may be larger than the heap. */
     public void forEachRecordOn(int brokerId, Consumer<ReplicaRecord> action) {
+        settle();
         inspection.forEachRecordOn(
                 brokerId,
                 record -> cluster.services().decode(topic, List.of(record)).forEach(action));
@@ -153,7 +160,7 @@ public final class PartitionHandle {
      * @throws IllegalStateException if the partition has no leader that is ready
      */
     public List<ReplicaRecord> committedRecords() {
-        return cluster.services().decode(topic(), inspection.committedRecords());
+        return cluster.services().decode(topic(), inspection.readableRecords(readable(), false));
     }
 
     /**
@@ -167,7 +174,7 @@ public final class PartitionHandle {
      * @throws IllegalStateException if the partition has no leader that is ready
      */
     public List<ReplicaRecord> readCommittedRecords() {
-        return cluster.services().decode(topic(), inspection.readCommittedRecords());
+        return cluster.services().decode(topic(), inspection.readableRecords(readable(), true));
     }
 
     /**
@@ -184,6 +191,7 @@ public final class PartitionHandle {
 
     /** Returns the producers like {@link #producers()}, or an empty result if there is no leader that answers. */
     public Optional<List<ProducerState>> producersIfPresent() {
+        settle();
         return inspection.producers();
     }
 
@@ -192,6 +200,7 @@ public final class PartitionHandle {
      * {@code kafka-transactions find-hanging} does (KIP-664). Empty if the leader or a coordinator does not answer.
      */
     public Optional<List<ProducerState>> orphanTransactionsIfKnown() {
+        settle();
         return inspection.orphanTransactions();
     }
 
@@ -223,7 +232,8 @@ public final class PartitionHandle {
         List<Integer> wanted = Arrays.stream(brokerIds).sorted().boxed().toList();
         Readiness.awaitNothing(
                 cluster.members(),
-                () -> snapshotIfPresent()
+                () -> inspection
+                        .stateIfPresent()
                         .map(state -> state.isr().equals(wanted) ? List.<String>of() : List.of("it is " + state))
                         .orElse(List.of("the partition itself")),
                 "The ISR of " + this + " is not " + wanted,
@@ -247,7 +257,7 @@ public final class PartitionHandle {
      * @throws IllegalStateException if no node answers
      */
     public PartitionState snapshot() {
-        return inspection.state();
+        return settle().partition(topic, partition);
     }
 
     /**
@@ -255,12 +265,20 @@ public final class PartitionHandle {
      * exist.
      */
     public Optional<PartitionState> snapshotIfPresent() {
-        return inspection.stateIfPresent();
+        return Optional.ofNullable(settle().partitionOrNull(topic, partition));
+    }
+
+    ClusterView settle() {
+        return cluster.settling().await(Selection.partition(topic, partition));
+    }
+
+    private PartitionState readable() {
+        return cluster.settling().readable(snapshot());
     }
 
     /** Returns the number of records that a group with the given committed offset still has to read. */
     long lagFrom(long committedOffset) {
-        return inspection.lagFrom(committedOffset);
+        return inspection.lagFrom(readable(), committedOffset);
     }
 
     TopicPartition topicPartition() {

@@ -51,6 +51,7 @@ public final class ReplicaSegments {
      * @throws ClusterException if a file cannot be read; the message names it
      */
     public List<SegmentState> snapshot() {
+        partition.settle();
         SortedMap<Long, SortedMap<String, Long>> files =
                 inspection.isOfEarlierTopic(folder) ? new TreeMap<>() : ReplicaFiles.segmentFiles(folder);
         if (files.isEmpty() && isEmptyReplica()) {

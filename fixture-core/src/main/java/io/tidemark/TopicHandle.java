@@ -1,7 +1,10 @@
 package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.errors.ClusterException;
+import io.tidemark.inspection.PartitionInspection;
+import io.tidemark.inspection.Selection;
 import io.tidemark.names.KnownNames;
 import io.tidemark.names.MissingName;
 import io.tidemark.node.ClusterView;
@@ -9,8 +12,11 @@ import io.tidemark.node.Readiness;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 
 /**
@@ -43,7 +49,7 @@ public final class TopicHandle {
 
     /** Returns true if the topic exists according to the newest metadata of the cluster. */
     public boolean exists() {
-        return !states().isEmpty();
+        return !states(cluster.view()).isEmpty();
     }
 
     /**
@@ -77,7 +83,7 @@ public final class TopicHandle {
      * @throws IllegalArgumentException if the topic does not exist
      */
     public List<PartitionState> snapshot() {
-        List<PartitionState> states = states();
+        List<PartitionState> states = states(cluster.settling().await(Selection.topic(name)));
         if (states.isEmpty()) {
             throw new IllegalArgumentException("Topic [" + name + "] does not exist; create it with"
                     + " cluster.createTopic(\"" + name + "\", topic -> {}). "
@@ -92,9 +98,7 @@ public final class TopicHandle {
      * @throws IllegalStateException if a partition has no leader
      */
     public List<ReplicaRecord> committedRecords() {
-        return partitions().stream()
-                .flatMap(partition -> partition.committedRecords().stream())
-                .toList();
+        return readableRecords(false);
     }
 
     /**
@@ -104,9 +108,32 @@ public final class TopicHandle {
      * @throws IllegalStateException if a partition has no leader
      */
     public List<ReplicaRecord> readCommittedRecords() {
-        return partitions().stream()
-                .flatMap(partition -> partition.readCommittedRecords().stream())
-                .toList();
+        return readableRecords(true);
+    }
+
+    private List<ReplicaRecord> readableRecords(boolean readCommitted) {
+        List<ReplicaRecord> records = new ArrayList<>();
+        forEachRecord(readCommitted, (record, partition) -> records.add(record));
+        return List.copyOf(records);
+    }
+
+    /**
+     * Passes on the records of {@link #readCommittedRecords()} or {@link #committedRecords()} one by one, each with the number of
+     * its partition, so the topic may be larger than the heap.
+     *
+     * @return the state in which the partitions were read
+     * @throws IllegalStateException if a partition has no leader
+     */
+    public List<PartitionState> forEachRecord(boolean readCommitted, ObjIntConsumer<ReplicaRecord> action) {
+        List<PartitionState> states = snapshot();
+        for (PartitionState state : states) {
+            Consumer<ReplicaRecord> take = record -> cluster.services()
+                    .decode(name, List.of(record))
+                    .forEach(decoded -> action.accept(decoded, state.partition()));
+            new PartitionInspection(cluster.members(), new TopicPartition(name, state.partition()))
+                    .forEachReadable(cluster.settling().readable(state), readCommitted, take);
+        }
+        return states;
     }
 
     /**
@@ -126,8 +153,7 @@ public final class TopicHandle {
                 timeout.toMillis());
     }
 
-    private List<PartitionState> states() {
-        ClusterView view = cluster.view();
+    private List<PartitionState> states(ClusterView view) {
         return IntStream.iterate(0, number -> number + 1)
                 .mapToObj(number -> Optional.ofNullable(view.partitionOrNull(name, number)))
                 .takeWhile(Optional::isPresent)

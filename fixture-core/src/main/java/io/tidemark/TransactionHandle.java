@@ -51,6 +51,7 @@ public final class TransactionHandle {
      * @throws IllegalStateException if the coordinator does not know the id
      */
     public TransactionSnapshot snapshot() {
+        cluster.settling().awaitTransaction(transactionalId);
         TransactionRequests.Answer<DescribeTransactionsResponse> answer = requests.describe(transactionalId);
         DescribeTransactionsResponse.TransactionState described =
                 answer.response().transactionStates().get(0);
@@ -63,10 +64,11 @@ public final class TransactionHandle {
     }
 
     /**
-     * Returns the current state like {@link #snapshot()}, but without waiting for a coordinator: empty if no running
+     * Returns the current state like {@link #snapshot()}, but without waiting for an election: empty if no running
      * broker coordinates the id and knows it.
      */
     public Optional<TransactionSnapshot> snapshotIfPresent() {
+        cluster.settling().awaitTransaction(transactionalId);
         return TransactionInspection.of(cluster.members(), transactionalId);
     }
 

@@ -4,13 +4,21 @@ import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.broker.protocol.ApiKey;
+import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.broker.protocol.message.OffsetFetchResponse;
 import io.tidemark.errors.ClusterException;
+import io.tidemark.requests.RequestObserver;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TransactionSnapshot;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -81,6 +89,59 @@ class OpenTransactionIT {
 
         assertThat(orders).eventually().hasLastStableOffset(3);
         assertThat(committed(orders)).containsExactly("written before", "written after");
+    }
+
+    @Test
+    void recordsHaveKeysOnlyInACompactedTopic() {
+        PartitionHandle table =
+                cluster.partition(cluster.createTopic(topic -> topic.config("cleanup.policy", "compact,delete")), 0);
+        PartitionHandle plain = partition();
+        OpenTransaction open = cluster.transactions().open("compacted", table, "a", "a");
+        open.write("a");
+        open.write(plain, "a");
+        cluster.transactions().orphan(table, "a");
+
+        assertThat(table.committedRecords())
+                .extracting(ReplicaRecord::keyText)
+                .hasSize(4)
+                .doesNotHaveDuplicates();
+        assertThat(plain.committedRecords().get(0).key()).isNull();
+    }
+
+    @Test
+    void aConsumerGetsNoPositionWhileATransactionHoldsItsOffset() {
+        PartitionHandle orders = partition();
+        cluster.transactions().open("shop", orders, "one", "two").commit();
+        OpenTransaction hung =
+                cluster.transactions().open("holds-offset", partition(), "bill").sendOffset("billing", orders, 1);
+        Consumer<String, String> consumer =
+                cluster.clients().consumer(String.class, String.class, Map.of("group.id", "billing"));
+        TopicPartition read = new TopicPartition(orders.topic(), 0);
+        consumer.assign(List.of(read));
+        AtomicBoolean isRefused = new AtomicBoolean();
+        RequestObserver answers = cluster.requests().on(ApiKey.OFFSET_FETCH).observe(message -> {
+            if (message.body() instanceof OffsetFetchResponse answer
+                    && answer.groups().get(0).topics().stream()
+                            .anyMatch(topic ->
+                                    topic.partitions().get(0).errorCode() == ErrorCode.UNSTABLE_OFFSET_COMMIT.code())) {
+                isRefused.set(true);
+            }
+        });
+        try (answers) {
+            while (!isRefused.get()) {
+                assertThat(consumer.poll(Duration.ofMillis(20)).count()).isZero();
+            }
+        }
+
+        hung.commit();
+        assertThat(consumer.position(read)).isEqualTo(1);
+        assertThatThrownBy(() -> hung.sendOffset("billing", orders, 2)).isInstanceOf(ClusterException.class);
+
+        cluster.transactions()
+                .open("holds-offset", partition(), "bill")
+                .sendOffset("billing", orders, 2)
+                .abort();
+        assertThat(cluster.group("billing")).hasCommitted(orders.topic(), 0, 1);
     }
 
     @Test

@@ -1,12 +1,16 @@
 package io.tidemark.assertions;
 
 import io.tidemark.GroupHandle;
+import io.tidemark.TopicHandle;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
 import io.tidemark.backend.Capability;
+import io.tidemark.broker.coordinator.CoordinatorPartition;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.state.GroupState;
+import io.tidemark.state.PartitionState;
 import io.tidemark.state.SharePartitionState;
 import io.tidemark.state.StreamsGroupState;
 import java.util.Arrays;
@@ -130,11 +134,29 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
     public GroupAssert doesNotExist() {
         isNotNull();
         return check(
-                Subject.of(actual, () -> Optional.of(new Presence(actual.snapshotIfPresent()))),
+                Subject.of(actual, () -> Optional.of(presence())),
                 new Expectation<>(
                         "presence",
                         "not there",
                         presence -> presence.group().isEmpty() ? new Met() : new NotYet("there")));
+    }
+
+    private Presence presence() {
+        Optional<GroupState> group = actual.snapshotIfPresent();
+        TopicHandle offsets = actual.cluster().topic(InternalTopics.CONSUMER_OFFSETS);
+        if (group.isEmpty() && offsets.exists()) {
+            List<PartitionState> all = offsets.snapshot();
+            PartitionState stored = all.get(CoordinatorPartition.of(actual.groupId(), all.size()));
+            if (stored.highWatermark().isEmpty()
+                    || stored.replicas().stream()
+                            .anyMatch(replica ->
+                                    replica.log() != null && replica.log().loading())) {
+                throw new IllegalStateException("its coordinator is down or still loading.\n" + stored);
+            }
+            // The coordinator may have become ready just now.
+            group = actual.snapshotIfPresent();
+        }
+        return new Presence(group);
     }
 
     private record Presence(Optional<GroupState> group) {

@@ -1,8 +1,6 @@
 package io.tidemark.assertions;
 
-import io.tidemark.PartitionHandle;
 import io.tidemark.TopicHandle;
-import io.tidemark.files.ReplicaFiles;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
 import java.util.ArrayList;
@@ -39,27 +37,14 @@ record TopicRecords(
      */
     static TopicRecords of(TopicHandle topic, boolean readCommitted, int mostKept) {
         AtomicLong count = new AtomicLong();
-        List<PartitionState> partitions = topic.snapshot();
         SortedMap<Integer, List<ReplicaRecord>> byPartition = new TreeMap<>();
-        for (PartitionState state : partitions) {
-            PartitionHandle partition = topic.partition(state.partition());
-            // Without a leader that is ready, the handle throws the exception that explains it.
-            long endOffset = readCommitted
-                    ? state.lastStableOffset().orElseGet(partition::lastStableOffset)
-                    : state.highWatermark().orElseGet(partition::highWatermark);
-            long startOffset = state.logStartOffset().orElseGet(partition::logStartOffset);
-            List<ReplicaRecord> kept = new ArrayList<>();
-            partition.forEachRecordOn(
-                    state.highWatermark().isPresent() ? state.leader().getAsInt() : partition.leader(), record -> {
-                        if (record.offset() >= startOffset
-                                && record.offset() < endOffset
-                                && (!readCommitted || ReplicaFiles.isCommitted(record))
-                                && count.incrementAndGet() <= mostKept) {
-                            kept.add(record);
-                        }
-                    });
-            byPartition.put(state.partition(), kept);
-        }
+        List<PartitionState> partitions = topic.forEachRecord(readCommitted, (record, partition) -> {
+            if (count.incrementAndGet() <= mostKept) {
+                byPartition
+                        .computeIfAbsent(partition, first -> new ArrayList<>())
+                        .add(record);
+            }
+        });
         return new TopicRecords(topic.name(), readCommitted, partitions, byPartition, count.get());
     }
 

@@ -41,7 +41,7 @@ final class EvidenceCollector {
     }
 
     Evidence collect(String title) {
-        List<PartitionState> partitions = read("the partitions", cluster::partitions, List.of());
+        List<PartitionState> partitions = read("the partitions", cluster::partitionsNow, List.of());
         List<TimelineEvent> events = new ArrayList<>(read("the timeline", cluster::timeline, List.of()));
         String description = read(
                 "the state of the nodes",

@@ -82,6 +82,8 @@ public final class GroupInspection {
                         OffsetFetchResponse.class,
                         TIMEOUT_MS);
         return offsets == null
+                        || offsets.groups().stream().anyMatch(group -> ErrorCode.forCode(group.errorCode())
+                                .isRetriable())
                 ? Optional.empty()
                 : found.map(group -> group.with(groupId, broker.id(), committed(offsets)));
     }

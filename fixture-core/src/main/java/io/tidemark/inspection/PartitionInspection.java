@@ -14,6 +14,7 @@ import io.tidemark.state.PartitionState;
 import io.tidemark.state.ProducerState;
 import io.tidemark.state.ReplicaRecord;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -36,24 +37,15 @@ public record PartitionInspection(ClusterNodes nodes, TopicPartition partition) 
         return Optional.ofNullable(nodes.view().partitionOrNull(partition.topic(), partition.partition()));
     }
 
-    public long highWatermark() {
-        return highWatermark(state());
-    }
-
-    private long highWatermark(PartitionState state) {
+    public long highWatermark(PartitionState state) {
         return present(state.highWatermark(), "high watermark", state);
     }
 
-    public long lastStableOffset() {
-        return lastStableOffset(state());
-    }
-
-    private long lastStableOffset(PartitionState state) {
+    public long lastStableOffset(PartitionState state) {
         return present(state.lastStableOffset(), "last stable offset", state);
     }
 
-    public long logStartOffset() {
-        PartitionState state = state();
+    public long logStartOffset(PartitionState state) {
         return present(state.logStartOffset(), "log start offset", state);
     }
 
@@ -100,28 +92,42 @@ public record PartitionInspection(ClusterNodes nodes, TopicPartition partition) 
 
     /** Returns the records below the high watermark. */
     public List<ReplicaRecord> committedRecords() {
-        PartitionState state = state();
-        long highWatermark = highWatermark(state);
-        long logStartOffset = state.logStartOffset().orElse(0);
-        return recordsOn(state.leader().orElseThrow()).stream()
-                .filter(record -> record.offset() >= logStartOffset && record.offset() < highWatermark)
-                .toList();
+        return readableRecords(state(), false);
     }
 
-    /** Returns the records below the last stable offset, without aborted transactions. */
-    public List<ReplicaRecord> readCommittedRecords() {
-        PartitionState state = state();
-        long lastStableOffset = lastStableOffset(state);
-        long logStartOffset = state.logStartOffset().orElse(0);
-        List<ReplicaRecord> records = recordsOn(state.leader().orElseThrow());
-        return ReplicaFiles.readCommitted(records, lastStableOffset).stream()
-                .filter(record -> record.offset() >= logStartOffset)
-                .toList();
+    /** Returns the records that a consumer can read in a state. */
+    public List<ReplicaRecord> readableRecords(PartitionState state, boolean readCommitted) {
+        List<ReplicaRecord> records = new ArrayList<>();
+        forEachReadable(state, readCommitted, records::add);
+        return List.copyOf(records);
+    }
+
+    /** Passes on the records of {@link #readableRecords} without keeping them in memory. */
+    public void forEachReadable(PartitionState state, boolean readCommitted, Consumer<ReplicaRecord> take) {
+        long endOffset = readCommitted ? lastStableOffset(state) : highWatermark(state);
+        long startOffset = logStartOffset(state);
+        forEachRecordOn(state.leader().orElseThrow(), record -> {
+            if (record.offset() >= startOffset
+                    && record.offset() < endOffset
+                    && (!readCommitted || ReplicaFiles.isCommitted(record))) {
+                take.accept(record);
+            }
+        });
+    }
+
+    /** Returns the offset after the last batch that a broker has of earlier leader epochs. */
+    long endBeforeLeaderEpoch(int brokerId, int leaderEpoch) {
+        AtomicLong end = new AtomicLong();
+        batchesOn(brokerId).accept(batch -> {
+            if (batch.partitionLeaderEpoch() < leaderEpoch) {
+                end.set(batch.nextOffset());
+            }
+        });
+        return end.get();
     }
 
     /** Returns the number of records that a group with the given committed offset still has to read. */
-    public long lagFrom(long committedOffset) {
-        PartitionState state = state();
+    public long lagFrom(PartitionState state, long committedOffset) {
         highWatermark(state);
         AtomicLong lag = new AtomicLong();
         forEachRecordOn(

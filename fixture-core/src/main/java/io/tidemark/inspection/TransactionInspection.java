@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TransactionInspection {
     private static final long TIMEOUT_MS = 10_000;
+    private static final List<String> DECIDED = List.of("PrepareCommit", "PrepareAbort");
     private static final List<String> UNFINISHED = List.of("Ongoing", "PrepareCommit", "PrepareAbort");
 
     private TransactionInspection() {}
@@ -83,6 +84,26 @@ public final class TransactionInspection {
             }
         }
         return states;
+    }
+
+    /** Returns the transactions whose markers a broker is writing. */
+    static List<TransactionSnapshot> decidedOn(Node broker) {
+        ListTransactionsResponse listed =
+                ask(broker, new ListTransactionsRequest().setStateFilters(DECIDED), ListTransactionsResponse.class);
+        if (listed == null || listed.transactionStates().isEmpty()) {
+            return List.of();
+        }
+        List<String> ids = listed.transactionStates().stream()
+                .map(ListTransactionsResponse.TransactionState::transactionalId)
+                .toList();
+        DescribeTransactionsResponse described = ask(
+                broker, new DescribeTransactionsRequest().setTransactionalIds(ids), DescribeTransactionsResponse.class);
+        return described == null
+                ? List.of()
+                : described.transactionStates().stream()
+                        .filter(state -> DECIDED.contains(state.transactionState()))
+                        .map(state -> snapshot(broker.id(), state))
+                        .toList();
     }
 
     public static TransactionSnapshot snapshot(int coordinator, TransactionState described) {
@@ -162,7 +183,7 @@ public final class TransactionInspection {
         return Optional.of(orphans);
     }
 
-    private static List<ProducerState> open(ClusterNodes nodes, TopicPartition partition, int leader) {
+    static List<ProducerState> open(ClusterNodes nodes, TopicPartition partition, int leader) {
         return producers(nodes.broker(leader), partition).orElse(List.of()).stream()
                 .filter(producer -> producer.transactionStartOffset().isPresent())
                 .toList();

@@ -12,11 +12,10 @@ import io.tidemark.node.ClusterView;
 import io.tidemark.node.Node;
 import io.tidemark.state.NodeState;
 import io.tidemark.state.PartitionState;
+import io.tidemark.waiting.Wait;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Waits for work that must finish before the clock is advanced: records that are not committed yet, and transactions
@@ -30,8 +29,6 @@ public final class UnfinishedWork {
     private static final long PATIENCE_MS = 10_000;
     /** Shorter than without faults, because a fault may be what keeps the work from finishing. */
     private static final long PATIENCE_WITH_FAULTS_MS = 500;
-
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final ClusterNodes nodes;
     private final ClusterControl control;
@@ -51,10 +48,8 @@ public final class UnfinishedWork {
                     .ifPresent(end -> ends.put(partition.name(), end)));
         }
         long patienceMs = isFaulty(before) ? PATIENCE_WITH_FAULTS_MS : PATIENCE_MS;
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(patienceMs);
-        while (!(isCommitted(ends) && areTransactionsEnded()) && System.nanoTime() - deadline < 0) {
-            LockSupport.parkNanos(POLL_NANOS);
-        }
+        Wait.upTo(patienceMs, "replication and transaction markers")
+                .until(() -> isCommitted(ends) && areTransactionsEnded());
     }
 
     private boolean isFaulty(ClusterView view) {

@@ -2,6 +2,8 @@
  * Internal: reads the state of groups, producers and transactions from their coordinators and leaders. The requests go
  * through the request routers of the brokers, so they need no client and create no topic.
  *
+ * <p>The inspections never wait. The handles first call {@code Settling}, which waits for what is only under way.
+ *
  * <h2>Snapshots</h2>
  *
  * <p>A snapshot is taken on a node's loop, between two tasks, and is immutable. The newest metadata of any node counts

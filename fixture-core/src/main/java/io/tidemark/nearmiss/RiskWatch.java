@@ -84,7 +84,7 @@ public abstract class RiskWatch implements AutoCloseable {
             return name;
         }
         if (!topicNames.containsKey(topicId.toString())) {
-            cluster.partitions().forEach(partition -> topicNames.put(partition.topicId(), partition.topic()));
+            cluster.partitionsNow().forEach(partition -> topicNames.put(partition.topicId(), partition.topic()));
         }
         return topicNames.getOrDefault(topicId.toString(), topicId.toString());
     }

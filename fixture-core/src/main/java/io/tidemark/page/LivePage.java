@@ -75,7 +75,7 @@ final class LivePage implements AutoCloseable {
         try {
             Shown now = shown;
             Cluster cluster = now.controls().cluster();
-            PartitionState selected = cluster.partitions().stream()
+            PartitionState selected = cluster.partitionsNow().stream()
                     .filter(each -> each.name().equals(partition))
                     .findFirst()
                     .orElse(null);

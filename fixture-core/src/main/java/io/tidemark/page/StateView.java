@@ -27,7 +27,7 @@ final class StateView {
 
     StateView(Cluster cluster, String selectedName) {
         this.cluster = cluster;
-        this.partitions = cluster.partitions().stream()
+        this.partitions = cluster.partitionsNow().stream()
                 .filter(partition -> !partition.topic().startsWith("__"))
                 .toList();
         this.selected = partitions.stream()

@@ -3,7 +3,6 @@ package io.tidemark.quiet;
 import io.tidemark.broker.faults.control.BrokerCommand.WatchClients;
 import io.tidemark.broker.faults.network.ClientActivity;
 import io.tidemark.broker.types.InternalTopics;
-import io.tidemark.errors.ClusterException;
 import io.tidemark.inspection.CoordinatorRequests;
 import io.tidemark.inspection.TransactionInspection;
 import io.tidemark.node.ClusterNodes;
@@ -11,13 +10,13 @@ import io.tidemark.node.ClusterView;
 import io.tidemark.node.Node;
 import io.tidemark.state.NodeState;
 import io.tidemark.state.PartitionState;
+import io.tidemark.waiting.Wait;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Finds out whether all applications have finished their work.
@@ -34,7 +33,7 @@ public final class QuietCheck {
      * How long no change may arrive after the reads. Longer than the 5 ms for which a producer keeps records by default
      * ({@code linger.ms}): many applications commit their offsets without waiting for what they have sent.
      */
-    private static final long HOLD_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
+    private static final Duration HOLD = Duration.ofMillis(25);
 
     private final ClusterNodes nodes;
 
@@ -56,21 +55,11 @@ public final class QuietCheck {
         if (!open.isEmpty()) {
             return open;
         }
-        hold();
+        Wait.upTo(HOLD, "the cluster to be quiet").every(HOLD).until(() -> false);
         SortedMap<Integer, ClientActivity> after = clients();
         open.addAll(OpenWork.between(before, after));
         open.addAll(OpenWork.ofClients(after, groups));
         return open;
-    }
-
-    private static void hold() {
-        long end = System.nanoTime() + HOLD_NANOS;
-        while (System.nanoTime() - end < 0) {
-            if (Thread.currentThread().isInterrupted()) {
-                throw new ClusterException("Interrupted while waiting for the cluster to be quiet");
-            }
-            LockSupport.parkNanos(end - System.nanoTime());
-        }
     }
 
     private SortedMap<Integer, ClientActivity> clients() {

@@ -1,9 +1,13 @@
 package io.tidemark.requests;
 
 import io.tidemark.broker.faults.event.NodeEvent.RequestFaultTriggered;
+import io.tidemark.broker.faults.request.AnswerAction;
+import io.tidemark.broker.faults.request.ConnectionAction;
 import io.tidemark.broker.faults.request.FetchAction;
+import io.tidemark.broker.faults.request.RequestAction;
 import io.tidemark.broker.faults.request.RequestFaultSpec;
 import io.tidemark.broker.faults.request.RequestScope;
+import io.tidemark.broker.faults.request.TimingAction;
 import io.tidemark.broker.faults.request.Trigger;
 import io.tidemark.broker.types.ApiStatus;
 import java.time.Duration;
@@ -84,6 +88,21 @@ public final class RequestFault implements AutoCloseable {
             notifyAll();
         }
         listener.onTriggered(this, "node " + nodeId, affected.toString());
+    }
+
+    /** Returns false if the fault has met no request yet, or if the retry of a request gets past it. */
+    synchronized boolean mayHoldBack() {
+        RequestAction action = spec.action();
+        if (action instanceof TimingAction.Hold) {
+            return !held.isEmpty();
+        }
+        boolean isRetried = action instanceof AnswerAction
+                || action instanceof FetchAction
+                || action instanceof ConnectionAction.Close
+                || action instanceof ConnectionAction.LoseAnswer;
+        boolean letsPass =
+                triggerCount >= spec.trigger().most() || spec.trigger().probability() < 1;
+        return triggerCount > 0 && !(isRetried && letsPass);
     }
 
     synchronized void forgetHeldRequests(int nodeId) {

@@ -1,12 +1,14 @@
 package io.tidemark.requests;
 
 import io.tidemark.backend.ClusterCommands;
+import io.tidemark.broker.faults.control.FaultCommand;
 import io.tidemark.broker.faults.control.FaultCommand.DeclareRequestFault;
 import io.tidemark.broker.faults.control.FaultCommand.HealRequestFault;
 import io.tidemark.broker.faults.control.FaultCommand.RefuseConnections;
 import io.tidemark.broker.faults.control.FaultCommand.ReleaseRequest;
 import io.tidemark.broker.faults.event.NodeEvent.MessageObserved;
 import io.tidemark.broker.faults.event.NodeEvent.RequestFaultTriggered;
+import io.tidemark.broker.faults.request.ObserveAction;
 import io.tidemark.broker.faults.request.RequestFaultSpec;
 import io.tidemark.broker.types.ApiStatus;
 import java.util.List;
@@ -67,6 +69,20 @@ public final class RequestFaultRegistry {
     /** Returns the faults that are not healed. */
     public List<RequestFault> faults() {
         return List.copyOf(faults.values());
+    }
+
+    /** Returns the lasting commands of a node, without the request faults that hold nothing back at the moment. */
+    public List<FaultCommand> inEffectOn(int nodeId) {
+        return commands.lastingOn(nodeId).stream()
+                .filter(command -> !(command instanceof DeclareRequestFault declared) || mayHoldBack(declared.fault()))
+                .toList();
+    }
+
+    private boolean mayHoldBack(RequestFaultSpec spec) {
+        RequestFault fault = faults.get(spec.id());
+        return fault == null
+                ? spec.action() instanceof ObserveAction observer && observer.holds()
+                : fault.mayHoldBack();
     }
 
     /** Returns true if there is a fault that is not healed. */

@@ -5,6 +5,8 @@ import io.tidemark.broker.faults.control.MetadataReport.Topic;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.BufferRecords;
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.broker.protocol.message.DescribeConfigsRequest;
+import io.tidemark.broker.protocol.message.DescribeConfigsResponse;
 import io.tidemark.broker.protocol.message.DescribeTransactionsRequest;
 import io.tidemark.broker.protocol.message.DescribeTransactionsResponse;
 import io.tidemark.broker.protocol.message.EndTxnResponse;
@@ -12,6 +14,8 @@ import io.tidemark.broker.protocol.message.FindCoordinatorRequest;
 import io.tidemark.broker.protocol.message.FindCoordinatorResponse;
 import io.tidemark.broker.protocol.message.ProduceRequest;
 import io.tidemark.broker.protocol.message.ProduceResponse;
+import io.tidemark.broker.protocol.message.TxnOffsetCommitRequest;
+import io.tidemark.broker.protocol.message.TxnOffsetCommitResponse;
 import io.tidemark.broker.record.RecordBatchBuilder;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.broker.types.TopicPartition;
@@ -20,9 +24,10 @@ import io.tidemark.errors.ClusterException;
 import io.tidemark.inspection.CoordinatorRequests;
 import io.tidemark.node.ClusterNodes;
 import io.tidemark.requests.KafkaRequests;
+import io.tidemark.waiting.Wait;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
@@ -35,7 +40,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TransactionRequests {
     private static final byte TRANSACTION_KEY = 1;
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final byte GROUP_KEY = 0;
+    private static final Duration RETRY_BACKOFF = Duration.ofMillis(10);
 
     private final ClusterNodes nodes;
     private final long timeoutMs;
@@ -58,26 +64,25 @@ public final class TransactionRequests {
      */
     public int coordinator(String transactionalId) {
         String task = "find the coordinator of " + transactionalId;
-        long deadline = deadline();
-        while (true) {
-            int coordinator = coordinatorNow(transactionalId);
-            if (coordinator >= 0) {
-                return coordinator;
-            }
-            pause(deadline, task, ErrorCode.COORDINATOR_NOT_AVAILABLE);
+        int coordinator = retries(task).until(() -> coordinatorNow(transactionalId), id -> id >= 0);
+        if (coordinator < 0) {
+            throw timedOut(task, ErrorCode.COORDINATOR_NOT_AVAILABLE);
         }
+        return coordinator;
     }
 
     /** Returns the current coordinator of the id, or a negative number if there is none. */
     private int coordinatorNow(String transactionalId) {
-        int coordinator = CoordinatorRequests.coordinator(nodes, InternalTopics.TRANSACTION_STATE, transactionalId);
+        return coordinatorNow(InternalTopics.TRANSACTION_STATE, TRANSACTION_KEY, transactionalId);
+    }
+
+    private int coordinatorNow(String topic, byte keyType, String id) {
+        int coordinator = CoordinatorRequests.coordinator(nodes, topic, id);
         if (coordinator < 0) {
             // The first FindCoordinator request creates the topic.
             CoordinatorRequests.ask(
                     nodes.runningBroker(),
-                    new FindCoordinatorRequest()
-                            .setKeyType(TRANSACTION_KEY)
-                            .setCoordinatorKeys(List.of(transactionalId)),
+                    new FindCoordinatorRequest().setKeyType(keyType).setCoordinatorKeys(List.of(id)),
                     FindCoordinatorResponse.class,
                     timeoutMs);
         }
@@ -152,33 +157,32 @@ public final class TransactionRequests {
             Function<R, ErrorCode> error,
             Predicate<ErrorCode> passes,
             String task) {
-        long deadline = deadline();
-        while (true) {
-            int asked = broker.getAsInt();
-            ErrorCode outcome = ErrorCode.BROKER_NOT_AVAILABLE;
-            if (asked >= 0) {
-                R response = CoordinatorRequests.ask(nodes.broker(asked), request.get(), type, timeoutMs);
-                if (response != null) {
-                    outcome = error.apply(response);
-                    if (!passes.test(outcome)) {
-                        return new Answer<>(asked, response);
-                    }
-                }
-            }
-            pause(deadline, task, outcome);
+        Optional<Answer<R>> last = retries(task)
+                .until(
+                        () -> ask(broker.getAsInt(), request, type),
+                        answer -> answer.isPresent()
+                                && !passes.test(error.apply(answer.get().response())));
+        Answer<R> answer = last.orElseThrow(() -> timedOut(task, ErrorCode.BROKER_NOT_AVAILABLE));
+        ErrorCode outcome = error.apply(answer.response());
+        if (passes.test(outcome)) {
+            throw timedOut(task, outcome);
         }
+        return answer;
     }
 
-    private void pause(long deadline, String task, ErrorCode outcome) {
-        nodes.requireNoHalt();
-        if (System.nanoTime() - deadline > 0) {
-            throw new ClusterException(
-                    "Could not " + task + " within " + timeoutMs + " ms: the last answer was " + outcome);
-        }
-        if (Thread.currentThread().isInterrupted()) {
-            throw new ClusterException("Interrupted while trying to " + task);
-        }
-        LockSupport.parkNanos(POLL_NANOS);
+    private <R extends ApiMessage> Optional<Answer<R>> ask(int brokerId, Supplier<ApiMessage> request, Class<R> type) {
+        R response =
+                brokerId < 0 ? null : CoordinatorRequests.ask(nodes.broker(brokerId), request.get(), type, timeoutMs);
+        return response == null ? Optional.empty() : Optional.of(new Answer<>(brokerId, response));
+    }
+
+    private Wait retries(String task) {
+        return Wait.upTo(timeoutMs, "a broker to " + task).every(RETRY_BACKOFF).failingOn(nodes::requireNoHalt);
+    }
+
+    private ClusterException timedOut(String task, ErrorCode outcome) {
+        return new ClusterException(
+                "Could not " + task + " within " + timeoutMs + " ms: the last answer was " + outcome);
     }
 
     private static boolean passes(ErrorCode error) {
@@ -189,8 +193,36 @@ public final class TransactionRequests {
         };
     }
 
-    private long deadline() {
-        return System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+    /** Adds a group to a transaction, and sends the one offset of the request to the group's coordinator. */
+    void sendOffset(TxnOffsetCommitRequest commit, String task) {
+        commit.topics().forEach(topic -> topic.setTopicId(topicId(topic.name())));
+        Function<TxnOffsetCommitResponse, ErrorCode> error = response ->
+                ErrorCode.forCode(response.topics().get(0).partitions().get(0).errorCode());
+        Answer<TxnOffsetCommitResponse> answer = until(
+                () -> coordinatorNow(InternalTopics.CONSUMER_OFFSETS, GROUP_KEY, commit.groupId()),
+                () -> commit,
+                TxnOffsetCommitResponse.class,
+                error,
+                ErrorCode::isRetriable,
+                task);
+        requireNone(error.apply(answer.response()).code(), task);
+    }
+
+    /** Returns true if the leader compacts a partition, by a config of the topic or by the default of the brokers. */
+    public boolean isCompacted(TopicPartition partition) {
+        DescribeConfigsRequest request = new DescribeConfigsRequest()
+                .setResources(List.of(new DescribeConfigsRequest.DescribeConfigsResource()
+                        .setResourceType(MetadataReport.Resource.TOPIC)
+                        .setResourceName(partition.topic())
+                        .setConfigurationKeys(List.of("cleanup.policy"))));
+        Answer<DescribeConfigsResponse> answer = ofLeader(
+                partition,
+                () -> request,
+                DescribeConfigsResponse.class,
+                response -> ErrorCode.forCode(response.results().get(0).errorCode()),
+                "produce to " + partition);
+        return answer.response().results().get(0).configs().stream()
+                .anyMatch(config -> String.valueOf(config.value()).contains("compact"));
     }
 
     /** Appends a batch with acks=all, and returns the offset of its first record. */

@@ -3,6 +3,9 @@ package io.tidemark.transactions;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.InitProducerIdRequest;
 import io.tidemark.broker.protocol.message.InitProducerIdResponse;
+import io.tidemark.broker.protocol.message.TxnOffsetCommitRequest;
+import io.tidemark.broker.protocol.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestPartition;
+import io.tidemark.broker.protocol.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic;
 import io.tidemark.broker.record.RecordBatchBuilder;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.inspection.PartitionInspection;
@@ -14,7 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A transactional producer that writes records without keys. Thread-safe. */
+/** A transactional producer that writes records without keys, except in compacted topics. Thread-safe. */
 public final class TransactionalProducer {
     private final ClusterNodes nodes;
     private final TransactionRequests requests;
@@ -81,11 +84,12 @@ public final class TransactionalProducer {
     public synchronized long append(TopicPartition partition, long timestampMs, List<String> values) {
         int sequence = nextSequences.computeIfAbsent(partition, this::nextSequence);
         String task = "produce to " + partition + " in transactional id " + transactionalId;
+        boolean needsKeys = requests.isCompacted(partition);
         // If a retried request was already appended, its sequence number identifies it as a duplicate.
         long offset = requests.produce(
                 partition,
                 transactionalId,
-                () -> batch(producerId, producerEpoch, sequence, timestampMs, values),
+                () -> batch(producerId, producerEpoch, sequence, timestampMs, values, needsKeys),
                 task);
         nextSequences.put(partition, sequence + values.size());
         return offset;
@@ -109,14 +113,42 @@ public final class TransactionalProducer {
         return producer.producerId() == producerId && producer.producerEpoch() == producerEpoch;
     }
 
-    /** Returns a batch of a transaction. */
+    /** Returns a batch of a transaction. Each key is new, so that compaction removes no record because of it. */
     public static RecordBatchBuilder batch(
-            long producerId, short producerEpoch, int sequence, long timestampMs, List<String> values) {
+            long producerId,
+            short producerEpoch,
+            int sequence,
+            long timestampMs,
+            List<String> values,
+            boolean needsKeys) {
         RecordBatchBuilder batch = new RecordBatchBuilder()
                 .producer(producerId, producerEpoch, sequence)
                 .transactional();
-        values.forEach(value -> batch.add(timestampMs, null, value.getBytes(StandardCharsets.UTF_8)));
+        for (int i = 0; i < values.size(); i++) {
+            String key = "tidemark-" + producerId + "-" + producerEpoch + "-" + (sequence + i);
+            batch.add(
+                    timestampMs,
+                    needsKeys ? key.getBytes(StandardCharsets.UTF_8) : null,
+                    values.get(i).getBytes(StandardCharsets.UTF_8));
+        }
         return batch;
+    }
+
+    /** Adds an offset of a group to the transaction, without being a member of the group. */
+    public void sendOffset(String groupId, TopicPartition partition, long offset) {
+        requests.sendOffset(
+                new TxnOffsetCommitRequest()
+                        .setTransactionalId(transactionalId)
+                        .setGroupId(groupId)
+                        .setProducerId(producerId)
+                        .setProducerEpoch(producerEpoch)
+                        .setTopics(List.of(new TxnOffsetCommitRequestTopic()
+                                .setName(partition.topic())
+                                .setPartitions(List.of(new TxnOffsetCommitRequestPartition()
+                                        .setPartitionIndex(partition.partition())
+                                        .setCommittedOffset(offset))))),
+                "send offset " + offset + " of " + partition + " for group " + groupId + " in transactional id "
+                        + transactionalId);
     }
 
     /** Commits or aborts the transaction. On return this is decided, but the markers may not be written yet. */

@@ -9,6 +9,7 @@ import io.tidemark.chaos.history.History.Send;
 import io.tidemark.chaos.history.History.SendOutcome;
 import io.tidemark.chaos.history.History.Transaction;
 import io.tidemark.chaos.history.History.TransactionEnd;
+import io.tidemark.waiting.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -86,10 +87,10 @@ public final class HistoryRecorder {
         Map<TopicPartition, Long> starts = consumer.beginningOffsets(partitions);
         starts.forEach(recorded::seek);
         Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
-        long deadlineNanos = System.nanoTime() + timeout.toNanos();
+        Deadline deadline = Deadline.after(timeout);
         while (!ends.entrySet().stream().allMatch(end -> consumer.position(end.getKey()) >= end.getValue())) {
             recorded.poll(POLL);
-            if (System.nanoTime() - deadlineNanos > 0) {
+            if (deadline.hasPassed()) {
                 throw new IllegalStateException("Reading topic [" + topic + "] to its end offsets " + ends
                         + " took longer than " + TimeUnit.NANOSECONDS.toMillis(timeout.toNanos())
                         + " ms. Is a transaction still open, or a partition without a leader?");

@@ -27,7 +27,7 @@ public final class Leaders {
     }
 
     private List<PartitionState> movable() {
-        return cluster.partitions().stream()
+        return cluster.partitionsNow().stream()
                 .filter(partition ->
                         topics.contains(partition.topic()) && partition.partition() < MOST_PARTITIONS_OF_A_TOPIC)
                 .filter(partition ->

@@ -1,0 +1,194 @@
+package io.tidemark.inspection;
+
+import io.tidemark.backend.Capability;
+import io.tidemark.broker.faults.control.FaultCommand;
+import io.tidemark.broker.faults.control.FaultCommand.DeclareRequestFault;
+import io.tidemark.broker.faults.control.FaultCommand.HoldLinks;
+import io.tidemark.broker.faults.control.FaultCommand.InjectDiskFault;
+import io.tidemark.broker.faults.control.FaultCommand.RefuseConnections;
+import io.tidemark.broker.faults.control.MetadataReport;
+import io.tidemark.broker.faults.control.NodeReport;
+import io.tidemark.broker.faults.disk.DiskFault;
+import io.tidemark.broker.faults.request.AnswerAction;
+import io.tidemark.broker.faults.request.FetchAction;
+import io.tidemark.broker.faults.request.RequestAction;
+import io.tidemark.broker.faults.request.RequestFaultSpec;
+import io.tidemark.broker.faults.request.RequestScope;
+import io.tidemark.broker.faults.request.TimingAction;
+import io.tidemark.broker.protocol.ApiKey;
+import io.tidemark.broker.transport.LinkPurpose;
+import io.tidemark.broker.types.ReplicaSnapshot;
+import io.tidemark.control.ClusterControl;
+import io.tidemark.node.ClusterView;
+import io.tidemark.state.PartitionState;
+import io.tidemark.state.ReplicaState;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Tells, for one view of a cluster, which replication and which transaction markers its faults hold back. */
+record HeldWork(ClusterView view, ClusterControl control) {
+    /** A test cannot count on seeing the state before a shorter delay, so such a request is only under way. */
+    private static final long SHORT_DELAY_MS = 200;
+
+    private static final String MIN_ISR = "min.insync.replicas";
+    private static final MetadataReport.Resource ALL_BROKERS = new MetadataReport.Resource((byte) 4, "");
+
+    /** Returns true if the partition has no leader, or one that cannot do its work. */
+    boolean holdsLeader(PartitionState partition) {
+        return partition.leader().isEmpty()
+                || holdsReplica(partition, partition.leader().getAsInt());
+    }
+
+    /** Returns true if a record that is appended now would not be committed. */
+    boolean holdsAppends(PartitionState partition) {
+        if (holdsLeader(partition)) {
+            return true;
+        }
+        long end = partition.logEndOffset(partition.leader().getAsInt()).orElse(0) + 1;
+        return reachableHighWatermark(partition, end) < end;
+    }
+
+    /** Returns how far the high watermark gets towards an offset by itself; 0 if it stays where it is. */
+    long reachableHighWatermark(PartitionState partition, long goal) {
+        int leader = partition.leader().orElseThrow();
+        ReplicaSnapshot log = logOn(partition, leader);
+        List<Integer> isr = log == null || getsMetadata(leader) ? partition.isr() : log.isr();
+        return isr.size() < minIsr(partition)
+                ? 0
+                : isr.stream()
+                        .mapToLong(id -> reachableEnd(partition, id, goal))
+                        .min()
+                        .orElse(0);
+    }
+
+    /** Returns how far a replica copies the leader's log towards an offset; 0 if it does not fetch. */
+    long reachableEnd(PartitionState partition, int brokerId, long goal) {
+        int leader = partition.leader().orElseThrow();
+        if (brokerId == leader) {
+            return goal;
+        }
+        if (holdsReplica(partition, brokerId) || holdsLink(brokerId, leader, LinkPurpose.REPLICA_FETCHER)) {
+            return 0;
+        }
+        long end = goal;
+        for (RequestFaultSpec fault : requestFaults(ApiKey.FETCH, brokerId, leader)) {
+            if (fault.action() instanceof FetchAction.WithholdRecords withheld) {
+                if (covers(fault.scope(), partition) && withheld.fromOffset() < goal) {
+                    end = Math.min(end, partition.logEndOffset(brokerId).orElse(0));
+                }
+            } else if (view.partitions().stream()
+                    .anyMatch(other -> covers(fault.scope(), other)
+                            && other.leader().equals(partition.leader())
+                            && other.replica(brokerId) != null)) {
+                // One request fetches all partitions of a leader.
+                return 0;
+            }
+        }
+        return end;
+    }
+
+    /** Returns true if a coordinator cannot get a marker committed in a partition. */
+    boolean holdsMarker(int coordinator, PartitionState partition) {
+        if (holdsAppends(partition) || !learnsOfLeader(partition, coordinator)) {
+            return true;
+        }
+        int leader = partition.leader().orElseThrow();
+        return holdsLink(coordinator, leader, LinkPurpose.TRANSACTION_MARKERS)
+                || !requestFaults(ApiKey.WRITE_TXN_MARKERS, coordinator, leader).isEmpty();
+    }
+
+    private boolean holdsReplica(PartitionState partition, int brokerId) {
+        return !learnsOfLeader(partition, brokerId)
+                || (control.hasFailedDisk(brokerId) && logOn(partition, brokerId) == null)
+                || faultsOn(brokerId).stream()
+                        .anyMatch(fault -> fault instanceof InjectDiskFault disk
+                                && disk.fault() instanceof DiskFault.SlowWrites slow
+                                && slow.delayMs() > SHORT_DELAY_MS);
+    }
+
+    private boolean learnsOfLeader(PartitionState partition, int brokerId) {
+        NodeReport report = view.snapshots().get(brokerId);
+        if (report == null) {
+            return false;
+        }
+        MetadataReport.Topic topic = report.metadata().topic(partition.topic());
+        MetadataReport.Partition known = topic == null || !topic.id().toString().equals(partition.topicId())
+                ? null
+                : topic.partition(partition.partition());
+        return (known != null && known.leaderEpoch() == partition.leaderEpoch()) || getsMetadata(brokerId);
+    }
+
+    private boolean getsMetadata(int brokerId) {
+        return view.activeController().stream()
+                .anyMatch(controller -> !control.obstacles().mayBlockMetadata(brokerId, controller));
+    }
+
+    private boolean holdsLink(int opener, int other, String purpose) {
+        if (!control.capabilities().contains(Capability.REQUEST_FAULTS)) {
+            // The scopes of the holds are not known then.
+            return control.capabilities().contains(Capability.CUT_LINKS)
+                    && !control.links().holds().isEmpty();
+        }
+        return faultsOn(other).stream()
+                .anyMatch(fault -> fault instanceof RefuseConnections
+                        || (fault instanceof HoldLinks hold
+                                && (hold.scope().covers(opener, other, opener, purpose)
+                                        || hold.scope().covers(other, opener, opener, purpose))));
+    }
+
+    private List<RequestFaultSpec> requestFaults(ApiKey api, int sender, int receiver) {
+        return faultsOn(receiver).stream()
+                .flatMap(fault ->
+                        fault instanceof DeclareRequestFault declared ? Stream.of(declared.fault()) : Stream.empty())
+                .filter(fault -> covers(fault.scope(), api, sender, receiver) && !isBrief(fault.action()))
+                .toList();
+    }
+
+    private static boolean isBrief(RequestAction action) {
+        return action instanceof AnswerAction.Duplicate
+                || (action instanceof TimingAction.Delay delay && delay.byMs() + delay.jitterMs() <= SHORT_DELAY_MS);
+    }
+
+    private static boolean covers(RequestScope scope, ApiKey api, int sender, int receiver) {
+        boolean isOfNodes = scope.kind() != RequestScope.Senders.CLIENTS
+                || scope.clientIds().stream().anyMatch(id -> id.equals("*") || id.startsWith("node-"));
+        return isOfNodes
+                && scope.group().isEmpty()
+                && scope.transactionalId().isEmpty()
+                && (scope.apis().isEmpty() || scope.apis().contains(api))
+                && (scope.senders().isEmpty() || scope.senders().contains(sender))
+                && (scope.receivers().isEmpty() || scope.receivers().contains(receiver));
+    }
+
+    private static boolean covers(RequestScope scope, PartitionState partition) {
+        return scope.topic().isEmpty()
+                || (scope.topic().equals(partition.topic())
+                        && (scope.partition() < 0 || scope.partition() == partition.partition()));
+    }
+
+    private List<FaultCommand> faultsOn(int nodeId) {
+        return control.capabilities().contains(Capability.REQUEST_FAULTS)
+                ? control.requestFaults().inEffectOn(nodeId)
+                : List.of();
+    }
+
+    private int minIsr(PartitionState partition) {
+        MetadataReport metadata = Objects.requireNonNull(view.metadata());
+        Map<String, String> config = new HashMap<>(view.brokerConfig());
+        config.putAll(metadata.configs().getOrDefault(ALL_BROKERS, Collections.emptySortedMap()));
+        config.putAll(metadata.configsOfTopic(partition.topic()));
+        return Math.min(
+                partition.replicas().size(),
+                Integer.parseInt(config.getOrDefault(MIN_ISR, "1").strip()));
+    }
+
+    private static @Nullable ReplicaSnapshot logOn(PartitionState partition, int brokerId) {
+        ReplicaState replica = partition.replica(brokerId);
+        return replica == null ? null : replica.log();
+    }
+}
