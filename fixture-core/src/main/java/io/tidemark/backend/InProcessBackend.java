@@ -22,10 +22,11 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class InProcessBackend implements Backend {
     private static final Set<Capability> CAPABILITIES = Collections.unmodifiableSet(EnumSet.allOf(Capability.class));
 
-    /** Shared by all nodes, so that they agree on the time at every moment. */
-    private final SystemClock clock = new SystemClock();
-
     private final NodeStalls stalls = new NodeStalls();
+
+    /** Shared by all nodes, so that they agree on the time at every moment. */
+    private final SystemClock clock = new SystemClock(stalls::hasPulse);
+
     /** The disks by node id. They are kept when a node is restarted, with the knowledge of what was forced. */
     private final Map<Integer, InProcessDisk> disks = new ConcurrentHashMap<>();
 
@@ -47,7 +48,7 @@ public final class InProcessBackend implements Backend {
     @Override
     public BackendNode create(NodeSpec spec, NodeListener listener) {
         BrokerConfig config = BrokerConfig.of(spec.properties(), BrokerConfig.UnknownNames.REJECT);
-        InProcessDisk disk = disks.computeIfAbsent(spec.nodeId(), id -> InProcessDisk.of(config));
+        InProcessDisk disk = disks.computeIfAbsent(spec.nodeId(), id -> InProcessDisk.of(config, clock));
         return new InProcessNode(config, new SystemEnvironment(clock, spec.seed()), disk, stalls, listener);
     }
 

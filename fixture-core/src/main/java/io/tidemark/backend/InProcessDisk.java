@@ -6,15 +6,20 @@ import io.tidemark.broker.disk.FileTree;
 import io.tidemark.broker.faults.disk.DiskFaults;
 import io.tidemark.broker.faults.disk.FaultyDisk;
 import io.tidemark.broker.faults.disk.PowerLossDisk;
+import io.tidemark.broker.time.Clock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** The disk of a node: the file system, a layer that records what was forced, and a layer that causes faults. */
 record InProcessDisk(int nodeId, PowerLossDisk power, FaultyDisk faulty) {
-    static InProcessDisk of(BrokerConfig config) {
+    static InProcessDisk of(BrokerConfig config, Clock clock) {
         int nodeId = config.nodeId();
         Path folder = config.metadataLogDir().toAbsolutePath();
         // The simulated power loss only depends on what the node has forced. The tests need no data after a real
@@ -24,7 +29,7 @@ record InProcessDisk(int nodeId, PowerLossDisk power, FaultyDisk faulty) {
             deleteRemains(deleted);
         }
         PowerLossDisk power = new PowerLossDisk(FileSystemDisk.withoutForces(), deleted);
-        return new InProcessDisk(nodeId, power, new FaultyDisk(power, new DiskFaults(InProcessDisk::pause)));
+        return new InProcessDisk(nodeId, power, new FaultyDisk(power, new DiskFaults(ms -> pause(ms, clock))));
     }
 
     /** Deletes what a node has left there whose process was killed. */
@@ -36,14 +41,35 @@ record InProcessDisk(int nodeId, PowerLossDisk power, FaultyDisk faulty) {
         }
     }
 
-    private static void pause(long ms) {
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(ms));
+    /** Reads the clock meanwhile, which would otherwise take the only node of a JVM for frozen. */
+    private static void pause(long ms, Clock clock) {
+        long endMs = clock.elapsedMs() + ms;
+        for (long leftMs = ms;
+                leftMs > 0 && !Thread.currentThread().isInterrupted();
+                leftMs = endMs - clock.elapsedMs()) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(Math.min(leftMs, 100)));
+        }
     }
 
-    /** Changes the files to a state that a power loss could have left. */
-    void losePower(long seed) {
+    /**
+     * Changes the files to a state that a power loss could have left. The folders stay formatted, however young the node is:
+     * Kafka's are formatted before its first start.
+     */
+    void losePower(long seed, BrokerConfig config) {
+        List<Path> folders = new ArrayList<>(config.logDirs());
+        folders.add(config.metadataLogDir());
         try {
+            Map<Path, byte[]> formats = new LinkedHashMap<>();
+            for (Path folder : folders) {
+                Path file = folder.resolve("meta.properties");
+                if (power.exists(file)) {
+                    formats.put(file, power.readAll(file));
+                }
+            }
             power.losePower(seed);
+            for (Map.Entry<Path, byte[]> format : formats.entrySet()) {
+                power.replace(format.getKey(), format.getValue());
+            }
         } catch (IOException e) {
             throw new UncheckedIOException("Could not simulate a power loss of node " + nodeId, e);
         }

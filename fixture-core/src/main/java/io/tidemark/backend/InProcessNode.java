@@ -22,6 +22,7 @@ import io.tidemark.broker.types.ShareDeliveries;
 import io.tidemark.broker.types.TierSnapshot;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.broker.types.Uuid;
+import io.tidemark.waiting.Uninterrupted;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +80,7 @@ final class InProcessNode implements BackendNode, ControlledNode {
     @Override
     public void losePower(long seed) {
         broker.kill();
-        disk.losePower(seed);
+        Uninterrupted.run(() -> disk.losePower(seed, broker.config()));
     }
 
     @Override

@@ -104,8 +104,11 @@ public record ClusterFolder(Path root) {
     /** Returns the id of the cluster that wrote the data. */
     public String clusterId() {
         for (String name : nodeFolders()) {
-            String id = meta(root.resolve(name)).getProperty("cluster.id");
-            if (id != null) {
+            Path folder = root.resolve(name);
+            Properties meta = Files.exists(folder.resolve(META)) ? meta(folder) : new Properties();
+            String id = meta.getProperty("cluster.id");
+            // The version is the last line, so a torn file lacks it.
+            if (id != null && meta.containsKey("version")) {
                 return id;
             }
         }
@@ -139,13 +142,20 @@ public record ClusterFolder(Path root) {
         }
         FolderFormat.check(root);
         try (Stream<Path> inside = Files.list(root)) {
-            return inside.filter(folder -> Files.exists(folder.resolve(META)))
+            return inside.filter(ClusterFolder::isOfNode)
                     .map(folder -> folder.getFileName().toString())
                     .sorted()
                     .toList();
         } catch (IOException e) {
             throw new ClusterException("Could not read the folder [" + root + "]: " + e, e);
         }
+    }
+
+    /** A power loss may have taken the {@code meta.properties} of a young node, which then formats its folder again. */
+    private static boolean isOfNode(Path folder) {
+        return Files.exists(folder.resolve(META))
+                || (Files.isDirectory(folder)
+                        && folder.getFileName().toString().matches("(" + BROKER + "|" + CONTROLLER + ")[0-9]+"));
     }
 
     private static void copy(Path from, Path to) throws IOException {

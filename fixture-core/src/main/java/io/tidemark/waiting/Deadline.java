@@ -12,14 +12,15 @@ public final class Deadline {
     private static final long LONG_GAP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final LongSupplier nanoTime;
+    private final long timeoutNanos;
     private long leftNanos;
     private long askedNanos;
     private boolean wasLastGapLong;
 
     Deadline(Duration timeout, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
-        this.leftNanos = Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
-        this.askedNanos = nanoTime.getAsLong();
+        this.timeoutNanos = Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
+        restart();
     }
 
     public static Deadline after(Duration timeout) {
@@ -28,6 +29,12 @@ public final class Deadline {
 
     public static Deadline after(long timeoutMs) {
         return after(Duration.ofMillis(timeoutMs));
+    }
+
+    /** Lets the timeout begin again. */
+    public void restart() {
+        leftNanos = timeoutNanos;
+        askedNanos = nanoTime.getAsLong();
     }
 
     /** Returns true if the time is up. Of several long gaps in a row only the first is left out: the work itself is slow. */
@@ -44,6 +51,10 @@ public final class Deadline {
     /** Returns the time that is left, but at least a millisecond, as the timeout of a further step. */
     public long leftMs() {
         return hasPassed() ? 1 : Math.max(1, TimeUnit.NANOSECONDS.toMillis(leftNanos));
+    }
+
+    long passedNanos() {
+        return timeoutNanos - leftNanos;
     }
 
     /** Returns a pause that does not last beyond the deadline. */

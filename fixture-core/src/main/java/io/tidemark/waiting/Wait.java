@@ -24,6 +24,7 @@ import java.util.function.Supplier;
  */
 public final class Wait {
     private static final long POLL_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
+    private static final long MOST_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** A future wakes its waiter, so only halts and the deadline need checks. */
     private static final long FUTURE_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -31,18 +32,20 @@ public final class Wait {
     private final Duration timeout;
     private final String awaited;
     private final long intervalNanos;
+    private final boolean backsOff;
     private final Runnable check;
 
-    private Wait(Duration timeout, String awaited, long intervalNanos, Runnable check) {
+    private Wait(Duration timeout, String awaited, long intervalNanos, boolean backsOff, Runnable check) {
         this.timeout = timeout;
         this.awaited = awaited;
         this.intervalNanos = intervalNanos;
+        this.backsOff = backsOff;
         this.check = check;
     }
 
     /** @param awaited completes "Interrupted while waiting for" */
     public static Wait upTo(Duration timeout, String awaited) {
-        return new Wait(timeout, awaited, POLL_NANOS, () -> {});
+        return new Wait(timeout, awaited, POLL_NANOS, true, () -> {});
     }
 
     public static Wait upTo(long timeoutMs, String awaited) {
@@ -54,14 +57,19 @@ public final class Wait {
         return upTo(Long.MAX_VALUE, awaited);
     }
 
-    /** Sets the pause between two checks, by default half a millisecond. */
+    /** Sets a fixed pause between two checks. By default the wait {@linkplain #backingOff backs off} from half a millisecond. */
     public Wait every(Duration interval) {
-        return new Wait(timeout, awaited, interval.toNanos(), check);
+        return new Wait(timeout, awaited, interval.toNanos(), false, check);
+    }
+
+    /** Sets a pause that grows by a hundredth of the time waited so far, so that long waits cost little. */
+    public Wait backingOff(Duration first) {
+        return new Wait(timeout, awaited, first.toNanos(), true, check);
     }
 
     /** Sets a check that throws if the wait is in vain, such as that for halted nodes. It runs before each pause. */
     public Wait failingOn(Runnable newCheck) {
-        return new Wait(timeout, awaited, intervalNanos, newCheck);
+        return new Wait(timeout, awaited, intervalNanos, backsOff, newCheck);
     }
 
     /** Returns true when the condition holds, or false when the time is up. */
@@ -124,7 +132,8 @@ public final class Wait {
             if (deadline.hasPassed()) {
                 return value;
             }
-            long plannedNanos = deadline.limit(pauseNanos);
+            long plannedNanos = deadline.limit(
+                    pauseNanos + (backsOff ? Math.min(MOST_BACKOFF_NANOS, deadline.passedNanos() / 100) : 0));
             pause.take(plannedNanos);
             deadline.afterPause(plannedNanos);
         }

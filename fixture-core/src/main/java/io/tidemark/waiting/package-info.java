@@ -5,7 +5,7 @@
  * <p>Awaitility does not fit here: its timeouts count all time, and its defaults are static, so that those of a user's tests
  * would apply to the fixture.
  *
- * <p>All waits run in the calling thread.
+ * <p>Conditions are checked in the calling thread.
  */
 @NullMarked
 package io.tidemark.waiting;

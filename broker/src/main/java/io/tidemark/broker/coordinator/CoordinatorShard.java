@@ -84,6 +84,9 @@ public interface CoordinatorShard {
      */
     default void onClockLeap(long leapMs) {}
 
+    /** Called after {@link #onClockLeap} if the whole JVM stood still, and with it the clients of the test. */
+    default void onFreeze(long frozenMs) {}
+
     /** Called when a test has moved the clock forward: periodic checks are due now. */
     default void onClockPush(long nowMs) {}
 

@@ -61,6 +61,8 @@ final class ReplicaUpkeep {
 
     void start() {
         lastLagCheckMs = clock.monotonicMs();
+        // The meter counts from its first reading, and the first check is many seconds away.
+        stallMeter.sinceLast(stalls, brokerId);
         intervals.every(lagCheckIntervalMs(), this::checkLags);
         intervals.every(settings.highWatermarkCheckpointIntervalMs(), this::checkpointHighWatermarks);
         long delayMs = settings.initialTaskDelayMs();

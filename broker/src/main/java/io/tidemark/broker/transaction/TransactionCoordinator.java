@@ -14,6 +14,7 @@ import io.tidemark.broker.protocol.transaction.TransactionLogValue;
 import io.tidemark.broker.types.TopicPartition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -39,9 +40,15 @@ public final class TransactionCoordinator implements CoordinatorShard {
     private final Supplier<TransactionVersion> version;
     private final Transactions transactions = new Transactions();
     private final List<TransactionEffect> effects = new ArrayList<>();
+
+    /** By transactional id, how long the JVM was frozen during the transaction with this start. */
+    private final Map<String, Freezes> freezes = new TreeMap<>();
+
     private boolean isLoaded;
     private long nextAbortScanMs = NEVER;
     private long nextExpiryScanMs = NEVER;
+
+    private record Freezes(long startTimestampMs, long frozenMs) {}
 
     /** @param version returns the level of {@code transaction.version} that the cluster has finalized */
     public TransactionCoordinator(TransactionSettings settings, Supplier<TransactionVersion> version) {
@@ -317,6 +324,22 @@ public final class TransactionCoordinator implements CoordinatorShard {
     }
 
     @Override
+    public void onFreeze(long frozenMs) {
+        for (TransactionMetadata metadata : transactions.all()) {
+            if (metadata.state() == TransactionState.ONGOING) {
+                freezes.put(
+                        metadata.transactionalId(),
+                        new Freezes(metadata.startTimestampMs(), frozenMs(metadata) + frozenMs));
+            }
+        }
+    }
+
+    private long frozenMs(TransactionMetadata metadata) {
+        Freezes known = freezes.get(metadata.transactionalId());
+        return known != null && known.startTimestampMs() == metadata.startTimestampMs() ? known.frozenMs() : 0;
+    }
+
+    @Override
     public void onClockPush(long nowMs) {
         nextAbortScanMs = nowMs;
         nextExpiryScanMs = nowMs;
@@ -332,7 +355,8 @@ public final class TransactionCoordinator implements CoordinatorShard {
         if (nextAbortScanMs <= nowMs) {
             nextAbortScanMs = nowMs + settings.abortIntervalMs();
             for (TransactionMetadata metadata : transactions.all()) {
-                if (metadata.isTimedOut(nowMs) && !transactions.isBusy(metadata.transactionalId())) {
+                if (metadata.isTimedOut(nowMs - frozenMs(metadata))
+                        && !transactions.isBusy(metadata.transactionalId())) {
                     effects.add(new TransactionEffect.AbortTimedOut(
                             metadata.transactionalId(), metadata.producerId(), metadata.producerEpoch()));
                 }

@@ -26,6 +26,11 @@ public interface Clock {
         return monotonicMs() - pushedMs();
     }
 
+    /** Returns for how many milliseconds the whole JVM has stood still. Only the wall time contains them. */
+    default long frozenMs() {
+        return 0;
+    }
+
     /** Adds a listener that runs after each advance by a test, on any thread, so that timers can be checked again. */
     default void addPushListener(Runnable listener) {}
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * The system's clock plus an offset that a test can increase. Only the wall time can be reset, because durations never
@@ -13,6 +14,20 @@ public final class SystemClock implements Clock {
     private final AtomicLong wallOffsetMs = new AtomicLong();
     private final AtomicLong monotonicOffsetMs = new AtomicLong();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final RunningTime running;
+
+    public SystemClock() {
+        this(() -> false);
+    }
+
+    /**
+     * Creates a clock whose timers stand still while the JVM is frozen.
+     *
+     * @param isReadOften true while some thread is due to read the clock many times a second
+     */
+    public SystemClock(BooleanSupplier isReadOften) {
+        this.running = new RunningTime(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), isReadOften);
+    }
 
     @Override
     public long wallTimeMs() {
@@ -26,7 +41,12 @@ public final class SystemClock implements Clock {
 
     @Override
     public long elapsedMs() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+        return running.nowMs();
+    }
+
+    @Override
+    public long frozenMs() {
+        return running.frozenMs();
     }
 
     @Override

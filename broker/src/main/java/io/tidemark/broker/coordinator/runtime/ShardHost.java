@@ -74,6 +74,8 @@ final class ShardHost<S extends CoordinatorShard> {
     /** The difference between the wall time and the running time; a change of it is a leap of the wall clock. */
     private long aheadMs;
 
+    private long knownFrozenMs;
+
     ShardHost(
             TopicPartition partition, int leaderEpoch, S shard, ShardContext surroundings, ShardObserver<S> observer) {
         this.partition = partition;
@@ -82,6 +84,7 @@ final class ShardHost<S extends CoordinatorShard> {
         this.with = surroundings;
         this.observer = observer;
         this.commits = new CommitQueue(surroundings.loop());
+        this.knownFrozenMs = surroundings.clock().frozenMs();
         this.aheadMs =
                 surroundings.clock().wallTimeMs() - surroundings.runningTimeMs().getAsLong();
     }
@@ -399,6 +402,11 @@ final class ShardHost<S extends CoordinatorShard> {
         if (Math.abs(leapMs) > TOLERATED_LEAP_MS) {
             aheadMs += leapMs;
             shard.onClockLeap(leapMs);
+        }
+        long frozenMs = with.clock().frozenMs();
+        if (frozenMs > knownFrozenMs) {
+            shard.onFreeze(frozenMs - knownFrozenMs);
+            knownFrozenMs = frozenMs;
         }
         return nowMs;
     }

@@ -112,8 +112,8 @@ final class TransactionMutations {
                     "transactions never time out",
                     "INV-49",
                     "transaction/TransactionCoordinator",
-                    "if (metadata.isTimedOut(nowMs) && ",
-                    "if (nowMs < 0 && "),
+                    "if (metadata.isTimedOut(nowMs - frozenMs(metadata))",
+                    "if (nowMs < 0"),
             // --- markers
             new Mutation(
                     "a rejected marker counts as written",

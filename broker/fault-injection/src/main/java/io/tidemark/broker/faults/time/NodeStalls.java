@@ -32,6 +32,12 @@ public final class NodeStalls implements Stalls {
         return pulse == null ? 0 : pulse.stalledMs();
     }
 
+    /** Returns true if a node runs and is not paused, so that its pulse reads the clock. */
+    public boolean hasPulse() {
+        return pulses.values().stream()
+                .anyMatch(pulse -> !Objects.requireNonNull(pulse.last.get()).isHeld());
+    }
+
     /**
      * Returns a host that has a pulse as long as it runs.
      *

@@ -31,6 +31,11 @@ public record SkewedClock(Clock real, AtomicLong skewMs) implements Clock {
     }
 
     @Override
+    public long frozenMs() {
+        return real.frozenMs();
+    }
+
+    @Override
     public void addPushListener(Runnable listener) {
         real.addPushListener(listener);
     }
