@@ -13,6 +13,7 @@ import io.tidemark.settings.ClusterSpec;
 import io.tidemark.settings.HeldReplicas;
 import io.tidemark.settings.TopicSpec;
 import io.tidemark.state.PartitionState;
+import io.tidemark.waiting.Uninterrupted;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -169,7 +170,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      * @throws ClusterException if the broker does not start; it is removed again
      */
     public ClusterNode addBroker() {
-        return handleOf(running.membership().addBroker());
+        return handleOf(Uninterrupted.get(() -> running.membership().addBroker()));
     }
 
     /**
@@ -180,7 +181,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      * @throws IllegalArgumentException if the id is out of range or a node already has it
      */
     public ClusterNode addBroker(int id) {
-        return handleOf(running.membership().addBroker(id));
+        return handleOf(Uninterrupted.get(() -> running.membership().addBroker(id)));
     }
 
     /**
@@ -207,7 +208,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      *     can take a replica
      */
     public List<PartitionState> removeBroker(int id, HeldReplicas held) {
-        return running.membership().removeBroker(id, held);
+        return Uninterrupted.get(() -> running.membership().removeBroker(id, held));
     }
 
     /**
@@ -219,7 +220,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      *     {@linkplain Builder#from from the data of another cluster}
      */
     public ClusterNode addController() {
-        return handleOf(running.membership().addController());
+        return handleOf(Uninterrupted.get(() -> running.membership().addController()));
     }
 
     /**
@@ -230,7 +231,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      * @throws IllegalArgumentException if the id is not allowed or a controller already has it
      */
     public ClusterNode addController(int id) {
-        return handleOf(running.membership().addController(id));
+        return handleOf(Uninterrupted.get(() -> running.membership().addController(id)));
     }
 
     /**
@@ -240,7 +241,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      * @throws IllegalStateException if it is the only controller
      */
     public void removeController(int id) {
-        running.membership().removeController(id);
+        Uninterrupted.run(() -> running.membership().removeController(id));
     }
 
     /** Returns the clock of the nodes. A test can advance it if the backend supports that. */
@@ -369,7 +370,8 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      * Returns the cluster to the state in which {@link Builder#start()} left it, without restarting the nodes that run.
      * Faults are healed and the clock shows the system's time again. Topics, records, groups, committed offsets,
      * transactions and changed configs are removed. Added nodes are removed, and removed nodes are added again.
-     * Declared topics are created again, empty and with the same names.
+     * Declared topics are created again, empty and with the same names. Users, rights, quotas and features are the declared
+     * ones, and the {@linkplain #timeline() timeline} begins anew.
      *
      * <p>Clients from {@link #clients()} are closed. Close your own clients before: whatever they do afterwards, such
      * as creating topics or joining groups, affects the reset cluster.
@@ -406,7 +408,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
 
     /**
      * Brings nodes back whose faults are healed: resumes the paused ones, and restarts those that do not run. On return
-     * they run, and every replica of the cluster is in sync.
+     * they run, and every replica of the cluster is in sync unless another fault prevents that.
      *
      * <pre>{@code
      * cluster.broker(2).disk().heal();

@@ -7,6 +7,7 @@ import io.tidemark.broker.acl.ResourceType;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.lifecycle.AclChanges;
 import io.tidemark.settings.AclSpec;
+import io.tidemark.waiting.Uninterrupted;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -66,16 +67,18 @@ public final class ClusterAccess {
     /** Deletes all ACLs of a user, both those that allow and those that deny. */
     public void revoke(String user) {
         String principal = AclSpec.principal(user);
-        onDeleted(user, changes.delete(acl -> acl.principal().equals(principal)));
+        onDeleted(
+                user,
+                Uninterrupted.get(() -> changes.delete(acl -> acl.principal().equals(principal))));
     }
 
     /** Deletes all ACLs. */
     public void revokeAll() {
-        onDeleted("*", changes.delete(acl -> true));
+        onDeleted("*", Uninterrupted.get(() -> changes.delete(acl -> true)));
     }
 
     private void create(AclSpec spec) {
-        List<Acl> created = changes.create(spec.acls());
+        List<Acl> created = Uninterrupted.get(() -> changes.create(spec.acls()));
         if (!created.isEmpty()) {
             recorder.add("user " + spec.user(), "has new ACLs: " + created, () -> changes.delete(created::contains));
         }
@@ -83,7 +86,7 @@ public final class ClusterAccess {
 
     private void delete(AclSpec spec) {
         List<Acl> wanted = spec.acls();
-        List<Acl> deleted = changes.delete(wanted::contains);
+        List<Acl> deleted = Uninterrupted.get(() -> changes.delete(wanted::contains));
         if (deleted.isEmpty()) {
             throw new IllegalArgumentException("None of the ACLs " + wanted
                     + " exists, so nothing can be revoked. The cluster has " + changes.all());

@@ -4,6 +4,7 @@ import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.lifecycle.CertificateChanges;
 import io.tidemark.security.CertificateAuthority.Identity;
 import io.tidemark.security.ClusterSecurity;
+import io.tidemark.waiting.Uninterrupted;
 import java.util.function.Consumer;
 
 /**
@@ -47,7 +48,7 @@ public final class ClusterCertificates {
     }
 
     private void use(Identity identity, String text) {
-        changes.use(identity);
+        Uninterrupted.run(() -> changes.use(identity));
         recorder.add("brokers", text, () -> changes.restore(identity));
     }
 }

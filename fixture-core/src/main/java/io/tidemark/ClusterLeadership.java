@@ -72,7 +72,8 @@ public final class ClusterLeadership {
     public void electPreferred() {
         for (PartitionState state : cluster.view().partitions()) {
             int preferred = state.replicas().get(0).brokerId();
-            if (state.isr().contains(preferred)) {
+            if (state.isr().contains(preferred)
+                    && !cluster.members().connectivity().isCutOff(preferred)) {
                 elect(state.topic(), state.partition(), preferred);
             }
         }

@@ -241,10 +241,10 @@ public final class ClusterNode {
 
     /**
      * Starts a killed, stopped or failed node again. On return it is ready: a broker is registered, unfenced and caught
-     * up with the metadata.
+     * up with the metadata. A node that cannot reach a quorum of controllers only runs, and joins when it can.
      */
     public void restart() {
-        node.restart(isBroker() ? nodes::requireNoHaltOfQuorum : () -> {});
+        nodes.restart(node, isBroker() ? nodes::requireNoHaltOfQuorum : () -> {});
     }
 
     /** Pauses the node and leaves its sockets open, as SIGSTOP does. */

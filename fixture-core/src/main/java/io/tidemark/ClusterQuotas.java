@@ -3,6 +3,7 @@ package io.tidemark;
 import io.tidemark.broker.quota.QuotaKey;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.lifecycle.QuotaChanges;
+import io.tidemark.waiting.Uninterrupted;
 import java.util.OptionalDouble;
 import java.util.function.Consumer;
 
@@ -46,7 +47,7 @@ public final class ClusterQuotas {
     }
 
     private void set(String user, QuotaKey quota, OptionalDouble limit) {
-        OptionalDouble before = changes.set(user, quota, limit);
+        OptionalDouble before = Uninterrupted.get(() -> changes.set(user, quota, limit));
         if (!before.equals(limit)) {
             String text = limit.isEmpty()
                     ? "has no quota " + quota.text()

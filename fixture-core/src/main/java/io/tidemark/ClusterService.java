@@ -30,6 +30,11 @@ public interface ClusterService extends AutoCloseable {
         return Map.of();
     }
 
+    /** Returns true if the settings name its port. Its cluster then ends with its test, also if it is declared as shared. */
+    default boolean hasFixedPort() {
+        return false;
+    }
+
     /**
      * Returns the settings of a client for keys or values of a type that Kafka has no serde for; empty if the service has
      * none either.

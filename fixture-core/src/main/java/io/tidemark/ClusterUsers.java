@@ -4,6 +4,7 @@ import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.lifecycle.UserChanges;
 import io.tidemark.security.ClusterSecurity;
 import io.tidemark.security.SecuritySpec;
+import io.tidemark.waiting.Uninterrupted;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -47,7 +48,7 @@ public final class ClusterUsers {
     /** Adds a user with a password. */
     public void add(String user, String password) {
         String before = security.passwords().get(user);
-        changes.put(user, password);
+        Uninterrupted.run(() -> changes.put(user, password));
         if (before == null) {
             recorder.add(subject(user), "added", () -> deleteIfPresent(user));
         } else {
@@ -72,7 +73,7 @@ public final class ClusterUsers {
      */
     public void delete(String user) {
         String password = requireUser(user);
-        changes.delete(user);
+        Uninterrupted.run(() -> changes.delete(user));
         recorder.add(subject(user), "deleted", () -> changes.put(user, password));
     }
 

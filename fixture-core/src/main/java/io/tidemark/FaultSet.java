@@ -89,9 +89,17 @@ public final class FaultSet implements AutoCloseable {
         if (cluster.isClosed()) {
             return;
         }
-        heal();
-        for (Runnable abort = aborts.poll(); abort != null; abort = aborts.poll()) {
-            cluster.running().healing().whenUndisturbed(abort);
+        // The timeout of a test must not leave its faults to the next one.
+        boolean wasInterrupted = Thread.interrupted();
+        try {
+            heal();
+            for (Runnable abort = aborts.poll(); abort != null; abort = aborts.poll()) {
+                cluster.running().healing().whenUndisturbed(abort);
+            }
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 }

@@ -362,7 +362,8 @@ public abstract sealed class InspectableCluster permits Cluster {
     }
 
     /**
-     * Returns the history of the cluster in chronological order: faults and other actions of the test, elections, ISR
+     * Returns the history of the cluster since its start or its last reset, in chronological order:
+     * faults and other actions of the test, elections, ISR
      * changes, topics, registrations, configs, transactions, generations of groups and offset commits, client
      * connections, and log lines of the nodes.
      *

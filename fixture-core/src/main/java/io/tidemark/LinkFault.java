@@ -4,11 +4,10 @@ import io.tidemark.backend.HaltCheck;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.control.LinkHolds;
 import io.tidemark.node.Failover;
+import io.tidemark.waiting.Wait;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 
 /**
@@ -22,7 +21,6 @@ import java.util.function.LongConsumer;
  */
 @ApiStatus.Stable
 public final class LinkFault implements AutoCloseable {
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final String name;
     private final List<LinkHolds.Hold> holds;
@@ -54,14 +52,11 @@ public final class LinkFault implements AutoCloseable {
      * @throws AssertionError if it has held back nothing when the time is up
      */
     public LinkFault awaitTriggered(Duration timeout) {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (triggerCount() == 0) {
-            halts.requireNoHalt();
-            if (System.nanoTime() > deadline) {
-                throw new AssertionError("Fault [" + name + "] held back nothing within " + timeout
-                        + ". Is anything sent over the links that it covers?");
-            }
-            LockSupport.parkNanos(POLL_NANOS);
+        if (!Wait.upTo(timeout, "[" + name + "] to be triggered")
+                .failingOn(halts::requireNoHalt)
+                .until(() -> triggerCount() > 0)) {
+            throw new AssertionError("Fault [" + name + "] held back nothing within " + timeout
+                    + ". Is anything sent over the links that it covers?");
         }
         return this;
     }

@@ -2,6 +2,7 @@ package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.timeline.FaultLog;
+import io.tidemark.waiting.Uninterrupted;
 import java.util.function.Consumer;
 
 /**
@@ -39,7 +40,7 @@ public final class SecurityChange {
 
     /** Restores the former state. It is in force on every running node on return. */
     public void undo() {
-        undo.run();
+        Uninterrupted.run(undo);
         faultLog.add(subject, "undone: " + text);
     }
 

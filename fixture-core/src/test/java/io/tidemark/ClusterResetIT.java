@@ -4,7 +4,9 @@ import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.security.Security;
 import io.tidemark.state.NodeState;
+import io.tidemark.state.TimelineEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -15,6 +17,11 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.FeatureUpdate;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -94,6 +101,62 @@ class ClusterResetIT {
                 cluster.reset();
                 assertThat(cluster.topics()).containsExactly("orders");
             }
+        }
+    }
+
+    @Test
+    void forgetsTheTimelineAndTheIdsOfAddedNodes() {
+        try (Cluster cluster = Cluster.builder().topic("orders").start()) {
+            cluster.clock().advance(Duration.ofHours(1));
+            cluster.addBroker().kill();
+
+            cluster.reset();
+
+            assertThat(cluster.timeline())
+                    .extracting(TimelineEvent::subject)
+                    .contains("orders-0")
+                    .doesNotContain("broker 2");
+            assertThat(cluster.addBroker().id()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void restoresUsersAndFeaturesThatAnAdminClientHasChanged() throws Exception {
+        try (Cluster cluster = Cluster.builder().start()) {
+            Admin admin = cluster.clients().admin();
+            var features = admin.describeFeatures().featureMetadata().get().finalizedFeatures();
+            admin.updateFeatures(
+                            Map.of(
+                                    "group.version",
+                                    new FeatureUpdate((short) 0, FeatureUpdate.UpgradeType.SAFE_DOWNGRADE)),
+                            new UpdateFeaturesOptions())
+                    .all()
+                    .get();
+            admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
+                            "guest", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), "secret")))
+                    .all()
+                    .get();
+
+            cluster.reset();
+
+            Admin next = cluster.clients().admin();
+            assertThat(next.describeUserScramCredentials().users().get()).isEmpty();
+            assertThat(next.describeFeatures().featureMetadata().get().finalizedFeatures())
+                    .isEqualTo(features);
+        }
+    }
+
+    @Test
+    void letsTheOauthServerIssueTokensAgain() throws Exception {
+        try (Cluster cluster = Cluster.builder()
+                .security(Security.OAUTHBEARER_SIGNED)
+                .topic("orders")
+                .start()) {
+            cluster.tokens().refuse();
+
+            cluster.reset();
+
+            assertThat(cluster.clients().admin().listTopics().names().get()).containsExactly("orders");
         }
     }
 

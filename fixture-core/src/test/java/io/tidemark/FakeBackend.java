@@ -14,8 +14,12 @@ import io.tidemark.broker.faults.control.NodeReport;
 import io.tidemark.broker.faults.disk.DiskFaults;
 import io.tidemark.broker.faults.event.NodeListener;
 import io.tidemark.broker.protocol.ApiMessage;
+import io.tidemark.broker.protocol.message.ApiVersionsRequest;
+import io.tidemark.broker.protocol.message.ApiVersionsResponse;
 import io.tidemark.broker.protocol.message.DescribeClientQuotasRequest;
 import io.tidemark.broker.protocol.message.DescribeClientQuotasResponse;
+import io.tidemark.broker.protocol.message.DescribeUserScramCredentialsRequest;
+import io.tidemark.broker.protocol.message.DescribeUserScramCredentialsResponse;
 import io.tidemark.broker.time.SystemClock;
 import io.tidemark.broker.types.Metric;
 import io.tidemark.broker.types.ShareDeliveries;
@@ -150,6 +154,12 @@ final class FakeBackend implements Backend {
         public CompletableFuture<ApiMessage> call(ApiMessage request) {
             if (request instanceof DescribeClientQuotasRequest) {
                 return CompletableFuture.completedFuture(new DescribeClientQuotasResponse().setEntries(List.of()));
+            }
+            if (request instanceof ApiVersionsRequest) {
+                return CompletableFuture.completedFuture(new ApiVersionsResponse());
+            }
+            if (request instanceof DescribeUserScramCredentialsRequest) {
+                return CompletableFuture.completedFuture(new DescribeUserScramCredentialsResponse());
             }
             calls.add("ask " + id);
             return CompletableFuture.failedFuture(new UnsupportedOperationException(request.toString()));

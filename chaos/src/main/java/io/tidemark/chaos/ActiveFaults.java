@@ -78,9 +78,19 @@ final class ActiveFaults {
     }
 
     void fault(String kind, int nodeId, Consumer<ClusterNode> doIt) {
-        doIt.accept(cluster.node(nodeId));
-        toHeal.addNode(nodeId);
-        remember(kind, String.valueOf(nodeId));
+        ClusterNode node = cluster.node(nodeId);
+        NodeState before = node.state();
+        boolean isDone = false;
+        try {
+            doIt.accept(node);
+            isDone = true;
+        } finally {
+            // A fault that fails halfway needs a heal too.
+            if (isDone || node.state() != before) {
+                toHeal.addNode(nodeId);
+                remember(kind, String.valueOf(nodeId));
+            }
+        }
     }
 
     /** Registers the end of a fault that lasts as long as its node belongs to the cluster. */

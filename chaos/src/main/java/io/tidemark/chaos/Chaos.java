@@ -19,6 +19,7 @@ import io.tidemark.requests.RequestFault;
 import io.tidemark.requests.RequestRule;
 import io.tidemark.state.OrphanTransaction;
 import io.tidemark.state.ReplicaState;
+import io.tidemark.waiting.Uninterrupted;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,7 +98,8 @@ public final class Chaos implements AutoCloseable {
 
     /**
      * Restarts a killed or stopped node, with the same address and data. On return a broker is registered, unfenced and
-     * caught up with the metadata; its replicas may rejoin the ISR later.
+     * caught up with the metadata; its replicas may rejoin the ISR later. A node that cannot reach a quorum of controllers
+     * only runs, and joins when it can.
      */
     public Chaos restart(int nodeId) {
         return fault("restart", nodeId, ClusterNode::restart);
@@ -379,7 +381,8 @@ public final class Chaos implements AutoCloseable {
      * @param values the values of the records, at least one
      */
     public OpenTransaction openTransaction(String transactionalId, PartitionHandle partition, String... values) {
-        OpenTransaction opened = cluster.transactions().open(transactionalId, partition, values);
+        OpenTransaction opened =
+                Uninterrupted.get(() -> cluster.transactions().open(transactionalId, partition, values));
         activeFaults.toHeal().addTransaction(opened);
         activeFaults.remember("openTransaction", transactionalId + " in " + partition);
         return opened;
@@ -392,7 +395,8 @@ public final class Chaos implements AutoCloseable {
      * @param values the values of the records, at least one
      */
     public OrphanTransaction orphanTransaction(PartitionHandle partition, String... values) {
-        OrphanTransaction orphan = cluster.transactions().orphan(partition, values);
+        OrphanTransaction orphan =
+                Uninterrupted.get(() -> cluster.transactions().orphan(partition, values));
         activeFaults.toHeal().addTransaction(orphan);
         activeFaults.remember("orphanTransaction", orphan.producerId() + " in " + partition);
         return orphan;
@@ -419,7 +423,7 @@ public final class Chaos implements AutoCloseable {
      * Heals every fault of this object: heals requests, links and disks, corrects clocks, and resumes or restarts
      * nodes. Then waits until every replica of every partition is in sync, and gives partitions back to their preferred
      * leaders if leaders were changed. Returns at once if there is no fault. Nodes that were removed from the cluster
-     * are ignored.
+     * are ignored. It does not wait for what the faults of others prevent, such as a broker that another {@code Chaos} has killed.
      *
      * @throws io.tidemark.errors.ClusterException if the cluster has not recovered after 60 seconds
      */

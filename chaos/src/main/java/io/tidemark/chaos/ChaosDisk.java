@@ -7,7 +7,7 @@ import java.time.Duration;
 
 /**
  * Injects faults into the disk of a running node. As in Kafka, the first failed write takes the log directory offline,
- * and a broker without another log directory stops. {@link Chaos#heal()} heals the disk and restarts such a node.
+ * and a broker without another log directory stops. {@link Chaos#heal()} heals the disk, and restarts the broker in both cases.
  * Thread-safe.
  *
  * <pre>{@code

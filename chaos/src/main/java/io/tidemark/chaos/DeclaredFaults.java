@@ -1,9 +1,9 @@
 package io.tidemark.chaos;
 
+import io.tidemark.waiting.Wait;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /** Collects the declared faults of one {@link Chaos}. Thread-safe. */
@@ -30,11 +30,13 @@ final class DeclaredFaults {
 
     /** Gives each fault a last moment to be triggered, for example by the next heartbeat of a consumer. */
     void awaitTriggered() {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LAST_MOMENT_MS);
-        while (System.nanoTime() < deadline
-                && !Thread.currentThread().isInterrupted()
-                && all().stream().anyMatch(DeclaredFault::isInVain)) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
+        try {
+            Wait.upTo(LAST_MOMENT_MS, "the faults to be triggered")
+                    .every(Duration.ofMillis(5))
+                    .untilInterruptibly(() -> all().stream().noneMatch(DeclaredFault::isInVain));
+        } catch (InterruptedException e) {
+            // The faults must still be healed.
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -4,10 +4,9 @@ import io.tidemark.assertions.Subject.Look;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
+import io.tidemark.waiting.Wait;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Checks an expectation repeatedly until it is met, can never be met, or the time is up. */
@@ -34,35 +33,21 @@ final class Eventually {
     /** Returns null if the expectation was met, and a description of the failure otherwise. */
     @Nullable
     <S> UnmetExpectation await(Subject<S> subject, Expectation<S> expectation) {
-        AtomicReference<Look<S>> last = new AtomicReference<>();
         AtomicReference<S> seen = new AtomicReference<>();
-        try {
-            // Poll in this thread and install no handler for uncaught exceptions, so that nothing outlives the
-            // assertion or affects other tests.
-            Awaitility.await(expectation.what() + " of " + subject.name())
-                    .dontCatchUncaughtExceptions()
-                    .pollInSameThread()
-                    .pollDelay(Duration.ZERO)
-                    .pollInterval(pollInterval)
-                    .atMost(timeout)
-                    .until(() -> {
-                        Look<S> look = subject.judgedBy(expectation, seen.get());
-                        last.set(look);
-                        if (look.state() != null) {
-                            seen.set(look.state());
-                        }
-                        if (look.verdict() instanceof NotYet) {
-                            subject.cluster().requireNoHalt();
-                            return false;
-                        }
-                        return true;
-                    });
-        } catch (ConditionTimeoutException e) {
-            // The result of the last check says more than the exception.
-        }
-        Look<S> look = last.get();
-        Verdict verdict = look == null ? new NotYet("never seen") : look.verdict();
-        Object state = look == null ? null : look.state();
+        Look<S> look = Wait.upTo(timeout, expectation.what() + " of " + subject.name())
+                .every(pollInterval)
+                .failingOn(() -> subject.cluster().requireNoHalt())
+                .until(
+                        () -> {
+                            Look<S> next = subject.judgedBy(expectation, seen.get());
+                            if (next.state() != null) {
+                                seen.set(next.state());
+                            }
+                            return next;
+                        },
+                        last -> !(last.verdict() instanceof NotYet));
+        Verdict verdict = look.verdict();
+        Object state = look.state();
         if (verdict instanceof Met) {
             return null;
         }

@@ -61,6 +61,27 @@ public final class Obstacles {
                         || (fault instanceof DeclareRequestFault declared && disturbsNodes(declared.fault())));
     }
 
+    /**
+     * Returns true if a node is sure to get no answers from another one.
+     *
+     * @param purpose that of the link; empty for links that only a cut of all traffic holds
+     */
+    public boolean blocks(int from, int to, String purpose) {
+        return from != to
+                && commands.lastingOn(to).stream()
+                        .anyMatch(fault -> fault instanceof RefuseConnections
+                                || (fault instanceof HoldLinks hold
+                                        && (hold.scope().covers(from, to, from, purpose)
+                                                || hold.scope().covers(to, from, from, purpose))));
+    }
+
+    /** Returns true if a node has a fault that may block its work with other nodes, or may only slow it down. */
+    public boolean hasUncertainEffect(int nodeId) {
+        return commands.lastingOn(nodeId).stream()
+                .anyMatch(fault -> fault instanceof InjectDiskFault
+                        || (fault instanceof DeclareRequestFault declared && disturbsNodes(declared.fault())));
+    }
+
     void onBegin(FaultCommand fault) {
         if (mayBlockHeartbeats(fault)) {
             noteLostHeartbeats();
@@ -88,7 +109,7 @@ public final class Obstacles {
         return fault instanceof RefuseConnections || fault instanceof InjectDiskFault;
     }
 
-    private boolean hasDiskFault(int nodeId) {
+    public boolean hasDiskFault(int nodeId) {
         return commands.lastingOn(nodeId).stream().anyMatch(InjectDiskFault.class::isInstance);
     }
 

@@ -198,12 +198,17 @@ public final class ClusterJournal {
         entries.addLast(new JournalEntry(clockMs.getAsLong(), nodeId, text));
     }
 
-    /** Removes the histories of all replicas and the metrics of clients, for example after a reset. */
+    /** Removes all but the open connections, for example after a reset. */
     public synchronized void forgetHistories() {
         tracks.clear();
         highWatermarks.clear();
         highWatermarkBudget.set(MOST_HIGH_WATERMARKS);
         metrics.clear();
+        connections.clear();
+        lines.clear();
+        refusals.clear();
+        dropped.clear();
+        clients.retainAll(connectedClients());
     }
 
     /** Returns the high watermarks that a partition has had, also one of an internal topic. */

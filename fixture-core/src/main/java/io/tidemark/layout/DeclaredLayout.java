@@ -67,6 +67,13 @@ public record DeclaredLayout(
                 LogDirectories.of(config));
     }
 
+    /** Returns true if the configs name the port of a listener. */
+    public boolean hasFixedPort() {
+        return listeners.values().stream()
+                .flatMap(listener -> listener.ports().stream())
+                .anyMatch(port -> port != 0);
+    }
+
     /** Returns the security protocol of a listener for clients, in a cluster with the given one. */
     public static String protocolOf(String listener, Map<String, String> config, String protocol) {
         return new ListenerReader(config, protocol).protocol(listener);

@@ -5,6 +5,7 @@ import io.tidemark.state.PartitionState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Follows the replication after a heal. A full ISR does not show that it works again: a stalled follower stays in the ISR
@@ -17,17 +18,27 @@ final class CatchUp {
     private record Leadership(String topicId, int partition, int leaderEpoch) {}
 
     /** Describes each partition whose leader is not ready, or has not committed the records that it had. */
-    List<String> missing(ClusterView view) {
+    List<String> missing(ClusterView view, Predicate<PartitionState> canCatchUp) {
         return view.partitions().stream()
+                .filter(canCatchUp)
                 .filter(state -> !view.hasLeaderInOffice(state.topic(), state.partition()) || !hasReachedGoal(state))
                 .map(state -> "the replicas have not caught up in " + state)
                 .toList();
     }
 
+    /** Returns true if the ISR has the records that the leader had, also if it is too small to commit them. */
+    boolean isCopied(PartitionState state) {
+        long goal = goal(state);
+        return state.isr().stream().allMatch(id -> state.logEndOffset(id).orElse(goal) >= goal);
+    }
+
     private boolean hasReachedGoal(PartitionState state) {
-        long goal = goals.computeIfAbsent(
+        return state.highWatermark().orElse(-1) >= goal(state);
+    }
+
+    private long goal(PartitionState state) {
+        return goals.computeIfAbsent(
                 new Leadership(state.topicId(), state.partition(), state.leaderEpoch()),
                 first -> state.logEndOffset(state.leader().orElseThrow()).orElse(0));
-        return state.highWatermark().orElse(-1) >= goal;
     }
 }

@@ -2,41 +2,33 @@ package io.tidemark.lifecycle;
 
 import io.tidemark.backend.Capability;
 import io.tidemark.control.ClusterControl;
-import io.tidemark.errors.ClusterException;
+import io.tidemark.control.Obstacles;
 import io.tidemark.node.ClusterNodes;
-import io.tidemark.node.ClusterView;
 import io.tidemark.node.Failover;
 import io.tidemark.node.Node;
-import io.tidemark.node.Outcome;
-import io.tidemark.node.Readiness;
 import io.tidemark.state.NodeState;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.List;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Ends all faults of a cluster, or some of them, and brings its nodes back. Thread-safe. */
 public final class ClusterHealing {
-    /** The interval at which nodes are checked: one that goes down after the heal is restarted then. */
-    private static final long LOOK_MS = 1_000;
-
     private final ClusterNodes nodes;
     private final ClusterControl control;
     private final Supplier<Failover> failover;
     private final SessionRenewal sessions;
     private final Queue<Runnable> postponed = new ConcurrentLinkedQueue<>();
+
+    /** The undos of heals that found no quorum. */
+    private final Queue<Runnable> dueUndos = new ConcurrentLinkedQueue<>();
 
     ClusterHealing(ClusterNodes nodes, ClusterControl control, Supplier<Failover> failover, SessionRenewal sessions) {
         this.sessions = sessions;
@@ -64,11 +56,8 @@ public final class ClusterHealing {
         if (capabilities.contains(Capability.SKEW_CLOCK)) {
             nodes.all().forEach(node -> control.skewClock(node.id(), 0));
         }
-        recover(
-                nodes.all(),
-                view -> Readiness.missing(view, nodes.brokerIds(), List.of()),
-                nodes.timeoutMs(),
-                node -> {});
+        recover(nodes.all(), false, nodes.timeoutMs(), node -> {});
+        runAll(dueUndos);
         runAll(postponed);
     }
 
@@ -77,6 +66,9 @@ public final class ClusterHealing {
         private final Queue<BooleanSupplier> ends = new ConcurrentLinkedQueue<>();
         private final Set<Integer> nodeIds = ConcurrentHashMap.newKeySet();
         private final Deque<Runnable> undos = new ConcurrentLinkedDeque<>();
+
+        /** Stays true if a heal is interrupted, so that the next one finishes it. */
+        private volatile boolean isRecoveryDue;
 
         /** Adds a step that needs no running node. It returns false if its fault had ended before. */
         public void addEnd(BooleanSupplier end) {
@@ -98,7 +90,8 @@ public final class ClusterHealing {
     public boolean heal(Steps steps, Duration timeout, Consumer<Node> listener) {
         Set<Integer> nodeIds = Set.copyOf(steps.nodeIds);
         boolean hadEnds = !steps.ends.isEmpty();
-        boolean wasInForce = !nodeIds.isEmpty() || !steps.undos.isEmpty();
+        boolean wasInForce = steps.isRecoveryDue || !nodeIds.isEmpty() || !steps.undos.isEmpty();
+        steps.isRecoveryDue = true;
         if (hadEnds) {
             awaitElections();
         }
@@ -106,18 +99,22 @@ public final class ClusterHealing {
             wasInForce |= end.getAsBoolean();
         }
         // The cluster may not have recovered yet from faults that ended earlier, or it may have others by now.
-        if (!wasInForce && !(hadEnds && isUndisturbed() && !hasAbandonedReplicas())) {
-            return false;
+        boolean recovers = wasInForce || (hadEnds && isUndisturbed());
+        if (recovers) {
+            recover(nodeIds, timeout, listener);
+            steps.nodeIds.removeAll(nodeIds);
+            for (Runnable undo = steps.undos.poll(); undo != null; undo = steps.undos.poll()) {
+                dueUndos.add(undo);
+            }
+            if (!dueUndos.isEmpty()
+                    && !nodes.connectivity().connectedBrokerIds().isEmpty()) {
+                runAll(dueUndos);
+                // An undo may move a leader back, whose high watermark lags until its followers have fetched.
+                recover(Set.of(), timeout, listener);
+            }
         }
-        recover(nodeIds, timeout, listener);
-        steps.nodeIds.removeAll(nodeIds);
-        boolean hasUndos = !steps.undos.isEmpty();
-        runAll(steps.undos);
-        if (hasUndos && isUndisturbed() && !hasAbandonedReplicas()) {
-            // An undo may move a leader back, whose high watermark lags until its followers have fetched.
-            recover(Set.of(), timeout, listener);
-        }
-        return true;
+        steps.isRecoveryDue = false;
+        return recovers;
     }
 
     /** Runs a task that needs working nodes: now, or else after the next heal of all faults. */
@@ -135,9 +132,19 @@ public final class ClusterHealing {
         }
     }
 
-    private static void runAll(Queue<Runnable> tasks) {
-        for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
-            task.run();
+    /** Synchronized, so that no heal returns while another thread runs its task. */
+    private synchronized void runAll(Queue<Runnable> tasks) {
+        for (Runnable task = tasks.peek(); task != null; task = tasks.peek()) {
+            boolean isDone = false;
+            try {
+                task.run();
+                isDone = true;
+            } finally {
+                // The next heal repeats a task that was interrupted.
+                if (isDone || !Thread.currentThread().isInterrupted()) {
+                    tasks.remove(task);
+                }
+            }
         }
     }
 
@@ -147,111 +154,41 @@ public final class ClusterHealing {
                         && !control.obstacles().mayDisturb(node.id()));
     }
 
-    private boolean hasAbandonedReplicas() {
-        return !nodes.view().partitions().stream()
-                .allMatch(partition -> nodes.brokerIds().containsAll(partition.replicaIds()));
-    }
-
     /**
-     * Brings nodes back whose faults are healed. On return they run, and every replica is in the ISR. Unless other faults
-     * are in force, all records that the leaders had are committed too.
+     * Brings nodes back whose faults are healed. On return they run. Unless other faults prevent it, every replica is in the
+     * ISR, and all records that the leaders had are committed.
      *
      * @param nodeIds the nodes; those that were removed from the cluster are ignored
      * @param listener is called with each node before it is resumed or restarted
      */
     public void recover(Collection<Integer> nodeIds, Duration timeout, Consumer<Node> listener) {
-        CatchUp catchUp = new CatchUp();
         recover(
                 nodes.all().stream().filter(node -> nodeIds.contains(node.id())).toList(),
-                view -> {
-                    List<String> missing = Readiness.missing(view, nodes.brokerIds(), view.allTopics());
-                    return missing.isEmpty() && isUndisturbed() ? catchUp.missing(view) : missing;
-                },
+                true,
                 timeout.toMillis(),
                 listener);
     }
 
     /** Brings nodes back, and makes sure that the faults that have ended get no broker fenced afterwards. */
-    private void recover(
-            Collection<Node> healed,
-            Function<ClusterView, List<String>> lacks,
-            long timeoutMs,
-            Consumer<Node> listener) {
-        bringBack(healed, lacks, timeoutMs, listener);
-        if (!control.obstacles().takeLostHeartbeats()) {
+    private void recover(Collection<Node> healed, boolean awaitsReplicas, long timeoutMs, Consumer<Node> listener) {
+        Obstacles obstacles = control.obstacles();
+        Recovery recovery = new Recovery(nodes, obstacles, healed, listener);
+        recovery.run(awaitsReplicas, timeoutMs);
+        if (!obstacles.takeLostHeartbeats()) {
             return;
         }
-        if (isUndisturbed()) {
-            sessions.await();
-            bringBack(healed, lacks, timeoutMs, listener);
-        } else {
-            // For the heal of the other faults.
-            control.obstacles().noteLostHeartbeats();
-        }
-    }
-
-    /** Resumes or restarts nodes until they all run and the cluster lacks nothing. */
-    private void bringBack(
-            Collection<Node> healed,
-            Function<ClusterView, List<String>> lacks,
-            long timeoutMs,
-            Consumer<Node> listener) {
-        long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-        while (true) {
-            restart(healed, listener);
-            ClusterException missing;
-            try {
-                Readiness.awaitNothing(
-                        nodes,
-                        () -> lacks.apply(nodes.view()),
-                        "The cluster is not ready",
-                        Math.min(LOOK_MS, timeoutMs));
-                if (healed.stream().allMatch(node -> node.state() == NodeState.RUNNING)) {
-                    return;
-                }
-                missing = new ClusterException("The nodes are " + nodes.view().states());
-            } catch (ClusterException e) {
-                nodes.all().stream().filter(node -> !healed.contains(node)).forEach(Node::requireNoHalt);
-                missing = e;
+        boolean areAllRenewed = false;
+        try {
+            if (nodes.all().stream().noneMatch(node -> obstacles.hasUncertainEffect(node.id()))) {
+                sessions.await();
+                recovery.run(awaitsReplicas, timeoutMs);
+                areAllRenewed = isUndisturbed();
             }
-            if (System.nanoTime() - deadlineNanos > 0) {
-                throw new ClusterException(
-                        "The cluster has not recovered " + timeoutMs + " ms after the heal. " + missing.getMessage(),
-                        missing);
+        } finally {
+            if (!areAllRenewed) {
+                // For the heal of the other faults.
+                obstacles.noteLostHeartbeats();
             }
         }
-    }
-
-    private void restart(Collection<Node> healed, Consumer<Node> listener) {
-        healed.stream().filter(node -> node.state() == NodeState.PAUSED).forEach(node -> {
-            listener.accept(node);
-            node.resume();
-        });
-        // A write that failed before the heal stops its node one turn of the node's loop later, so wait for two turns.
-        Stream.generate(nodes::view).limit(2).forEach(view -> {});
-        List<Node> down = healed.stream()
-                .filter(node -> node.state() != NodeState.RUNNING)
-                .toList();
-        if (down.isEmpty()) {
-            return;
-        }
-        List<Node> voters = nodes.controllers();
-        // A broker cannot register without a quorum. A combined node therefore cannot start before the other voters.
-        restartTogether(down.stream().filter(voters::contains).toList(), listener);
-        down.stream().filter(node -> !voters.contains(node)).forEach(node -> restartTogether(List.of(node), listener));
-    }
-
-    private static void restartTogether(List<Node> together, Consumer<Node> listener) {
-        together.forEach(listener);
-        if (together.size() <= 1) {
-            together.forEach(Node::restart);
-            return;
-        }
-        CompletableFuture<?>[] starts = together.stream()
-                .map(node -> CompletableFuture.runAsync(
-                        node::restart, task -> new Thread(task, "tidemark-restart-" + node.id()).start()))
-                .toArray(CompletableFuture[]::new);
-        Outcome.await(
-                CompletableFuture.allOf(starts), 2 * together.get(0).timeout().toMillis(), "restart " + together);
     }
 }

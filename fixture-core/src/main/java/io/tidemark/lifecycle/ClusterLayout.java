@@ -44,6 +44,9 @@ final class ClusterLayout implements AutoCloseable {
     private final SortedMap<Integer, Integer> controllerPorts = new TreeMap<>();
     private final SortedSet<Integer> voterIds = new TreeSet<>();
 
+    /** The ids that nodes have had since the start or the last reset. */
+    private final SortedSet<Integer> usedIds = new TreeSet<>();
+
     ClusterLayout(
             ClusterSpec spec, DeclaredLayout declared, String clusterId, ClusterFiles files, ClusterSecurity security) {
         this.spec = spec;
@@ -117,6 +120,7 @@ final class ClusterLayout implements AutoCloseable {
     }
 
     synchronized Node createBroker(ClusterControl control, int id) {
+        usedIds.add(id);
         return new Node(
                 control,
                 () -> specOf(id),
@@ -127,6 +131,7 @@ final class ClusterLayout implements AutoCloseable {
     }
 
     synchronized Node createController(ClusterControl control, int id) {
+        usedIds.add(id);
         return new Node(
                 control,
                 () -> specOf(id),
@@ -170,12 +175,17 @@ final class ClusterLayout implements AutoCloseable {
 
     /** Returns an id that no broker has or had. */
     synchronized int nextBrokerId() {
-        return brokers.lastKey() + 1;
+        return usedIds.headSet(ClusterSpec.CONTROLLER_ID).last() + 1;
     }
 
     /** Returns an id that no separate controller has or had. */
     synchronized int nextControllerId() {
-        return Math.max(ClusterSpec.CONTROLLER_ID - 1, controllerPorts.lastKey()) + 1;
+        return Math.max(ClusterSpec.CONTROLLER_ID - 1, usedIds.last()) + 1;
+    }
+
+    /** Gives the next added nodes the ids that they would get in a new cluster. */
+    synchronized void forgetAddedIds() {
+        usedIds.removeIf(id -> !firstBrokerIds.contains(id) && !firstVoterIds.contains(id));
     }
 
     /** Returns the configuration for the next start of a node, with the current voters. */

@@ -158,6 +158,7 @@ public final class ClusterMembership {
         brokers.stream()
                 .filter(id -> !layout.firstBrokerIds().contains(id))
                 .forEach(id -> removeBroker(id, HeldReplicas.ABANDON));
+        layout.forgetAddedIds();
     }
 
     private void start(Node node) {

@@ -16,18 +16,19 @@ import io.tidemark.node.ClusterNodes;
 import io.tidemark.node.Node;
 import io.tidemark.node.Readiness;
 import io.tidemark.settings.ListenerNames;
+import io.tidemark.waiting.Wait;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** Adds and removes voters of the metadata quorum, as {@code kafka-metadata-quorum} does (KIP-853). */
 final class ClusterQuorum {
     private static final byte UPGRADE = 1;
-    private static final long AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final Duration BACKOFF = Duration.ofMillis(5);
 
     /**
      * Errors after which a request is repeated: an earlier change is not committed yet, an observer has not caught up,
@@ -121,21 +122,20 @@ final class ClusterQuorum {
 
     /** @param done the error that a repeated request gets if an earlier attempt succeeded but its answer was lost */
     private void untilDone(String task, ErrorCode done, Question question) {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs());
-        boolean isFirst = true;
-        while (true) {
-            Answer answer = question.ask();
-            ErrorCode error = ErrorCode.forCode(answer.error());
-            if (error == ErrorCode.NONE || (!isFirst && error == done)) {
-                return;
-            }
-            if (!NOT_YET.contains(error) || System.nanoTime() > deadline) {
-                throw new ClusterException(
-                        "Could not " + task + ": " + error + (answer.message() == null ? "" : ": " + answer.message()));
-            }
-            nodes.requireNoHalt();
-            isFirst = false;
-            LockSupport.parkNanos(AGAIN_NANOS);
+        AtomicInteger attempts = new AtomicInteger();
+        Answer answer = Wait.upTo(timeoutMs(), "the controllers to " + task)
+                .every(BACKOFF)
+                .failingOn(nodes::requireNoHalt)
+                .until(
+                        () -> {
+                            attempts.incrementAndGet();
+                            return question.ask();
+                        },
+                        last -> !NOT_YET.contains(ErrorCode.forCode(last.error())));
+        ErrorCode error = ErrorCode.forCode(answer.error());
+        if (error != ErrorCode.NONE && !(attempts.get() > 1 && error == done)) {
+            throw new ClusterException(
+                    "Could not " + task + ": " + error + (answer.message() == null ? "" : ": " + answer.message()));
         }
     }
 

@@ -3,6 +3,7 @@ package io.tidemark.lifecycle;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.node.Node;
 import io.tidemark.node.Outcome;
+import io.tidemark.waiting.Wait;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -48,7 +49,7 @@ final class ClusterStart {
      */
     void await(long timeoutMs, Supplier<List<String>> missing) {
         try {
-            outcome.get(timeoutMs, TimeUnit.MILLISECONDS);
+            Wait.get(outcome, timeoutMs, TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof ClusterException failure
                     ? failure

@@ -15,7 +15,6 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 
 /** Creates topics. Thread-safe. */
 final class ClusterTopics {
@@ -29,18 +28,17 @@ final class ClusterTopics {
         this.nodes = nodes;
     }
 
-    /** Creates topics. On return they have their leaders, and every running broker knows them and is in their ISRs. */
+    /** Creates topics. On return they have their leaders, and every connected broker knows them and is in their ISRs. */
     List<String> create(List<TopicSpec> wanted, long timeoutMs) {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         List<Integer> running = nodes.runningBrokerIds();
         List<TopicSpec> named = named(wanted);
         if (!named.isEmpty()) {
-            TopicCreation.create(nodes, named, nodes.brokers().size(), running, millisUntil(deadline), created::add);
+            TopicCreation.create(nodes, named, nodes.brokers().size(), running, timeoutMs, created::add);
         }
         List<String> names = named.stream()
                 .map(topic -> Objects.requireNonNull(topic.name()))
                 .toList();
-        Readiness.awaitAmong(nodes, running, names, millisUntil(deadline));
+        Readiness.awaitAmong(nodes, nodes.connectivity().connectedBrokerIds(), names, timeoutMs);
         return names;
     }
 
@@ -83,10 +81,5 @@ final class ClusterTopics {
                 .map(DeletableTopicResult::name)
                 .filter(Objects::nonNull)
                 .toList();
-    }
-
-    /** Returns the time left until a deadline, given by {@link System#nanoTime()}, but at least one millisecond. */
-    static long millisUntil(long deadline) {
-        return Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()));
     }
 }

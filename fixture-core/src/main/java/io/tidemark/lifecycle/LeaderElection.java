@@ -13,6 +13,7 @@ import io.tidemark.node.ClusterNodes;
 import io.tidemark.node.ClusterView;
 import io.tidemark.node.Readiness;
 import io.tidemark.state.PartitionState;
+import io.tidemark.waiting.Uninterrupted;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -40,12 +41,14 @@ public final class LeaderElection {
         reordered.remove(Integer.valueOf(brokerId));
         reordered.add(0, brokerId);
         // Kafka's protocol can only elect the first replica of the assignment.
-        assign(topic, partition, reordered);
-        try {
-            electNow(PREFERRED, topic, partition);
-        } finally {
-            assign(topic, partition, assignment);
-        }
+        Uninterrupted.run(() -> {
+            assign(topic, partition, reordered);
+            try {
+                electNow(PREFERRED, topic, partition);
+            } finally {
+                assign(topic, partition, assignment);
+            }
+        });
         awaitLeader(topic, partition, brokerId);
     }
 

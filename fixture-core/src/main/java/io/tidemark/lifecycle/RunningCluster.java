@@ -28,6 +28,7 @@ import io.tidemark.security.Security;
 import io.tidemark.settings.ClusterSpec;
 import io.tidemark.settings.TopicSpec;
 import io.tidemark.timeline.FaultLog;
+import io.tidemark.waiting.Uninterrupted;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -69,6 +70,8 @@ public final class RunningCluster {
 
     /** The configs of all resources after the start. */
     private Map<Resource, SortedMap<String, String>> firstConfigs = Map.of();
+
+    private FeatureLevels firstFeatures = new FeatureLevels(Map.of());
 
     private RunningCluster(ClusterSpec spec, Backend backend) {
         this.spec = spec;
@@ -132,7 +135,6 @@ public final class RunningCluster {
     }
 
     private void bringUp() {
-        long deadline = System.nanoTime() + spec.startTimeout().toNanos();
         if (Boolean.parseBoolean(spec.config().get(TieringConfigs.ENABLE))
                 && !spec.config().containsKey(PluginConfigs.REMOTE_STORE)) {
             // Apache Kafka has no default store.
@@ -155,13 +157,15 @@ public final class RunningCluster {
         createAccess();
         declared = topics.named(spec.topics());
         requireNew(declared);
-        topics.create(
-                declared.stream().filter(topic -> !takeOver(topic)).toList(), ClusterTopics.millisUntil(deadline));
+        topics.create(declared.stream().filter(topic -> !takeOver(topic)).toList(), timeoutMs());
         MetadataReport metadata = Objects.requireNonNull(view().metadata());
         firstConfigs = metadata.configs();
+        if (existing == null) {
+            firstFeatures = FeatureLevels.of(nodes);
+        }
         if (spec.source() != null) {
             Collection<String> all = metadata.topics().keySet();
-            Readiness.await(nodes, nodes.brokerIds(), all, ClusterTopics.millisUntil(deadline));
+            Readiness.await(nodes, nodes.brokerIds(), all, timeoutMs());
         }
     }
 
@@ -362,13 +366,19 @@ public final class RunningCluster {
 
     /** Removes everything that was added to the cluster, and adds what was removed, except for the declared topics. */
     private void restore() {
+        Readiness.awaitNewestMetadata(nodes);
+        firstFeatures.restore(nodes);
         new ClusterReset(nodes).run(firstConfigs);
-        membership.restore();
+        Uninterrupted.run(membership::restore);
+        security.healTokenServer();
+        users.deleteUndeclared();
         if (spec.hasAuthorizer()) {
             aclChanges().deleteAll();
         }
         createAccess();
+        Readiness.awaitNewestMetadata(nodes);
         control.journal().forgetHistories();
+        faultLog.beginAfter(Objects.requireNonNull(view().metadata()).lastOffset());
     }
 
     /** Copies the data of all nodes into an empty folder, and pauses the nodes meanwhile. */

@@ -13,15 +13,14 @@ import io.tidemark.requests.FaultListener;
 import io.tidemark.requests.ObservedMessage;
 import io.tidemark.requests.RequestObserver;
 import io.tidemark.requests.RequestRule;
+import io.tidemark.waiting.Wait;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 
 /**
- * Waits until the controller has accepted a new heartbeat of each broker. A fault that ends just before a session expires
+ * Waits until the controller has accepted a new heartbeat of each broker that reaches it. A fault that ends just before a session expires
  * leaves the broker unfenced, but its next heartbeat may come too late. Thread-safe.
  */
 final class SessionRenewal {
@@ -45,21 +44,14 @@ final class SessionRenewal {
      * that takes the whole session timeout.
      */
     void await() {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(longestWaitMs());
         Set<Integer> renewed = ConcurrentHashMap.newKeySet();
         Map<String, Integer> senders = new HashMap<>();
         try (RequestObserver ignored = control.capabilities().contains(Capability.REQUEST_FAULTS)
                 ? heartbeats().observe(message -> onMessage(message, senders, renewed))
                 : null) {
-            Readiness.awaitNothing(
-                    nodes,
-                    () -> System.nanoTime() - deadline > 0
-                            ? List.of()
-                            : nodes.brokerIds().stream()
-                                    .filter(id -> !renewed.contains(id))
-                                    .toList(),
-                    "Brokers have sent no heartbeat",
-                    2 * LONGEST_WAIT_MS);
+            Wait.upTo(longestWaitMs(), "the heartbeats of the brokers")
+                    .failingOn(nodes::requireNoHalt)
+                    .until(() -> renewed.containsAll(nodes.connectivity().connectedBrokerIds()));
         }
         Readiness.awaitNewestMetadata(nodes);
     }

@@ -6,6 +6,8 @@ import io.tidemark.broker.protocol.message.AlterUserScramCredentialsRequest.Scra
 import io.tidemark.broker.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
 import io.tidemark.broker.protocol.message.AlterUserScramCredentialsResponse;
 import io.tidemark.broker.protocol.message.AlterUserScramCredentialsResponse.AlterUserScramCredentialsResult;
+import io.tidemark.broker.protocol.message.DescribeUserScramCredentialsRequest;
+import io.tidemark.broker.protocol.message.DescribeUserScramCredentialsResponse;
 import io.tidemark.broker.security.sasl.ScramHash;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.node.ClusterNodes;
@@ -58,26 +60,40 @@ public final class UserChanges {
 
     public void delete(String user) {
         requireScram();
-        for (ScramHash hash : mechanisms) {
-            AlterUserScramCredentialsRequest request = new AlterUserScramCredentialsRequest();
-            request.deletions().add(new ScramCredentialDeletion().setName(user).setMechanism(hash.id()));
-            alter(request);
-        }
+        mechanisms.forEach(hash -> deleteCredential(user, hash.id()));
         security.remove(user);
     }
 
-    /** Creates the declared users again with their first passwords, and deletes all others. */
+    /** Creates the declared users again with their first passwords. */
     void restore() {
-        if (mechanisms.isEmpty() || security.declaredPasswords().isEmpty()) {
-            return;
+        if (!mechanisms.isEmpty() && !security.declaredPasswords().isEmpty()) {
+            upsert(security.declaredPasswords());
         }
+    }
+
+    /** Deletes the SCRAM credentials that the cluster did not start with, also those that an admin client has created. */
+    void deleteUndeclared() {
         Map<String, String> declared = security.declaredPasswords();
-        for (String user : security.passwords().keySet()) {
-            if (!declared.containsKey(user)) {
-                delete(user);
+        DescribeUserScramCredentialsResponse all = nodes.runningBroker()
+                .call(
+                        new DescribeUserScramCredentialsRequest().setUsers(null),
+                        DescribeUserScramCredentialsResponse.class,
+                        "list the users");
+        all.results().forEach(user -> user.credentialInfos().forEach(credential -> {
+            if (!declared.containsKey(user.user())
+                    || mechanisms.stream().noneMatch(hash -> hash.id() == credential.mechanism())) {
+                deleteCredential(user.user(), credential.mechanism());
             }
-        }
-        upsert(declared);
+        }));
+        security.passwords().keySet().stream()
+                .filter(user -> !declared.containsKey(user))
+                .forEach(security::remove);
+    }
+
+    private void deleteCredential(String user, byte mechanism) {
+        AlterUserScramCredentialsRequest request = new AlterUserScramCredentialsRequest();
+        request.deletions().add(new ScramCredentialDeletion().setName(user).setMechanism(mechanism));
+        alter(request);
     }
 
     /** A request may name each user only once, so each mechanism has its own. */

@@ -3,6 +3,7 @@ package io.tidemark.node;
 import io.tidemark.backend.HaltCheck;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.state.NodeState;
+import io.tidemark.waiting.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,6 +42,22 @@ public final class ClusterNodes implements HaltCheck {
     /** Returns the current state of all nodes. */
     public ClusterView view() {
         return look.get();
+    }
+
+    public Connectivity connectivity() {
+        return new Connectivity(this);
+    }
+
+    /**
+     * Restarts a node, and waits until it is ready unless it cannot reach a quorum. If it completes the quorum, also waits for the
+     * nodes that were restarted without one.
+     */
+    public void restart(Node node, HaltCheck needed) {
+        node.restart(needed, () -> !connectivity().isConnected(node));
+        Wait.upTo(timeout, "the nodes that were restarted before " + node).until(() -> all.stream()
+                .noneMatch(other -> other.isJoining()
+                        && connectivity().isConnected(other)
+                        && !other.obstacles().hasUncertainEffect(other.id())));
     }
 
     @Override

@@ -6,13 +6,13 @@ import io.tidemark.broker.faults.control.MetadataReport.Topic;
 import io.tidemark.broker.faults.control.NodeReport;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.broker.types.ReplicaSnapshot;
-import io.tidemark.errors.ClusterException;
 import io.tidemark.names.KnownNames;
 import io.tidemark.state.ClusterState;
 import io.tidemark.state.NodeState;
 import io.tidemark.state.NodeStatus;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaState;
+import io.tidemark.waiting.Wait;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -25,9 +25,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,25 +71,15 @@ public record ClusterView(
 
     private static @Nullable NodeReport answerOf(
             Node node, CompletableFuture<NodeReport> answer, Map<Integer, String> failures) {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ANSWER_TIMEOUT_MS);
-        while (System.nanoTime() < deadline) {
-            try {
-                return answer.get(10, TimeUnit.MILLISECONDS);
-            } catch (TimeoutException e) {
-                // Another thread paused the node after the request: it will not answer.
-                if (node.state() == NodeState.PAUSED) {
-                    return null;
-                }
-            } catch (ExecutionException e) {
-                // Usually the node was killed after the request.
-                failures.put(node.id(), String.valueOf(e.getCause()));
-                return null;
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new ClusterException("Interrupted while asking " + node, e);
-            }
+        // A node that another thread has paused after the request will not answer.
+        Wait.upTo(ANSWER_TIMEOUT_MS, "the state of a node").untilDone(answer, () -> node.state() == NodeState.PAUSED);
+        try {
+            return answer.isDone() ? answer.join() : null;
+        } catch (CompletionException e) {
+            // Usually the node was killed after the request.
+            failures.put(node.id(), String.valueOf(e.getCause()));
+            return null;
         }
-        return null;
     }
 
     /** Describes a node that did not answer, for the message of an error. */

@@ -9,12 +9,11 @@ import io.tidemark.control.ClusterControl;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.state.NodeState;
 import io.tidemark.state.PartitionState;
+import io.tidemark.waiting.Wait;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
@@ -27,7 +26,6 @@ public final class Failover {
     private static final long LONGEST_DETECTION_MS = 10_000;
 
     private static final long PATIENCE_MS = 30_000;
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final ClusterNodes nodes;
     private final ClusterControl control;
@@ -133,21 +131,16 @@ public final class Failover {
 
     /** Throws nothing after a timeout or an interrupt: the fault has happened, and its caller must get to heal it. */
     private void await(String subject, Predicate<ClusterView> isDone) {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS);
         try {
-            for (List<Node> informed = informed(); !informed.isEmpty(); informed = informed()) {
-                ClusterView view = ClusterView.of(informed, config, 0);
-                if (Thread.currentThread().isInterrupted()
-                        || (view.snapshots().size() == informed.size() && isDone.test(view))) {
-                    return;
-                }
-                if (System.nanoTime() - deadline > 0) {
-                    warnings.accept(
-                            subject,
-                            "had not finished its failover after " + PATIENCE_MS + " ms, and the test went on");
-                    return;
-                }
-                LockSupport.parkNanos(POLL_NANOS);
+            boolean isInTime = Wait.upTo(PATIENCE_MS, "the failover of " + subject)
+                    .until(() -> {
+                        List<Node> informed = informed();
+                        ClusterView view = ClusterView.of(informed, config, 0);
+                        return informed.isEmpty() || (view.snapshots().size() == informed.size() && isDone.test(view));
+                    });
+            if (!isInTime) {
+                warnings.accept(
+                        subject, "had not finished its failover after " + PATIENCE_MS + " ms, and the test went on");
             }
         } catch (ClusterException e) {
             if (!Thread.currentThread().isInterrupted()) {

@@ -13,10 +13,14 @@ import io.tidemark.broker.faults.control.BrokerCommand.ControlPageCache;
 import io.tidemark.broker.faults.control.BrokerCommand.TakeSnapshot;
 import io.tidemark.broker.faults.control.NodeReport;
 import io.tidemark.broker.protocol.ApiMessage;
+import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.ApiVersionsRequest;
 import io.tidemark.broker.protocol.message.ApiVersionsResponse;
+import io.tidemark.broker.protocol.message.DescribeLogDirsRequest;
+import io.tidemark.broker.protocol.message.DescribeLogDirsResponse;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.control.ClusterControl;
+import io.tidemark.control.Obstacles;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.files.SegmentCorruption;
@@ -24,6 +28,8 @@ import io.tidemark.layout.LogDirectories;
 import io.tidemark.requests.FaultListener;
 import io.tidemark.settings.ListenerNames;
 import io.tidemark.state.NodeState;
+import io.tidemark.waiting.Uninterrupted;
+import io.tidemark.waiting.Wait;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +39,7 @@ import java.util.Locale;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +70,9 @@ public final class Node {
     private volatile NodeState state = NodeState.STARTING;
     private volatile BackendNode current;
     private volatile boolean hadFlippedBit;
+
+    /** Completes when the node is ready after its last restart. */
+    private volatile CompletableFuture<Void> joined = CompletableFuture.allOf();
 
     /** The change of its listeners that a paused node makes when it is resumed. */
     private CompletableFuture<Void> listenerChange = CompletableFuture.allOf();
@@ -318,7 +328,15 @@ public final class Node {
         if (state() != NodeState.RUNNING) {
             throw refused("stop", state() == NodeState.PAUSED ? "resume it first" : "restart it first");
         }
-        await(current.shutdown(), "stop");
+        try {
+            await(current.shutdown(), "stop");
+        } catch (ClusterException e) {
+            // A node that is left to stop by itself would count as running, and no heal would restart it.
+            if (state().isUp()) {
+                kill();
+            }
+            throw e;
+        }
         state = NodeState.STOPPED;
         control.onNodeEnded(id);
         recordAction("stopped");
@@ -330,7 +348,12 @@ public final class Node {
     }
 
     /** Restarts the node, and stops waiting if a node has halted that it needs for its start. */
-    public synchronized void restart(HaltCheck needed) {
+    public void restart(HaltCheck needed) {
+        restart(needed, () -> false);
+    }
+
+    /** @param isCutOff true if the node cannot join the cluster now; the restart then returns when the node listens */
+    synchronized void restart(HaltCheck needed, BooleanSupplier isCutOff) {
         require(Capability.RESTART);
         if (state().isUp() || state == NodeState.STARTING) {
             throw refused("restart", "kill or stop it first");
@@ -345,7 +368,8 @@ public final class Node {
         current = control.create(specs.get());
         state = NodeState.STARTING;
         try {
-            Outcome.await(current.start(), timeout.toMillis(), "restart " + this, needed);
+            joined = current.start();
+            awaitStart(needed, isCutOff);
             state = NodeState.RUNNING;
             recordAction("restarted");
         } catch (RuntimeException e) {
@@ -353,6 +377,48 @@ public final class Node {
             state = before;
             throw e;
         }
+    }
+
+    private void awaitStart(HaltCheck needed, BooleanSupplier isCutOff) {
+        Wait wait = Wait.upTo(timeout, "the restart of " + this).failingOn(needed::requireNoHalt);
+        boolean isInTime = wait.untilDone(joined, isCutOff);
+        if (isInTime && !joined.isDone()) {
+            needed.requireNoHalt();
+            // A node takes its first snapshot when it has opened its ports and its folders.
+            isInTime = wait.untilDone(current.send(new TakeSnapshot()), joined::isDone);
+        }
+        if (joined.isDone()) {
+            Outcome.await(joined, timeout.toMillis(), "restart " + this, needed);
+        } else if (!isInTime && !obstacles().hasUncertainEffect(id)) {
+            throw new ClusterException("Could not restart " + this + " within " + timeout.toMillis() + " ms");
+        }
+    }
+
+    /** Returns true if the node runs, but has not reached the controllers since its restart. */
+    public boolean isJoining() {
+        return state() == NodeState.RUNNING && !joined.isDone();
+    }
+
+    /** Returns true if the broker runs without one of its log directories. */
+    public boolean hasOfflineDirectory() {
+        if (logDirectories.size() == 1
+                || state() != NodeState.RUNNING
+                || isJoining()
+                || !(control.hasFailedDisk(id) || hadFlippedBit)) {
+            return false;
+        }
+        ApiMessage answer = Outcome.awaitUnless(
+                () -> state() != NodeState.RUNNING,
+                current.send(new CallApi(new DescribeLogDirsRequest())),
+                timeout.toMillis(),
+                "describe the log directories of " + this);
+        return answer instanceof DescribeLogDirsResponse described
+                && described.results().stream()
+                        .anyMatch(result -> result.errorCode() == ErrorCode.KAFKA_STORAGE_ERROR.code());
+    }
+
+    Obstacles obstacles() {
+        return control.obstacles();
     }
 
     public synchronized void pause() {
@@ -401,7 +467,8 @@ public final class Node {
 
     /** A node that has halted does not reply. Its next run gets the change. */
     private void awaitListeners(CompletableFuture<Void> change, String what) {
-        Outcome.awaitUnless(() -> !state().isUp(), change, timeout.toMillis(), what + " " + this);
+        Uninterrupted.run(
+                () -> Outcome.awaitUnless(() -> !state().isUp(), change, timeout.toMillis(), what + " " + this));
     }
 
     /** Reads or changes the page cache of a replica. The node must run, because it manages the files. */

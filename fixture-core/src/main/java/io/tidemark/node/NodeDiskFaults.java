@@ -3,6 +3,7 @@ package io.tidemark.node;
 import io.tidemark.broker.faults.disk.DiskFault;
 import io.tidemark.control.DiskControl;
 import io.tidemark.files.SegmentCorruption;
+import io.tidemark.waiting.Uninterrupted;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -57,14 +58,14 @@ public final class NodeDiskFaults {
     public void flipBit(String partition, long offset) {
         Path folder = node.readableFolder(partition);
         node.onBitFlipped();
-        corruptions.add(SegmentCorruption.flipBit(folder, offset));
+        corruptions.add(Uninterrupted.get(() -> SegmentCorruption.flipBit(folder, offset)));
     }
 
     /** Heals all faults and reverts flipped bits whose batches still exist. */
     public void heal() {
         faults.heal();
         for (SegmentCorruption corruption : corruptions) {
-            corruption.heal();
+            Uninterrupted.run(corruption::heal);
             corruptions.remove(corruption);
         }
         node.recordAction("disk: healed");

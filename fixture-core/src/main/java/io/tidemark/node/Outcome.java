@@ -2,6 +2,8 @@ package io.tidemark.node;
 
 import io.tidemark.backend.HaltCheck;
 import io.tidemark.errors.ClusterException;
+import io.tidemark.waiting.Deadline;
+import io.tidemark.waiting.Wait;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -12,9 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Waits for the result of an operation on a node, and turns every kind of failure into a {@link ClusterException}. */
 public final class Outcome {
-    /** How often to check whether the node can still answer. */
-    private static final long LOOK_MS = 10;
-
     /** Healthy nodes answer sooner, so that a cluster with a halted node can still be inspected. */
     private static final long STALL_MS = 1_000;
 
@@ -28,7 +27,7 @@ public final class Outcome {
      */
     public static <T> T await(CompletableFuture<T> pending, long timeoutMs, String task) {
         try {
-            return pending.get(timeoutMs, TimeUnit.MILLISECONDS);
+            return Wait.get(pending, timeoutMs, TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw failed(task, e);
         } catch (TimeoutException e) {
@@ -44,10 +43,10 @@ public final class Outcome {
      * node's reason.
      */
     public static <T> T await(CompletableFuture<T> pending, long timeoutMs, String task, HaltCheck halts) {
-        long stalledAt = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(STALL_MS);
+        Deadline stall = Deadline.after(STALL_MS);
         awaitUnless(
                 () -> {
-                    if (pending.isCompletedExceptionally() || System.nanoTime() - stalledAt > 0) {
+                    if (pending.isCompletedExceptionally() || stall.hasPassed()) {
                         halts.requireNoHalt();
                     }
                     return false;
@@ -65,27 +64,12 @@ public final class Outcome {
      */
     public static <T> @Nullable T awaitUnless(
             BooleanSupplier isGone, CompletableFuture<T> pending, long timeoutMs, String task) {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-        while (true) {
-            try {
-                return pending.get(LOOK_MS, TimeUnit.MILLISECONDS);
-            } catch (ExecutionException e) {
-                if (isGone.getAsBoolean()) {
-                    return null;
-                }
-                throw failed(task, e);
-            } catch (TimeoutException e) {
-                if (isGone.getAsBoolean()) {
-                    return null;
-                }
-                if (System.nanoTime() - deadline > 0) {
-                    throw new ClusterException("Could not " + task + " within " + timeoutMs + " ms", e);
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new ClusterException("Interrupted before it was done: " + task, e);
-            }
+        if (!Wait.upTo(timeoutMs, "the cluster to " + task).untilDone(pending, isGone)) {
+            throw new ClusterException("Could not " + task + " within " + timeoutMs + " ms", new TimeoutException());
         }
+        return !pending.isDone() || (pending.isCompletedExceptionally() && isGone.getAsBoolean())
+                ? null
+                : await(pending, timeoutMs, task);
     }
 
     /** Returns an exception that names the task and the cause of its failure. */

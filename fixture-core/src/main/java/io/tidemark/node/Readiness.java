@@ -11,12 +11,11 @@ import io.tidemark.state.ClusterState;
 import io.tidemark.state.NodeState;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaState;
+import io.tidemark.waiting.Wait;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.OptionalInt;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -27,8 +26,6 @@ import java.util.stream.Collectors;
  * current leader epoch.
  */
 public final class Readiness {
-    private static final long POLL_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
-
     private Readiness() {}
 
     /** Waits until the cluster is ready. The exception after a timeout says what is missing. */
@@ -42,7 +39,7 @@ public final class Readiness {
             ClusterNodes nodes, Collection<Integer> brokerIds, Collection<String> topics, long timeoutMs) {
         awaitNothing(
                 nodes,
-                () -> missing(nodes.view(), brokerIds, topics, brokerIds::contains),
+                () -> missing(nodes.view(), brokerIds, topics, (replica, leader) -> brokerIds.contains(replica)),
                 "The cluster is not ready",
                 timeoutMs);
     }
@@ -50,57 +47,52 @@ public final class Readiness {
     /** Waits until a list is empty or a node has halted. The exception after a timeout shows the list. */
     public static void awaitNothing(
             HaltCheck halts, Supplier<? extends List<?>> missing, String failure, long timeoutMs) {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-        while (true) {
-            List<?> still;
-            try {
-                still = missing.get();
-            } catch (IllegalStateException | ClusterException e) {
-                halts.requireNoHalt();
-                throw e;
-            }
-            if (still.isEmpty()) {
-                return;
-            }
-            halts.requireNoHalt();
-            if (System.nanoTime() > deadline) {
-                throw new ClusterException(failure + " after " + timeoutMs + " ms. Missing:\n  "
-                        + still.stream().map(String::valueOf).collect(Collectors.joining("\n  ")));
-            }
-            LockSupport.parkNanos(POLL_NANOS);
+        List<?> still = Wait.upTo(timeoutMs, "the cluster. " + failure)
+                .failingOn(halts::requireNoHalt)
+                .<List<?>>until(
+                        () -> {
+                            try {
+                                return missing.get();
+                            } catch (IllegalStateException | ClusterException e) {
+                                halts.requireNoHalt();
+                                throw e;
+                            }
+                        },
+                        List::isEmpty);
+        if (!still.isEmpty()) {
+            throw new ClusterException(failure + " after " + timeoutMs + " ms. Missing:\n  "
+                    + still.stream().map(String::valueOf).collect(Collectors.joining("\n  ")));
         }
     }
 
     /** Waits for an active controller and returns its id. */
     public static int awaitController(ClusterNodes nodes, Collection<Integer> controllerIds, long timeoutMs) {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-        while (true) {
-            ClusterView view = nodes.view();
-            OptionalInt active = view.activeController();
-            if (active.isPresent()) {
-                return active.getAsInt();
-            }
-            nodes.requireNoHalt();
-            if (System.nanoTime() > deadline) {
-                throw new ClusterException("None of the controllers " + controllerIds + " is the active one after "
-                        + timeoutMs + " ms; a majority of them has to run. The nodes are " + view.states());
-            }
-            LockSupport.parkNanos(POLL_NANOS);
-        }
+        ClusterView view = Wait.upTo(timeoutMs, "an active controller")
+                .failingOn(nodes::requireNoHalt)
+                .until(nodes::view, seen -> seen.activeController().isPresent());
+        return view.activeController()
+                .orElseThrow(() ->
+                        new ClusterException("None of the controllers " + controllerIds + " is the active one after "
+                                + timeoutMs + " ms; a majority of them has to run. The nodes are " + view.states()));
     }
 
-    /** Waits until every running node has the metadata that any node has now. */
+    /** Waits until every running node has the metadata that any node has now, unless it is cut off from the controllers. */
     public static void awaitNewestMetadata(ClusterNodes nodes) {
         MetadataReport newest = nodes.view().metadata();
-        awaitMetadata(nodes, newest == null ? -1 : newest.lastOffset(), nodes.timeoutMs());
+        awaitMetadata(
+                nodes, newest == null ? -1 : newest.lastOffset(), nodes.timeoutMs(), nodes.connectivity()::isCutOff);
     }
 
     /** Waits until every node that answers has applied the metadata log up to an offset. */
     public static void awaitMetadata(ClusterNodes nodes, long offset, long timeoutMs) {
+        awaitMetadata(nodes, offset, timeoutMs, id -> false);
+    }
+
+    private static void awaitMetadata(ClusterNodes nodes, long offset, long timeoutMs, IntPredicate isLeftOut) {
         awaitNothing(
                 nodes,
                 () -> nodes.view().snapshots().values().stream()
-                        .filter(node -> node.metadata().lastOffset() < offset)
+                        .filter(node -> node.metadata().lastOffset() < offset && !isLeftOut.test(node.nodeId()))
                         .map(node -> "node " + node.nodeId() + " is at metadata offset "
                                 + node.metadata().lastOffset())
                         .toList(),
@@ -137,11 +129,15 @@ public final class Readiness {
     }
 
     public static List<String> missing(ClusterView view, Collection<Integer> brokerIds, Collection<String> topics) {
-        return missing(view, brokerIds, topics, id -> true);
+        return missing(view, brokerIds, topics, (replica, leader) -> true);
     }
 
-    private static List<String> missing(
-            ClusterView view, Collection<Integer> brokerIds, Collection<String> topics, IntPredicate mustBeInSync) {
+    /** @param mustBeInSync whether a replica is expected in the ISR of a leader, both by the ids of their brokers */
+    public static List<String> missing(
+            ClusterView view,
+            Collection<Integer> brokerIds,
+            Collection<String> topics,
+            BiPredicate<Integer, Integer> mustBeInSync) {
         List<String> missing = new ArrayList<>();
         for (int brokerId : brokerIds) {
             NodeReport snapshot = view.snapshots().get(brokerId);
@@ -168,7 +164,7 @@ public final class Readiness {
             int brokerId,
             String topic,
             MetadataReport metadata,
-            IntPredicate mustBeInSync) {
+            BiPredicate<Integer, Integer> mustBeInSync) {
         Topic image = metadata.topic(topic);
         if (image == null) {
             missing.add("broker " + brokerId + " does not know topic " + topic);
@@ -177,12 +173,16 @@ public final class Readiness {
         image.partitions().forEach((number, registration) -> {
             String name = topic + "-" + number;
             if (!registration.hasLeader()) {
-                missing.add("broker " + brokerId + " sees no leader of " + name);
+                if (registration.replicas().stream().allMatch(id -> mustBeInSync.test(id, id))) {
+                    missing.add("broker " + brokerId + " sees no leader of " + name);
+                }
             } else if (registration.replicas().stream()
-                    .anyMatch(id -> mustBeInSync.test(id) && !registration.isr().contains(id))) {
+                    .anyMatch(id -> mustBeInSync.test(id, registration.leader())
+                            && !registration.isr().contains(id))) {
                 missing.add("broker " + brokerId + " sees ISR " + registration.isr() + " of replicas "
                         + registration.replicas() + " for " + name);
             } else if (registration.replicas().contains(brokerId)
+                    && mustBeInSync.test(brokerId, brokerId)
                     && !inOffice(view, brokerId, topic, number, registration)) {
                 missing.add("broker " + brokerId + " has not taken up its replica of " + name + " under leader epoch "
                         + registration.leaderEpoch());

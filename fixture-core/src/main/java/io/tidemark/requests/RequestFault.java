@@ -10,12 +10,12 @@ import io.tidemark.broker.faults.request.RequestScope;
 import io.tidemark.broker.faults.request.TimingAction;
 import io.tidemark.broker.faults.request.Trigger;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.waiting.Wait;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 
@@ -32,7 +32,6 @@ import java.util.function.BooleanSupplier;
  */
 @ApiStatus.Stable
 public final class RequestFault implements AutoCloseable {
-    private static final long HALT_CHECK_MS = 20;
 
     private static final int MOST_AFFECTED = 1_000;
 
@@ -85,7 +84,6 @@ public final class RequestFault implements AutoCloseable {
             if (affectedRequests.size() < MOST_AFFECTED) {
                 affectedRequests.add(affected);
             }
-            notifyAll();
         }
         listener.onTriggered(this, "node " + nodeId, affected.toString());
     }
@@ -147,23 +145,23 @@ public final class RequestFault implements AutoCloseable {
      *
      * @throws AssertionError if it was not triggered often enough in time
      */
-    public synchronized RequestFault awaitTriggered(long times, Duration timeout) {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (triggerCount < times) {
-            registry.requireNoHalt();
-            long leftMs = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
-            if (leftMs <= 0) {
-                throw new AssertionError("Fault [" + name + "] was triggered " + triggerCount + " times within "
+    public RequestFault awaitTriggered(long times, Duration timeout) {
+        try {
+            if (!Wait.upTo(timeout, name)
+                    .failingOn(registry::requireNoHalt)
+                    .untilInterruptibly(() -> wasTriggered(times))) {
+                throw new AssertionError("Fault [" + name + "] was triggered " + triggerCount() + " times within "
                         + timeout + "; expected " + times + ". Is anything sent that it covers?");
             }
-            try {
-                wait(Math.min(leftMs, HALT_CHECK_MS));
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IllegalStateException("Interrupted while waiting for [" + name + "] to be triggered", e);
-            }
+            return this;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("Interrupted while waiting for [" + name + "] to be triggered", e);
         }
-        return this;
+    }
+
+    private synchronized boolean wasTriggered(long times) {
+        return triggerCount >= times;
     }
 
     /** Releases all requests and answers that are being held, in order. Later ones are held again. */

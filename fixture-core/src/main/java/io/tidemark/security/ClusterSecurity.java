@@ -174,6 +174,13 @@ public final class ClusterSecurity implements AutoCloseable {
         tokenServer().issueTokens(isIssuing);
     }
 
+    /** Lets the OAuth server issue tokens again, if one runs. */
+    public synchronized void healTokenServer() {
+        if (tokenServer != null) {
+            tokenServer.issueTokens(true);
+        }
+    }
+
     /** Returns the module for the logins of clients. For PLAIN, it contains all users. */
     private String loginOfBroker(String mechanism) {
         StringBuilder login = new StringBuilder(module(mechanism)).append(" required");

@@ -29,7 +29,8 @@ public final class ClusterTimeline {
 
     public static List<TimelineEvent> of(ClusterNodes nodes, FaultLog faultLog, ClusterJournal journal) {
         KeptEvents events = new KeptEvents();
-        events.read("the metadata log", () -> metadataOf(nodes).forEach(events::add));
+        events.read("the metadata log", () -> metadataOf(nodes, faultLog.forgottenOffset())
+                .forEach(events::add));
         faultLog.addTo(events);
         add(journal.connections(), Kind.CONNECTION, events);
         add(journal.lines(), Kind.LOG, events);
@@ -39,10 +40,10 @@ public final class ClusterTimeline {
         return events.toList();
     }
 
-    private static List<TimelineEvent> metadataOf(ClusterNodes nodes) {
+    private static List<TimelineEvent> metadataOf(ClusterNodes nodes, long forgottenOffset) {
         // A node that was down or cut off may lack the newest part of the metadata log.
         return nodes.all().stream()
-                .map(node -> MetadataTimeline.in(node.file(MetadataTimeline.METADATA_FOLDER)))
+                .map(node -> MetadataTimeline.in(node.file(MetadataTimeline.METADATA_FOLDER), forgottenOffset))
                 .max(Comparator.comparingInt(List::size))
                 .orElse(List.of());
     }

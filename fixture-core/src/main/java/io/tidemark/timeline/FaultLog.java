@@ -28,10 +28,11 @@ public final class FaultLog implements FaultListener {
 
     private final Deque<TimelineEvent> events = new ArrayDeque<>();
     private final Deque<StandingFault> standing = new ArrayDeque<>();
-    private final TriggeredFaults triggeredFaults = new TriggeredFaults();
+    private TriggeredFaults triggeredFaults = new TriggeredFaults();
     private final LongSupplier clockMs;
     private final Map<Kind, Long> dropped = new EnumMap<>(Kind.class);
     private @Nullable TimelineEvent addressTaken;
+    private long forgottenOffset = -1;
 
     public FaultLog(LongSupplier clockMs) {
         this.clockMs = clockMs;
@@ -49,6 +50,19 @@ public final class FaultLog implements FaultListener {
     /** Records that the test has asked for the address, so it has clients of its own. Only the last time is kept. */
     public synchronized void onAddressTaken() {
         addressTaken = new TimelineEvent(clockMs.getAsLong(), Kind.CONNECTION, TEST, TAKES_ADDRESS);
+    }
+
+    /** Forgets all events, and lets the timeline begin after an offset of the metadata log. */
+    public synchronized void beginAfter(long metadataOffset) {
+        forgottenOffset = metadataOffset;
+        events.clear();
+        dropped.clear();
+        triggeredFaults = new TriggeredFaults();
+        addressTaken = null;
+    }
+
+    synchronized long forgottenOffset() {
+        return forgottenOffset;
     }
 
     synchronized void addTo(KeptEvents timeline) {

@@ -45,10 +45,19 @@ final class MetadataTimeline {
 
     private MetadataTimeline() {}
 
-    /** Returns the events in the metadata log of one node, in log order. */
-    static List<TimelineEvent> in(Path metadataLog) {
+    /**
+     * Returns the events in the metadata log of one node, in log order.
+     *
+     * @param forgottenOffset up to here only the first event is returned, from which the times of evidence and recordings count
+     */
+    static List<TimelineEvent> in(Path metadataLog, long forgottenOffset) {
         MetadataTimeline timeline = new MetadataTimeline();
-        ReplicaFiles.forEachIntactBatch(metadataLog, timeline::take);
+        ReplicaFiles.forEachIntactBatch(metadataLog, batch -> {
+            timeline.take(batch);
+            if (batch.lastOffset() <= forgottenOffset && timeline.events.size() > 1) {
+                timeline.events.subList(1, timeline.events.size()).clear();
+            }
+        });
         return timeline.events;
     }
 

@@ -9,11 +9,13 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.PreferHeapByteBufAllocator;
+import io.tidemark.broker.journal.NodeLog;
 import io.tidemark.broker.transport.ConnectionLimits;
 import io.tidemark.broker.transport.Network;
 import io.tidemark.broker.types.Endpoint;
 import io.tidemark.broker.types.SecurityProtocol;
 import java.io.IOException;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -29,6 +31,8 @@ import java.util.Set;
  * resolver and other classes at startup.
  */
 final class NettyNetwork implements Network {
+    private static final NodeLog LOG = NodeLog.of(NettyNetwork.class);
+
     /**
      * Allocates on the heap and without a pool: no leaks, no setup cost, and small enough for tests. Without the wrapper,
      * Netty would allocate and free native memory for each read.
@@ -62,6 +66,25 @@ final class NettyNetwork implements Network {
 
     @Override
     public Listener listen(Endpoint address, FrameHandler handler) throws IOException {
+        BoundListener listener = bind(address, socketAddress(address), handler);
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        // In a JVM that prefers IPv6, Kafka's clients try only ::1 for the name localhost.
+        if (loopback instanceof Inet6Address && address.host().equals("127.0.0.1")) {
+            try {
+                BoundListener second = bind(address, new InetSocketAddress(loopback, listener.port()), handler);
+                listener.server.closeFuture().addListener(closed -> second.close());
+            } catch (IOException e) {
+                LOG.warn(
+                        "Listener {} is not reachable at [::1]:{}; connect to 127.0.0.1",
+                        address.listener(),
+                        listener.port(),
+                        e.getCause());
+            }
+        }
+        return listener;
+    }
+
+    private BoundListener bind(Endpoint address, InetSocketAddress local, FrameHandler handler) throws IOException {
         ChannelSetup setup = setup(address);
         NodeServerChannel server = new NodeServerChannel();
         server.config().setAllocator(ALLOCATOR);
@@ -75,7 +98,7 @@ final class NettyNetwork implements Network {
         BoundListener listener = new BoundListener(server, links);
         server.pipeline().addLast(new Acceptor(address, setup, handler, links));
         loop.eventLoop().register(server);
-        ChannelFuture bound = server.bind(socketAddress(address));
+        ChannelFuture bound = server.bind(local);
         if (!bound.isSuccess()) {
             server.close();
             throw new IOException(

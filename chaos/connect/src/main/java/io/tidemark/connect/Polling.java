@@ -1,8 +1,7 @@
 package io.tidemark.connect;
 
-import io.tidemark.errors.ClusterException;
+import io.tidemark.waiting.Wait;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -17,18 +16,8 @@ final class Polling {
 
     /** Reads a value at least once, until it is the final one or the time is up. Returns the last one. */
     static <T> T until(Duration timeout, Supplier<T> read, Predicate<T> isFinal) {
-        long startNanos = System.nanoTime();
-        T value = read.get();
-        while (!isFinal.test(value)
-                && Duration.ofNanos(System.nanoTime() - startNanos).compareTo(timeout) < 0) {
-            try {
-                TimeUnit.MILLISECONDS.sleep(INTERVAL_MS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new ClusterException("Interrupted while waiting for Kafka Connect", e);
-            }
-            value = read.get();
-        }
-        return value;
+        return Wait.upTo(timeout, "Kafka Connect")
+                .every(Duration.ofMillis(INTERVAL_MS))
+                .until(read, isFinal);
     }
 }

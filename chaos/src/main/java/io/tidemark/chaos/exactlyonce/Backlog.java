@@ -6,6 +6,7 @@ import io.tidemark.chaos.exactlyonce.Observation.Output;
 import io.tidemark.chaos.strike.Coverage;
 import io.tidemark.chaos.strike.Traffic;
 import io.tidemark.chaos.strike.Waits;
+import io.tidemark.waiting.Deadline;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -140,6 +141,7 @@ final class Backlog {
     private final class Wait {
         private int least = Integer.MAX_VALUE;
         private long progressNanos;
+        private final Deadline patience = Deadline.after(settings.patience);
         private long examinedNanos = System.nanoTime();
         private int probes;
         /** The wrong values that each key of an aggregation has come to rest at. */
@@ -149,6 +151,7 @@ final class Backlog {
             if (size < least) {
                 least = size;
                 progressNanos = System.nanoTime();
+                patience.restart();
             }
             Duration quiet = QUIET.plus(latency.multipliedBy(2));
             if (Waits.hasPassed(quiet, changedNanos) && Waits.hasPassed(quiet, examinedNanos)) {
@@ -157,10 +160,11 @@ final class Backlog {
                     return true;
                 }
             }
-            boolean isOver = Waits.hasPassed(settings.patience, progressNanos);
+            boolean isOver = patience.hasPassed();
             Duration stalled = settings.source == null ? STALLED.plus(latency) : quiet.plus(QUIET);
             if ((isOver || Waits.hasPassed(stalled, progressNanos)) && instances.restartDisturbed()) {
                 progressNanos = System.nanoTime();
+                patience.restart();
                 return false;
             }
             return isOver;

@@ -4,6 +4,8 @@ import io.tidemark.Cluster;
 import io.tidemark.chaos.kills.GroupProgress;
 import io.tidemark.chaos.kills.Request;
 import io.tidemark.spi.TestRepeater.Settings;
+import io.tidemark.waiting.Deadline;
+import io.tidemark.waiting.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -46,22 +48,25 @@ record ExpectedResult(
      *     is stopped
      */
     boolean awaitWork(Cluster cluster, Predicate<String> groups, BooleanSupplier isOver) throws InterruptedException {
-        long startNanos = System.nanoTime();
-        long committedNanos = startNanos;
-        while (!settings.sameRecords().isEmpty() && !isOver.getAsBoolean()) {
-            long nowNanos = System.nanoTime();
-            if (!GroupProgress.haveReached(progress, cluster, groups)) {
-                committedNanos = nowNanos;
-            } else if (!isLacking(cluster) || nowNanos - committedNanos > 2 * durationNanos + LEAST_GRACE_NANOS) {
-                return true;
-            }
-            cluster.requireNoHalt();
-            if (nowNanos - startNanos > PATIENCE.toNanos()) {
-                return false;
-            }
-            TimeUnit.MILLISECONDS.sleep(LOOK_MS);
+        if (settings.sameRecords().isEmpty()) {
+            return false;
         }
-        return false;
+        Duration graceTime = Duration.ofNanos(2 * durationNanos + LEAST_GRACE_NANOS);
+        Deadline grace = Deadline.after(graceTime);
+        return Wait.upTo(PATIENCE, "the application")
+                        .every(Duration.ofMillis(LOOK_MS))
+                        .failingOn(cluster::requireNoHalt)
+                        .untilInterruptibly(() -> {
+                            if (isOver.getAsBoolean()) {
+                                return true;
+                            }
+                            if (!GroupProgress.haveReached(progress, cluster, groups)) {
+                                grace.restart();
+                                return false;
+                            }
+                            return !isLacking(cluster) || grace.hasPassed();
+                        })
+                && !isOver.getAsBoolean();
     }
 
     /** Returns true if records are missing in the compared topics. */

@@ -8,11 +8,12 @@ import io.tidemark.requests.RequestFault;
 import io.tidemark.requests.RequestRule;
 import io.tidemark.spi.TestRun;
 import io.tidemark.state.GroupState;
+import io.tidemark.waiting.Wait;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** One run of a test in which one request of the application has a fault, and the application goes on. */
@@ -93,9 +94,9 @@ final class FaultRun implements TestRun {
             return;
         }
         try {
-            while (held.triggerCount() == 0 && !isOver.get()) {
-                TimeUnit.MILLISECONDS.sleep(LOOK_MS);
-            }
+            Wait.withoutLimit(name())
+                    .every(Duration.ofMillis(LOOK_MS))
+                    .untilInterruptibly(() -> held.triggerCount() > 0 || isOver.get());
             if (!isOver.get()) {
                 groupsOf(cluster).forEach(group -> change(cluster, group));
             }

@@ -6,6 +6,8 @@ import io.tidemark.chaos.DeclaredFault;
 import io.tidemark.chaos.schedule.Schedule.Step;
 import io.tidemark.chaos.schedule.ScheduleResult.PlayedStep;
 import io.tidemark.errors.ClusterException;
+import io.tidemark.waiting.Deadline;
+import io.tidemark.waiting.Wait;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -59,11 +61,11 @@ final class Player {
             }
         }
         long startNanos = System.nanoTime();
-        long endNanos = startNanos + convergence.toNanos();
-        while (!timed.isEmpty() || !waiting.isEmpty()) {
+        Deadline end = Deadline.after(convergence);
+        BooleanSupplier playDueSteps = () -> {
             while (!timed.isEmpty() && timed.element().atMs() <= sinceMs(startNanos)) {
                 act(timed.remove(), startNanos);
-                endNanos = System.nanoTime() + convergence.toNanos();
+                end.restart();
             }
             waiting.removeIf(step -> {
                 boolean holds = condition(step).getAsBoolean();
@@ -73,11 +75,17 @@ final class Player {
                 return holds;
             });
             cluster.requireNoHalt();
-            if (timed.isEmpty() && System.nanoTime() - endNanos > 0) {
+            if (timed.isEmpty() && !waiting.isEmpty() && end.hasPassed()) {
                 throw new AssertionError(
                         "The conditions of some steps never held: " + waiting + ". The schedule:\n" + schedule);
             }
-            pause();
+            return timed.isEmpty() && waiting.isEmpty();
+        };
+        try {
+            Wait.withoutLimit("the next step").every(Duration.ofMillis(LOOK_MS)).untilInterruptibly(playDueSteps);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("Interrupted in the middle of a schedule", e);
         }
         heal();
         return new ScheduleResult(done);
@@ -135,14 +143,5 @@ final class Player {
 
     private static long sinceMs(long startNanos) {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
-    }
-
-    private static void pause() {
-        try {
-            TimeUnit.MILLISECONDS.sleep(LOOK_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("Interrupted in the middle of a schedule", e);
-        }
     }
 }

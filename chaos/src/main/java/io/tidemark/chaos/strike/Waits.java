@@ -1,5 +1,6 @@
 package io.tidemark.chaos.strike;
 
+import io.tidemark.waiting.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -11,10 +12,7 @@ import java.util.function.Supplier;
 /** Waits for conditions, and prints every ten seconds what a verdict is doing. */
 public final class Waits implements AutoCloseable {
     private static final Duration PRINT_INTERVAL = Duration.ofSeconds(10);
-    private static final long LEAST_PAUSE_MS = 5;
-    private static final long MOST_PAUSE_MS = 100;
-    /** The pause between two looks is this part of the time waited so far, so that long waits cost little. */
-    private static final int PAUSE_DIVISOR = 100;
+    private static final Duration LEAST_PAUSE = Duration.ofMillis(5);
 
     private final Supplier<List<Integer>> joining;
     private final Runnable supervision;
@@ -53,16 +51,15 @@ public final class Waits implements AutoCloseable {
 
     /** Waits for a condition; returns false if it does not hold in time. */
     public boolean until(Duration most, BooleanSupplier condition) {
-        long startNanos = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            supervision.run();
-            if (hasPassed(most, startNanos)) {
-                return false;
-            }
-            long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
-            pause(Duration.ofMillis(Math.min(MOST_PAUSE_MS, LEAST_PAUSE_MS + waitedMs / PAUSE_DIVISOR)));
+        try {
+            return Wait.upTo(most, "the pipeline")
+                    .backingOff(LEAST_PAUSE)
+                    .failingOn(supervision)
+                    .untilInterruptibly(condition);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("Interrupted while waiting for the pipeline", e);
         }
-        return true;
     }
 
     /** Waits for a condition that has a time limit of its own. */

@@ -2,6 +2,7 @@ package io.tidemark.containers;
 
 import io.tidemark.errors.ClusterException;
 import io.tidemark.node.ClusterListeners;
+import io.tidemark.waiting.Wait;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Inet4Address;
@@ -9,7 +10,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.Socket;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.testcontainers.DockerClientFactory;
 
@@ -66,40 +70,46 @@ record EngineHost(InetAddress address) {
      * @param isInVain returns true when the container has ended
      */
     Socket connect(int port, BooleanSupplier isInVain) throws IOException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(CONNECT_SECONDS);
-        while (true) {
-            Socket socket = new Socket();
-            try {
-                socket.connect(new InetSocketAddress(address, port), ATTEMPT_MS);
-                if (socket.getLocalSocketAddress().equals(socket.getRemoteSocketAddress())) {
-                    // The system may choose the very port for this end as long as nothing listens there.
-                    socket.setSoLinger(true, 0);
-                    throw new ConnectException("Nothing listens there");
-                }
-                return socket;
-            } catch (IOException e) {
-                socket.close();
-                if (isInVain.getAsBoolean()) {
-                    throw new IOException("Its container has ended", e);
-                }
-                if (System.nanoTime() - deadline > 0) {
-                    throw new IOException(
-                            "The published port [" + address.getHostAddress() + ":" + port + "] was not reached in "
-                                    + CONNECT_SECONDS + " s: " + e.getMessage() + ". If the engine publishes ports on"
-                                    + " another host, name that in TESTCONTAINERS_HOST_OVERRIDE",
-                            e);
-                }
-            }
-            pause();
+        AtomicReference<IOException> failure = new AtomicReference<>();
+        Optional<Socket> connected = Wait.upTo(Duration.ofSeconds(CONNECT_SECONDS), "the port of a container")
+                .every(Duration.ofMillis(RETRY_MS))
+                .until(
+                        () -> {
+                            try {
+                                return Optional.of(connectOnce(port));
+                            } catch (IOException e) {
+                                failure.set(e);
+                                return Optional.<Socket>empty();
+                            }
+                        },
+                        socket -> socket.isPresent() || isInVain.getAsBoolean());
+        if (connected.isPresent()) {
+            return connected.get();
         }
+        IOException last = Objects.requireNonNull(failure.get());
+        if (isInVain.getAsBoolean()) {
+            throw new IOException("Its container has ended", last);
+        }
+        throw new IOException(
+                "The published port [" + address.getHostAddress() + ":" + port + "] was not reached in "
+                        + CONNECT_SECONDS + " s: " + last.getMessage() + ". If the engine publishes ports on"
+                        + " another host, name that in TESTCONTAINERS_HOST_OVERRIDE",
+                last);
     }
 
-    private static void pause() throws IOException {
+    private Socket connectOnce(int port) throws IOException {
+        Socket socket = new Socket();
         try {
-            TimeUnit.MILLISECONDS.sleep(RETRY_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("Interrupted while connecting to a container", e);
+            socket.connect(new InetSocketAddress(address, port), ATTEMPT_MS);
+            if (socket.getLocalSocketAddress().equals(socket.getRemoteSocketAddress())) {
+                // The system may choose the very port for this end as long as nothing listens there.
+                socket.setSoLinger(true, 0);
+                throw new ConnectException("Nothing listens there");
+            }
+            return socket;
+        } catch (IOException e) {
+            socket.close();
+            throw e;
         }
     }
 }

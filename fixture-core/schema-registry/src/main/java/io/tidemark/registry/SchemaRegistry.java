@@ -113,6 +113,11 @@ public final class SchemaRegistry implements FaultyService<RegistryFaults> {
     }
 
     @Override
+    public boolean hasFixedPort() {
+        return spec.address().getPort() != 0;
+    }
+
+    @Override
     public Map<String, String> serdeConfig(Class<?> type, String setting) {
         return new SerdeChoice(type, setting).config(SerdeChoice::isOnClassPath);
     }

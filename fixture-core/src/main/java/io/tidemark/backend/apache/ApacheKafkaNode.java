@@ -16,20 +16,21 @@ import io.tidemark.broker.faults.event.NodeEvent.FailureExplained;
 import io.tidemark.broker.faults.event.NodeEvent.NodeFailed;
 import io.tidemark.broker.faults.event.NodeListener;
 import io.tidemark.broker.time.SystemClock;
+import io.tidemark.waiting.Uninterrupted;
+import io.tidemark.waiting.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a node as a process of Apache Kafka. A proxy listens at its addresses. */
 final class ApacheKafkaNode implements BackendNode {
     private static final String MAIN_CLASS = "kafka.Kafka";
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     /** Warnings and errors, each as its level, the simple name of the class, a dash and the message. */
     private static final List<String> OPTIONS = List.of(
@@ -124,19 +125,21 @@ final class ApacheKafkaNode implements BackendNode {
     }
 
     private void awaitReady(JvmProcess started, CompletableFuture<Void> ready) {
-        while (started.isRunning() && !ready.isDone()) {
-            try {
-                if (commands.inspection().isReady()) {
-                    ready.complete(null);
-                    return;
-                }
-            } catch (IOException e) {
-                // It does not listen yet.
-            } catch (RuntimeException e) {
-                ready.completeExceptionally(e);
-                return;
-            }
-            LockSupport.parkNanos(POLL_NANOS);
+        try {
+            Wait.withoutLimit("the start of " + this)
+                    .every(POLL_INTERVAL)
+                    .until(() -> !started.isRunning() || ready.isDone() || (isReady() && ready.complete(null)));
+        } catch (RuntimeException e) {
+            ready.completeExceptionally(e);
+        }
+    }
+
+    private boolean isReady() {
+        try {
+            return commands.inspection().isReady();
+        } catch (IOException e) {
+            // It does not listen yet.
+            return false;
         }
     }
 
@@ -196,14 +199,16 @@ final class ApacheKafkaNode implements BackendNode {
 
     @Override
     public void losePower(long seed) {
-        kill();
-        try {
-            for (Path logDirectory : files.config().logDirs()) {
-                new PowerLoss(seed).applyTo(logDirectory);
+        Uninterrupted.run(() -> {
+            kill();
+            try {
+                for (Path logDirectory : files.config().logDirs()) {
+                    new PowerLoss(seed).applyTo(logDirectory);
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException("Could not simulate a power loss of " + this, e);
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException("Could not simulate a power loss of " + this, e);
-        }
+        });
     }
 
     @Override

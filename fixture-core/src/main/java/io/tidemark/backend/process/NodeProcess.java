@@ -1,7 +1,6 @@
 package io.tidemark.backend.process;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -38,7 +37,7 @@ public interface NodeProcess {
 
     /** Connects to a port at which the program listens. */
     default Socket connect(int port) throws IOException {
-        return new Socket(InetAddress.getLoopbackAddress(), port);
+        return new Socket(NodeProgram.HOST, port);
     }
 
     /**

@@ -16,7 +16,6 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +40,9 @@ import java.util.function.Supplier;
  * }</pre>
  */
 public final class NodeProgram {
+    /** Not the loopback address of the JVM, because the JVM of the test may prefer IPv6. */
+    static final String HOST = "127.0.0.1";
+
     /** Precedes the port of the control listener in the line that the program prints. */
     static final String PORT = "tidemark.control.port=";
 
@@ -101,7 +103,7 @@ public final class NodeProgram {
         Thread ending = new Thread(() -> haltAtEndOf(input), "tidemark-end-of-test");
         ending.setDaemon(true);
         ending.start();
-        run(setup, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, backend);
+        run(setup, new InetSocketAddress(HOST, 0), 0, backend);
     }
 
     private static void runInContainer(Path file, int port, Supplier<Backend> backend) throws IOException {

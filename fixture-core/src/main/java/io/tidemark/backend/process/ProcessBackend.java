@@ -8,6 +8,8 @@ import io.tidemark.broker.BrokerConfig;
 import io.tidemark.broker.faults.event.NodeListener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -57,7 +59,10 @@ public final class ProcessBackend implements Backend {
         String name = nameOf(config);
         ClassArchive archive = new ClassArchive(
                 Path.of(System.getProperty("java.io.tmpdir")),
-                JvmCommand.ofNode(name, folder(config)).withPluginsOf(spec.properties()));
+                JvmCommand.ofNode(name, folder(config))
+                        .withPluginsOf(spec.properties())
+                        .withOptions("-Djava.net.preferIPv6Addresses="
+                                + (InetAddress.getLoopbackAddress() instanceof Inet6Address)));
         ProcessNode node = new ProcessNode(
                 name, spec, (setup, lineListener) -> launch(archive.prepare(), setup, lineListener), listener);
         node.started().thenRunAsync(archive::onStarted);

@@ -11,6 +11,8 @@ import io.tidemark.broker.faults.event.NodeEvent.LineLogged;
 import io.tidemark.broker.faults.event.NodeEvent.NodeFailed;
 import io.tidemark.broker.faults.event.NodeListener;
 import io.tidemark.broker.faults.event.TriggerQuestion;
+import io.tidemark.waiting.Uninterrupted;
+import io.tidemark.waiting.Wait;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -187,17 +189,19 @@ public final class ProcessNode implements BackendNode {
 
     /** Waits until a step is done that does not depend on other nodes. */
     private void await(CompletableFuture<Void> done, NodeStep step) {
-        try {
-            done.get(STEP_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
-        } catch (TimeoutException e) {
-            throw new IllegalStateException(
-                    "The process of " + name + " did not execute " + step + " within " + STEP_SECONDS + " s", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("Interrupted before " + name + " had executed " + step, e);
-        }
+        Uninterrupted.run(() -> {
+            try {
+                Wait.get(done, STEP_SECONDS, TimeUnit.SECONDS);
+            } catch (ExecutionException e) {
+                throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
+            } catch (TimeoutException e) {
+                throw new IllegalStateException(
+                        "The process of " + name + " did not execute " + step + " within " + STEP_SECONDS + " s", e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IllegalStateException("Interrupted before " + name + " had executed " + step, e);
+            }
+        });
     }
 
     @Override

@@ -1,12 +1,13 @@
 package io.tidemark.backend.process;
 
+import io.tidemark.waiting.Uninterrupted;
+import io.tidemark.waiting.Wait;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.time.Duration;
 
 /**
  * Waits until SIGSTOP has stopped all threads of a process. A thread inside a system call, for example a write to a
@@ -18,20 +19,13 @@ final class StoppedThreads {
     /** A disk that does not answer can hold a thread in a system call for as long as it likes. */
     private static final long LIMIT_SECONDS = 5;
 
-    private static final long POLL_NANOS = 200_000;
-
     private StoppedThreads() {}
 
     /** Waits for at most 5 seconds. */
     static void await(JvmProcess process) {
         Path threads = Path.of("/proc", Long.toString(process.pid()), "task");
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
-        while (process.isRunning()
-                && Files.isDirectory(threads)
-                && !areStopped(threads)
-                && System.nanoTime() - end < 0) {
-            LockSupport.parkNanos(POLL_NANOS);
-        }
+        Uninterrupted.run(() -> Wait.upTo(Duration.ofSeconds(LIMIT_SECONDS), "the threads to stop")
+                .until(() -> !process.isRunning() || !Files.isDirectory(threads) || areStopped(threads)));
     }
 
     private static boolean areStopped(Path threads) {

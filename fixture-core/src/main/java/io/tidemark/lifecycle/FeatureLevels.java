@@ -1,0 +1,53 @@
+package io.tidemark.lifecycle;
+
+import io.tidemark.broker.protocol.message.ApiVersionsRequest;
+import io.tidemark.broker.protocol.message.ApiVersionsResponse;
+import io.tidemark.broker.protocol.message.UpdateFeaturesRequest;
+import io.tidemark.broker.protocol.message.UpdateFeaturesRequest.FeatureUpdateKey;
+import io.tidemark.broker.protocol.message.UpdateFeaturesResponse;
+import io.tidemark.node.ClusterNodes;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The finalized features of a cluster at one time (KIP-584). Immutable. */
+record FeatureLevels(Map<String, Short> levels) {
+    private static final byte UPGRADE = 1;
+    private static final byte SAFE_DOWNGRADE = 2;
+
+    static FeatureLevels of(ClusterNodes nodes) {
+        Map<String, Short> levels = new TreeMap<>();
+        nodes.runningBroker()
+                .call(
+                        new ApiVersionsRequest()
+                                .setClientSoftwareName("tidemark")
+                                .setClientSoftwareVersion("fixture"),
+                        ApiVersionsResponse.class,
+                        "read the features")
+                .finalizedFeatures()
+                .forEach(feature -> levels.put(feature.name(), feature.maxVersionLevel()));
+        return new FeatureLevels(levels);
+    }
+
+    /** Sets these levels again. A level stays if Kafka cannot lower it, as that of {@code kraft.version}. */
+    void restore(ClusterNodes nodes) {
+        FeatureLevels now = of(nodes);
+        Set<String> changed = new TreeSet<>(levels.keySet());
+        changed.addAll(now.levels.keySet());
+        changed.removeIf(name -> level(name) == now.level(name));
+        for (String name : changed) {
+            UpdateFeaturesRequest request = new UpdateFeaturesRequest();
+            request.featureUpdates()
+                    .add(new FeatureUpdateKey()
+                            .setFeature(name)
+                            .setMaxVersionLevel(level(name))
+                            .setUpgradeType(level(name) > now.level(name) ? UPGRADE : SAFE_DOWNGRADE));
+            nodes.callController(request, UpdateFeaturesResponse.class, "restore the feature " + name);
+        }
+    }
+
+    private short level(String name) {
+        return levels.getOrDefault(name, (short) 0);
+    }
+}

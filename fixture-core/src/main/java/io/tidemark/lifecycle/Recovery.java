@@ -1,0 +1,151 @@
+package io.tidemark.lifecycle;
+
+import io.tidemark.broker.transport.LinkPurpose;
+import io.tidemark.control.Obstacles;
+import io.tidemark.errors.ClusterException;
+import io.tidemark.node.ClusterNodes;
+import io.tidemark.node.ClusterView;
+import io.tidemark.node.Node;
+import io.tidemark.node.Readiness;
+import io.tidemark.state.NodeState;
+import io.tidemark.state.PartitionState;
+import io.tidemark.waiting.Wait;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Brings nodes back after one heal, and waits until the cluster has recovered as far as its remaining faults allow. Not
+ * thread-safe.
+ */
+final class Recovery {
+    /** The longest wait beside a fault of requests or of a disk, which may or may not prevent the recovery. */
+    private static final long PATIENCE_BESIDE_FAULTS_MS = 5_000;
+
+    private final ClusterNodes nodes;
+    private final Obstacles obstacles;
+    private final Collection<Node> healed;
+    private final Consumer<Node> listener;
+    private final CatchUp catchUp = new CatchUp();
+
+    /** The nodes that were restarted on a faulty disk. If they halt again, the heal of that disk restarts them. */
+    private final Set<Node> onFaultyDisk = new HashSet<>();
+
+    /** @param listener is called with each node before it is resumed or restarted */
+    Recovery(ClusterNodes nodes, Obstacles obstacles, Collection<Node> healed, Consumer<Node> listener) {
+        this.nodes = nodes;
+        this.obstacles = obstacles;
+        this.healed = healed;
+        this.listener = listener;
+    }
+
+    /** @param awaitsReplicas false if unfenced brokers are enough */
+    void run(boolean awaitsReplicas, long timeoutMs) {
+        healed.stream().filter(node -> node.state() == NodeState.PAUSED).forEach(node -> {
+            listener.accept(node);
+            node.resume();
+        });
+        // A write that failed before the heal stops its node one turn of the node's loop later, so wait for two turns.
+        Stream.generate(nodes::view).limit(2).forEach(view -> {});
+        restartNodes();
+        boolean mayBeInVain = nodes.all().stream().anyMatch(node -> obstacles.hasUncertainEffect(node.id()));
+        List<String> missing = Wait.upTo(
+                        mayBeInVain ? Math.min(timeoutMs, PATIENCE_BESIDE_FAULTS_MS) : timeoutMs,
+                        "the cluster to recover")
+                .until(
+                        () -> {
+                            nodes.all().stream()
+                                    .filter(node -> !healed.contains(node))
+                                    .forEach(Node::requireNoHalt);
+                            restartNodes();
+                            return missing(awaitsReplicas);
+                        },
+                        List::isEmpty);
+        if (!missing.isEmpty() && !mayBeInVain) {
+            throw new ClusterException("The cluster has not recovered " + timeoutMs + " ms after the heal. Missing:\n  "
+                    + String.join("\n  ", missing));
+        }
+    }
+
+    private void restartNodes() {
+        List<Node> voters = nodes.controllers();
+        healed.stream().filter(voters::contains).filter(this::isDown).forEach(this::restart);
+        healed.stream()
+                .filter(node -> !voters.contains(node))
+                .filter(this::isDown)
+                .forEach(this::restart);
+        for (Node node : healed) {
+            // As in Kafka, only a restart brings a log directory online again.
+            if (!obstacles.hasDiskFault(node.id()) && node.hasOfflineDirectory()) {
+                stop(node);
+                restart(node);
+            }
+        }
+    }
+
+    private boolean isDown(Node node) {
+        NodeState state = node.state();
+        return !state.isUp() && state != NodeState.STARTING && !onFaultyDisk.contains(node);
+    }
+
+    private void restart(Node node) {
+        listener.accept(node);
+        if (obstacles.hasDiskFault(node.id())) {
+            onFaultyDisk.add(node);
+        }
+        try {
+            nodes.restart(node, () -> {});
+        } catch (ClusterException e) {
+            if (!onFaultyDisk.contains(node) || Thread.currentThread().isInterrupted()) {
+                throw e;
+            }
+        }
+    }
+
+    /** Stops a broker without losing the records that only it has in its other log directories. */
+    private void stop(Node broker) {
+        if (!nodes.connectivity().isConnected(broker)) {
+            broker.kill();
+            return;
+        }
+        Wait.upTo(PATIENCE_BESIDE_FAULTS_MS, "the followers of " + broker)
+                .until(() -> nodes.view().partitions().stream()
+                        .filter(state -> state.leader().orElse(-1) == broker.id())
+                        .allMatch(catchUp::isCopied));
+        broker.stop();
+    }
+
+    private List<String> missing(boolean awaitsReplicas) {
+        List<Integer> connected = nodes.connectivity().connectedBrokerIds();
+        List<Integer> intact = connected.stream()
+                .filter(id -> !nodes.node(id).hasOfflineDirectory())
+                .toList();
+        ClusterView view = nodes.view();
+        List<String> missing = new ArrayList<>(Readiness.missing(
+                view,
+                connected,
+                awaitsReplicas ? view.allTopics() : List.of(),
+                (replica, leader) -> intact.contains(replica)
+                        && intact.contains(leader)
+                        && !obstacles.blocks(replica, leader, LinkPurpose.REPLICA_FETCHER)));
+        connected.stream()
+                .map(nodes::node)
+                .filter(Node::isJoining)
+                .forEach(node -> missing.add(node + " has not registered since its restart"));
+        if (healed.stream().anyMatch(this::isDown)) {
+            missing.add("the nodes are " + nodes.view().states());
+        }
+        if (missing.isEmpty() && awaitsReplicas) {
+            missing.addAll(catchUp.missing(view, state -> isUndisturbed(state, intact)));
+        }
+        return missing;
+    }
+
+    private boolean isUndisturbed(PartitionState state, List<Integer> intact) {
+        return state.replicaIds().stream().allMatch(id -> intact.contains(id) && !obstacles.mayDisturb(id));
+    }
+}

@@ -1,0 +1,62 @@
+package io.tidemark.node;
+
+import io.tidemark.state.NodeState;
+import java.util.List;
+import java.util.OptionalInt;
+
+/**
+ * Tells which nodes can work together under the faults in force, so that nobody waits for the others. It counts only faults
+ * that are sure to block: nodes that are down or paused, held links, and refused connections. Thread-safe.
+ */
+public record Connectivity(ClusterNodes nodes) {
+    /** Returns true if a majority of the controllers can elect a leader. */
+    public boolean hasQuorum() {
+        return !electable().isEmpty();
+    }
+
+    /** Returns true if a node reaches the active controller, or during an election one that can become active. */
+    public boolean isConnected(Node node) {
+        List<Node> electable = electable();
+        List<Node> reached =
+                electable.stream().filter(leader -> reaches(node, leader)).toList();
+        if (reached.isEmpty() || reached.size() == electable.size()) {
+            return !reached.isEmpty();
+        }
+        OptionalInt active = nodes.view().activeController();
+        return electable.stream()
+                .filter(leader -> active.equals(OptionalInt.of(leader.id())))
+                .allMatch(reached::contains);
+    }
+
+    /** Returns the running brokers that are {@linkplain #isConnected connected}. */
+    public List<Integer> connectedBrokerIds() {
+        return nodes.brokers().stream()
+                .filter(broker -> broker.state() == NodeState.RUNNING && isConnected(broker))
+                .map(Node::id)
+                .toList();
+    }
+
+    /** Returns true if a node cannot learn what the controllers decide. */
+    public boolean isCutOff(int nodeId) {
+        return nodes.all().stream().anyMatch(node -> node.id() == nodeId && !isConnected(node));
+    }
+
+    private List<Node> electable() {
+        List<Node> voters = nodes.controllers();
+        return voters.stream()
+                .filter(leader -> voters.stream()
+                                .filter(voter -> reaches(voter, leader) && reaches(leader, voter))
+                                .count()
+                        > voters.size() / 2)
+                .toList();
+    }
+
+    private static boolean reaches(Node from, Node to) {
+        return isActive(from) && isActive(to) && !from.obstacles().blocks(from.id(), to.id(), "");
+    }
+
+    private static boolean isActive(Node node) {
+        NodeState state = node.state();
+        return state == NodeState.RUNNING || state == NodeState.STARTING;
+    }
+}
