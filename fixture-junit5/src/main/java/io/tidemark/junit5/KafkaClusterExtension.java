@@ -255,6 +255,7 @@ final class KafkaClusterExtension extends UnsupportedTestExtension
         if (method != null && scope.isFirst(method)) {
             startForTest(context, method, scope);
             endSpringWithTest(context, scope);
+            scope.beginTest(context.getRequiredTestClass().getSimpleName() + "." + method.getName());
         }
         if (method == null && scope.isFirst(context.getRequiredTestClass())) {
             declareForClass(context, scope);

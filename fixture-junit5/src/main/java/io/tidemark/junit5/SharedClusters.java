@@ -1,9 +1,13 @@
 package io.tidemark.junit5;
 
 import io.tidemark.Cluster;
+import io.tidemark.ClusterService;
+import io.tidemark.broker.config.SecurityConfigs;
 import io.tidemark.errors.Closing;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.junit5.ClusterDeclaration.Lease;
+import io.tidemark.layout.DeclaredLayout;
+import io.tidemark.settings.ClusterSpec;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -36,7 +40,18 @@ final class SharedClusters implements AutoCloseable {
             cluster = takeIdle(key);
         }
         Cluster leased = cluster == null ? builder.start() : cluster;
-        return new Lease(leased, () -> giveBack(key, leased));
+        return new Lease(leased, isReusable(builder.spec(), leased) ? () -> giveBack(key, leased) : leased);
+    }
+
+    /** Any later test may need a fixed port. A reset cannot remove delegation tokens, which only their owners may expire. */
+    private static boolean isReusable(ClusterSpec spec, Cluster cluster) {
+        return !DeclaredLayout.of(
+                                spec.config(),
+                                spec.brokers(),
+                                spec.security().security().protocol())
+                        .hasFixedPort()
+                && cluster.services().all().stream().noneMatch(ClusterService::hasFixedPort)
+                && !spec.config().containsKey(SecurityConfigs.DELEGATION_TOKEN_SECRET_KEY);
     }
 
     private static boolean isReset(Cluster cluster) {

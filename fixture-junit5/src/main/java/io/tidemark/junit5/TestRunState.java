@@ -5,6 +5,7 @@ import io.tidemark.errors.Closing;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.junit5.nested.ClientVersion;
 import io.tidemark.junit5.nested.ClientsLoader;
+import io.tidemark.junit5.report.ParallelTests;
 import io.tidemark.settings.BackendType;
 import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
@@ -24,6 +25,7 @@ import org.opentest4j.TestAbortedException;
 final class TestRunState implements StoredResource {
     private final BackendType defaultBackend;
     private final SharedClusters sharedClusters = new SharedClusters();
+    private final ParallelTests parallelTests = new ParallelTests();
     private final Map<String, Deque<Holder>> holders = new HashMap<>();
     private final Map<LoaderKey, ClientsLoader> clients = new HashMap<>();
 
@@ -65,6 +67,10 @@ final class TestRunState implements StoredResource {
 
     SharedClusters sharedClusters() {
         return sharedClusters;
+    }
+
+    ParallelTests parallelTests() {
+        return parallelTests;
     }
 
     /** Returns a class loader that replaces kafka-clients with the version in a jar. All tests of the run share it. */

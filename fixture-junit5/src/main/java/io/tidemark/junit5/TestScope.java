@@ -7,6 +7,7 @@ import io.tidemark.errors.ClusterException;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.junit5.ClusterDeclaration.Lease;
 import io.tidemark.junit5.report.FailureEvidence;
+import io.tidemark.junit5.report.ParallelTests;
 import io.tidemark.settings.BackendType;
 import io.tidemark.settings.NearMisses;
 import io.tidemark.spi.InjectionScope;
@@ -76,6 +77,15 @@ final class TestScope implements InjectionScope, StoredResource {
 
     void keepEvidence(Throwable failure) {
         evidence.keep(allInReach(), failure);
+    }
+
+    /** Notes that the test of this scope begins. */
+    void beginTest(String name) {
+        ParallelTests.Run begun = run.parallelTests().begin(name, allInReach());
+        evidence.beside(begun);
+        synchronized (this) {
+            lastOfAll.add(begun);
+        }
     }
 
     @Override
@@ -172,7 +182,11 @@ final class TestScope implements InjectionScope, StoredResource {
             AutoCloseable property = run.reserve(declaration, this);
             resources.addLast(property);
             Lease lease = start(declaration);
-            running = new Running(declaration, lease.cluster(), lease.end());
+            if (declaration.shared()) {
+                // Another test may take it at once, so its faults are healed before.
+                lastOfAll.add(lease.end());
+            }
+            running = new Running(declaration, lease.cluster(), declaration.shared() ? () -> {} : lease.end());
             clusters.put(declaration.description(), running);
             run.publish(declaration, lease.cluster());
         }
@@ -373,7 +387,7 @@ final class TestScope implements InjectionScope, StoredResource {
 
     /**
      * Closes everything in this order: clients, this scope's clusters, shared objects such as {@code Chaos}, owned
-     * clusters. {@code Chaos} heals clusters that keep running and skips closed ones. Owned clusters are given back
+     * and shared clusters. {@code Chaos} heals clusters that keep running and skips closed ones. Owned clusters are given back
      * last, because that heals the remaining faults, which no {@code Chaos} knows of.
      */
     @Override

@@ -79,6 +79,25 @@ class SharedClustersIT {
     }
 
     @Test
+    void aFixedPortIsFreeForTheNextTest() {
+        InnerRun.of(OnFixedPort.class).passed(2);
+    }
+
+    static class OnFixedPort {
+        @Test
+        @KafkaCluster(shared = true, config = "port=18863")
+        void withoutTopics(Cluster cluster) {
+            assertThat(cluster.bootstrapServers()).endsWith(":18863");
+        }
+
+        @Test
+        @KafkaCluster(shared = true, config = "port=18863", topics = @Topic(name = "orders"))
+        void withATopic(Cluster cluster) {
+            assertThat(cluster.bootstrapServers()).endsWith(":18863");
+        }
+    }
+
+    @Test
     void inParallelEachHasItsOwn() {
         InnerRun.inParallel(SideBySide.class).passed(4);
 

@@ -39,6 +39,7 @@ public final class FailureEvidence {
     private final List<BooleanSupplier> lateFailures = new CopyOnWriteArrayList<>();
     private final Map<Cluster, Evidence> beforeEnd = new ConcurrentHashMap<>();
     private volatile boolean isKept;
+    private volatile ParallelTests.@Nullable Run run;
 
     private FailureEvidence(Supplier<EvidenceName> name, Function<String, Optional<String>> settings) {
         this.name = name;
@@ -64,6 +65,11 @@ public final class FailureEvidence {
     /** Adds a condition under which the test may still fail after its clusters have ended. */
     public void expectIf(BooleanSupplier mayFail) {
         lateFailures.add(mayFail);
+    }
+
+    /** Sets what knows the tests that run beside this one. */
+    public void beside(ParallelTests.Run ofThisTest) {
+        run = ofThisTest;
     }
 
     /** Collects the evidence of clusters that are about to end, if it may be needed afterwards. */
@@ -103,9 +109,12 @@ public final class FailureEvidence {
         Evidence evidence = Objects.requireNonNullElseGet(beforeEnd.get(cluster), () -> collect(cluster))
                 .withFailure(failure);
         String findings = evidence.findings();
-        String told = (findings.isEmpty() ? "" : "What stands out:\n" + findings)
-                + Html.shortened(evidence.description(), LONGEST_DESCRIPTION) + "\nWhat happened last:\n"
-                + evidence.lastEvents();
+        ParallelTests.Run known = run;
+        String told =
+                (known == null ? "" : known.warning(cluster, evidence.events()).orElse(""))
+                        + (findings.isEmpty() ? "" : "What stands out:\n" + findings)
+                        + Html.shortened(evidence.description(), LONGEST_DESCRIPTION) + "\nWhat happened last:\n"
+                        + evidence.lastEvents();
         String directory = settings.apply(DIRECTORY).map(UserText::strip).orElseGet(FailureEvidence::besideTheReports);
         if (directory.equalsIgnoreCase(OFF)) {
             return told;
