@@ -5,6 +5,9 @@
  *
  * <h2>Changes to a running cluster</h2>
  *
+ * <p><b>Heal:</b> {@code ClusterHealing} ends faults, and {@code Recovery} restarts nodes and waits for them. Faults of other
+ * owners may stay, so it asks {@code Connectivity} what can recover at all.
+ *
  * <p><b>Reset:</b> {@code ClusterHealing} ends the faults, as for {@code heal()}. {@code ClusterReset} deletes every
  * topic, restores the configs to what they were after the start, and waits until no broker knows a topic. Internal
  * topics are deleted too, because they contain groups and transactions. The wall clock returns to the system's time.
@@ -17,7 +20,7 @@
  * <ul>
  *   <li>A broker that holds replicas is removed only if the test says what happens to them. Kafka would unregister it
  *       and leave its partitions under-replicated without a warning.
- *   <li>Ids are not reused unless a test asks for one. The node then has the former address too.
+ *   <li>Until a reset, ids are not reused unless a test asks for one. The node then has the former address too.
  *   <li>A combined node that loses its vote continues as a broker and observes the quorum. It cannot be removed while
  *       it is a voter.
  *   <li>Each start of a node uses the current voters in its configuration. The folder of a removed node is deleted at
