@@ -47,6 +47,15 @@ record ReplicaLogs(PartitionState state, SortedMap<Integer, List<ReplicaRecord>>
                 if (!replica.getValue().equals(wanted)) {
                     return new NotYet(difference(leader, wanted, replica.getKey(), replica.getValue()));
                 }
+                for (int i = 0; i < wanted.size(); i++) {
+                    ReplicaRecord copy = replica.getValue().get(i);
+                    if (!copy.headers().equals(wanted.get(i).headers())) {
+                        return new NotYet(
+                                "different at offset " + copy.offset() + ": leader " + leader + " has the headers "
+                                        + Difference.shown(wanted.get(i).headers()) + ", broker " + replica.getKey()
+                                        + " has " + Difference.shown(copy.headers()));
+                    }
+                }
             }
             return new Met();
         });

@@ -6,6 +6,7 @@ import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.state.PartitionState;
+import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.SegmentState;
 import java.util.ArrayList;
@@ -110,7 +111,7 @@ public final class SegmentsAssert extends WaitingAssert<SegmentsAssert, ReplicaS
             for (SegmentState segment : seen.all()) {
                 if (!segment.active()) {
                     for (ReplicaRecord record : segment.records()) {
-                        offsets.computeIfAbsent(String.valueOf(record.keyText()), key -> new ArrayList<>())
+                        offsets.computeIfAbsent(String.valueOf(RecordText.exactKey(record)), key -> new ArrayList<>())
                                 .add(record.offset());
                     }
                 }

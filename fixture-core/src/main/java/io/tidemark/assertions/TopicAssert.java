@@ -6,7 +6,9 @@ import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.state.PartitionState;
+import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -145,7 +147,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
                 records -> Difference.inOrder(
                         expected,
                         records.stream()
-                                .filter(record -> Objects.equals(record.keyText(), key))
+                                .filter(record -> Objects.equals(RecordText.exactKey(record), key))
                                 .map(TopicAssert::valueOf)
                                 .toList()));
     }
@@ -187,12 +189,15 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
         });
     }
 
-    /** Verifies that no value occurs more than once. */
+    /** Verifies that no value occurs more than once. Values are compared by their bytes. */
     public TopicAssert hasNoDuplicateValues() {
         return checkRecords("values", "each of them once", records -> {
-            Set<String> seen = new HashSet<>();
-            List<String> twice =
-                    valuesOf(records).stream().filter(value -> !seen.add(value)).toList();
+            Set<Optional<ByteBuffer>> seen = new HashSet<>();
+            List<String> twice = records.stream()
+                    .filter(record ->
+                            !seen.add(Optional.ofNullable(record.value()).map(ByteBuffer::wrap)))
+                    .map(TopicAssert::valueOf)
+                    .toList();
             return twice.isEmpty() ? null : "more than once: " + Difference.shown(twice);
         });
     }
@@ -213,8 +218,9 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
 
     private static SortedMap<String, List<String>> byKey(List<ReplicaRecord> records) {
         SortedMap<String, List<String>> values = new TreeMap<>();
-        records.forEach(record -> values.computeIfAbsent(String.valueOf(record.keyText()), key -> new ArrayList<>())
-                .add(valueOf(record)));
+        records.forEach(
+                record -> values.computeIfAbsent(String.valueOf(RecordText.exactKey(record)), key -> new ArrayList<>())
+                        .add(valueOf(record)));
         return values;
     }
 
@@ -223,7 +229,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
     }
 
     private static String valueOf(ReplicaRecord record) {
-        return String.valueOf(record.valueText());
+        return String.valueOf(RecordText.exactValue(record));
     }
 
     /** Checks an expectation on the records. The check returns null if it is met, and the actual value otherwise. */

@@ -2,6 +2,7 @@ package io.tidemark.assertions;
 
 import io.tidemark.TopicHandle;
 import io.tidemark.state.PartitionState;
+import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +61,7 @@ record TopicRecords(
     List<String> keysInSeveralPartitions() {
         SortedMap<String, SortedSet<Integer>> partitionsOf = new TreeMap<>();
         byPartition.forEach((partition, records) -> records.forEach(record -> {
-            String key = record.keyText();
+            String key = RecordText.exactKey(record);
             if (key != null) {
                 partitionsOf.computeIfAbsent(key, any -> new TreeSet<>()).add(partition);
             }

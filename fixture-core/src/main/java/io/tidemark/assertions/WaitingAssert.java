@@ -1,6 +1,7 @@
 package io.tidemark.assertions;
 
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.state.RecordText;
 import java.time.Duration;
 import java.util.List;
 import org.assertj.core.api.AbstractAssert;
@@ -63,7 +64,7 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Ab
     <S> A check(Subject<S> subject, Expectation<S> expectation, @Nullable Eventually patience) {
         UnmetExpectation unmet = subject.unmet(expectation, patience);
         if (unmet != null) {
-            throw failure("%s", unmet.message());
+            throw failure("%s", RecordText.shown(unmet.message()));
         }
         return myself;
     }

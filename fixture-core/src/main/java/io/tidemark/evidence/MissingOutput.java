@@ -2,6 +2,7 @@ package io.tidemark.evidence;
 
 import io.tidemark.html.Html;
 import io.tidemark.state.PartitionState;
+import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TransactionOutcome;
 import java.nio.ByteBuffer;
@@ -49,11 +50,13 @@ final class MissingOutput {
     private record Input(String partition, ReplicaRecord record) {
         @Override
         public String toString() {
-            String key = record.keyText();
+            String key = RecordText.exactKey(record);
             return partition + " offset " + record.offset()
                     + (key == null
                             ? ""
-                            : " (key " + Html.shortened(key.replaceAll("\\p{Cntrl}", "?"), LONGEST_KEY) + ")");
+                            : " (key "
+                                    + Html.shortened(RecordText.shown(key).replaceAll("\\p{Cntrl}", "?"), LONGEST_KEY)
+                                    + ")");
         }
     }
 

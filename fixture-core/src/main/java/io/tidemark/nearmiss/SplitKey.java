@@ -9,8 +9,8 @@ import io.tidemark.broker.protocol.message.ProduceRequest;
 import io.tidemark.broker.record.LogRecord;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.requests.ObservedMessage;
+import io.tidemark.state.RecordText;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -35,7 +35,7 @@ final class SplitKey extends RiskWatch {
 
         @Override
         public String toString() {
-            return StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();
+            return RecordText.shown(bytes);
         }
     }
 

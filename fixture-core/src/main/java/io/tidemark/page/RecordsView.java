@@ -6,6 +6,7 @@ import io.tidemark.files.ReplicaFiles;
 import io.tidemark.html.Html;
 import io.tidemark.html.HtmlTable;
 import io.tidemark.state.PartitionState;
+import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TransactionOutcome;
 import java.util.HashMap;
@@ -87,8 +88,8 @@ final class RecordsView {
                     .append(
                             record == null
                                     ? ""
-                                    : Html.escaped(shown(record.keyText(), LONGEST_CELL)) + "<br>"
-                                            + Html.escaped(shown(record.valueText(), LONGEST_CELL)))
+                                    : Html.escaped(shown(RecordText.exactKey(record), LONGEST_CELL)) + "<br>"
+                                            + Html.escaped(shown(RecordText.exactValue(record), LONGEST_CELL)))
                     .append("</li>");
         }
         return html + "</ul>";
@@ -99,8 +100,8 @@ final class RecordsView {
         for (ReplicaRecord record : records) {
             table.row("")
                     .values(record.offset(), record.leaderEpoch())
-                    .text(shown(record.keyText(), LONGEST_TEXT))
-                    .text(shown(record.valueText(), LONGEST_TEXT)
+                    .text(shown(RecordText.exactKey(record), LONGEST_TEXT))
+                    .text(shown(RecordText.exactValue(record), LONGEST_TEXT)
                             + record.decodingProblem()
                                     .map(problem -> " (" + problem + ")")
                                     .orElse(""))
@@ -133,6 +134,6 @@ final class RecordsView {
     }
 
     private static String shown(@Nullable String text, int length) {
-        return text == null ? "(null)" : Html.shortened(text, length);
+        return text == null ? "(null)" : Html.shortened(RecordText.shown(text), length);
     }
 }

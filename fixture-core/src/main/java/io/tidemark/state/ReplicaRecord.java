@@ -37,13 +37,28 @@ public final class ReplicaRecord {
     private final @Nullable String decodingProblem;
 
     /**
-     * A header of a record.
+     * A header of a record. Two headers are equal if their names and bytes are.
      *
      * @param name the key of the header; a record may have several headers with the same key
      * @param value the value of the header, or null
      */
-    @SuppressWarnings("ArrayRecordComponent") // Headers are never compared.
-    public record Header(String name, byte @Nullable [] value) {}
+    @SuppressWarnings("ArrayRecordComponent") // equals compares the bytes.
+    public record Header(String name, byte @Nullable [] value) {
+        @Override
+        public final boolean equals(@Nullable Object other) {
+            return other instanceof Header that && name.equals(that.name) && Arrays.equals(value, that.value);
+        }
+
+        @Override
+        public final int hashCode() {
+            return Objects.hash(name, Arrays.hashCode(value));
+        }
+
+        @Override
+        public final String toString() {
+            return name + "=" + RecordText.shown(value);
+        }
+    }
 
     private ReplicaRecord(RecordBatch batch, LogRecord record) {
         this.offset = record.offset();
@@ -197,8 +212,9 @@ public final class ReplicaRecord {
     /** Returns for example {@code 5 (epoch 1) order-3=30}. */
     @Override
     public String toString() {
-        return offset + " (epoch " + leaderEpoch + ") " + (decodedKey == null ? keyText() : decodedKey) + "="
-                + (decodedValue == null ? valueText() : decodedValue)
+        return offset + " (epoch " + leaderEpoch + ") " + (decodedKey == null ? RecordText.shown(key) : decodedKey)
+                + "="
+                + (decodedValue == null ? RecordText.shown(value) : decodedValue)
                 + (decodingProblem == null ? "" : " (" + decodingProblem + ")");
     }
 }

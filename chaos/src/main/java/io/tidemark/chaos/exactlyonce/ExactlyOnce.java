@@ -3,6 +3,7 @@ package io.tidemark.chaos.exactlyonce;
 import io.tidemark.Cluster;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.exactlyonce.Observation.Content;
+import io.tidemark.state.RecordText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -168,7 +169,7 @@ public final class ExactlyOnce {
      */
     public <T> ExactlyOnce toSink(Supplier<? extends Collection<T>> contents, ToLongFunction<? super T> number) {
         sink = () -> contents.get().stream()
-                .map(row -> new Content(number.applyAsLong(row), "", "", String.valueOf(row)))
+                .map(row -> new Content(number.applyAsLong(row), "", "", RecordText.shown(row)))
                 .toList();
         isTransactional = false;
         return this;
@@ -222,7 +223,7 @@ public final class ExactlyOnce {
     /** Sets the expected result like {@link #finalValues(Function)}, for a table, which is the application's sink. */
     public ExactlyOnce finalValues(Function<List<Input>, Map<String, ?>> expected, Supplier<Map<String, ?>> table) {
         sink = () -> table.get().entrySet().stream()
-                .map(row -> new Content(-1, "", row.getKey(), String.valueOf(row.getValue())))
+                .map(row -> new Content(-1, "", row.getKey(), RecordText.shown(row.getValue())))
                 .toList();
         return finalValues(expected).withoutTransactions();
     }

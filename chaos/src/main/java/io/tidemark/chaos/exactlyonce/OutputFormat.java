@@ -1,11 +1,14 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.chaos.exactlyonce.Observation.Content;
+import io.tidemark.state.RecordText;
+import java.nio.ByteBuffer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the number, the key and the value in an output record. */
 final class OutputFormat {
@@ -48,8 +51,17 @@ final class OutputFormat {
             ConsumerRecord<K, V> read =
                     new ConsumerRecord<>(record.topic(), record.partition(), record.offset(), key, value);
             record.headers().forEach(header -> read.headers().add(header));
-            return new Content(number.applyAsLong(read), record.topic(), String.valueOf(key), String.valueOf(value));
+            return new Content(
+                    number.applyAsLong(read), record.topic(), text(key, record.key()), text(value, record.value()));
         };
+    }
+
+    private static String text(@Nullable Object read, byte @Nullable [] bytes) {
+        if (read instanceof String text) {
+            return RecordText.shown(RecordText.exact(bytes, text));
+        }
+        // The function that finds the number may have consumed a buffer.
+        return RecordText.shown(read instanceof ByteBuffer ? bytes : read);
     }
 
     /** Returns the number at the beginning of a text; -1 if there is none, or if it is too long to be one of a run. */

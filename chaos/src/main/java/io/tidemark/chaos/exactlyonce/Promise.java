@@ -4,6 +4,7 @@ import io.tidemark.chaos.exactlyonce.Observation.Content;
 import io.tidemark.chaos.exactlyonce.Observation.Input;
 import io.tidemark.chaos.exactlyonce.Observation.InputFate;
 import io.tidemark.chaos.exactlyonce.Observation.Output;
+import io.tidemark.state.RecordText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -182,8 +183,8 @@ final class Promise {
         List<WrongValue> wrong = new ArrayList<>();
         Objects.requireNonNull(finalValues).apply(committed).forEach((key, value) -> {
             String actual = String.valueOf(values.get(key));
-            if (!actual.equals(String.valueOf(value))) {
-                wrong.add(new WrongValue(key, String.valueOf(value), actual, lastNumbers.getOrDefault(key, -1L)));
+            if (!actual.equals(RecordText.shown(value))) {
+                wrong.add(new WrongValue(key, RecordText.shown(value), actual, lastNumbers.getOrDefault(key, -1L)));
             }
         });
         return wrong;

@@ -5,6 +5,7 @@ import io.tidemark.chaos.exactlyonce.Observation.Input;
 import io.tidemark.chaos.exactlyonce.Observation.InputFate;
 import io.tidemark.chaos.exactlyonce.Observation.Output;
 import io.tidemark.state.PartitionState;
+import io.tidemark.state.RecordText;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ final class SeededInput implements AutoCloseable {
 
     private record Sent(long number, ProducerRecord<byte[], byte[]> record, SendOutcome told) {
         String key() {
-            return record.key() == null ? "" : new String(record.key(), StandardCharsets.UTF_8);
+            return record.key() == null ? "" : RecordText.shown(record.key());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.Cluster;
+import io.tidemark.state.RecordText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -25,7 +26,7 @@ record TopicContents(Map<String, Map<Content, Integer>> topics) {
         /** Returns the value, or the key of a record without one, shortened for a message. */
         @Override
         public String toString() {
-            String text = value == null ? key + " without a value" : value;
+            String text = RecordText.shown(value == null ? key + " without a value" : value);
             return text.length() > LONGEST_NAME ? text.substring(0, LONGEST_NAME) + "..." : text;
         }
     }
@@ -36,8 +37,8 @@ record TopicContents(Map<String, Map<Content, Integer>> topics) {
             Map<Content, Integer> counts = new LinkedHashMap<>();
             cluster.topic(topic)
                     .readCommittedRecords()
-                    .forEach(
-                            record -> counts.merge(new Content(record.keyText(), record.valueText()), 1, Integer::sum));
+                    .forEach(record -> counts.merge(
+                            new Content(RecordText.exactKey(record), RecordText.exactValue(record)), 1, Integer::sum));
             topics.put(topic, counts);
         }
         return new TopicContents(topics);

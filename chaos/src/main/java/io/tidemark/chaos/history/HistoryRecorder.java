@@ -9,6 +9,7 @@ import io.tidemark.chaos.history.History.Send;
 import io.tidemark.chaos.history.History.SendOutcome;
 import io.tidemark.chaos.history.History.Transaction;
 import io.tidemark.chaos.history.History.TransactionEnd;
+import io.tidemark.state.RecordText;
 import io.tidemark.waiting.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Records the sends, polls and transactions of Kafka clients, for {@link HistoryChecker}. Wrap all clients of an
  * application with the same process name; the wrapped clients behave as before. Every value must be unique as text.
+ * Arrays of bytes and buffers count by their content.
  * Thread-safe.
  *
  * <pre>{@code
@@ -190,7 +192,7 @@ public final class HistoryRecorder {
                     record.topic() + "-" + record.partition(),
                     record.offset(),
                     text(record.key()),
-                    String.valueOf(record.value())));
+                    RecordText.shown(record.value())));
         }
         if (!seen.isEmpty()) {
             polled(process, lane, committedOnly, seen);
@@ -198,7 +200,7 @@ public final class HistoryRecorder {
     }
 
     static @Nullable String text(@Nullable Object key) {
-        return key == null ? null : key.toString();
+        return key == null ? null : RecordText.shown(key);
     }
 
     /** A recorded send whose outcome is set later. Only the first outcome counts. */

@@ -2,7 +2,9 @@ package io.tidemark.chaos.history;
 
 import io.tidemark.chaos.history.HistoryRecorder.OpenSend;
 import io.tidemark.chaos.history.HistoryRecorder.OpenTransaction;
+import io.tidemark.state.RecordText;
 import java.lang.reflect.Method;
+import java.nio.ByteBuffer;
 import java.util.Set;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.Producer;
@@ -65,8 +67,8 @@ final class RecordedProducer extends RecordingProxy {
                 name + "/" + Thread.currentThread().getId(),
                 transaction,
                 chosen == null ? null : record.topic() + "-" + chosen,
-                HistoryRecorder.text(record.key()),
-                String.valueOf(record.value()));
+                HistoryRecorder.text(asSent(record.key())),
+                RecordText.shown(asSent(record.value())));
         Callback noting = (metadata, error) -> {
             if (error == null) {
                 send.ok(
@@ -89,6 +91,11 @@ final class RecordedProducer extends RecordingProxy {
             send.failed(e.toString());
             throw e;
         }
+    }
+
+    /** Kafka's serializer sends a buffer from its start, whatever its position is. */
+    private static @Nullable Object asSent(@Nullable Object data) {
+        return data instanceof ByteBuffer buffer ? buffer.duplicate().rewind() : data;
     }
 
     static boolean meansNotWritten(Throwable error) {

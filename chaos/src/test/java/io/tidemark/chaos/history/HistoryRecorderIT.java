@@ -10,6 +10,7 @@ import io.tidemark.chaos.Chaos;
 import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.history.History.SendOutcome;
 import io.tidemark.chaos.history.History.TransactionEnd;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,6 +46,25 @@ class HistoryRecorderIT {
     @AfterEach
     void closeCluster() {
         cluster.close();
+    }
+
+    @Test
+    void arraysAndBuffersAreRecordedByTheirBytes() throws Exception {
+        Producer<byte[], byte[]> producer =
+                recorder.producer("writer", cluster.clients().producer(byte[].class, byte[].class));
+        for (byte[] bytes : new byte[][] {{(byte) 200}, {(byte) 201}}) {
+            producer.send(new ProducerRecord<>("orders", bytes, bytes)).get();
+        }
+        recorder.readToEnd(
+                "reader",
+                cluster.clients().consumer(byte[].class, ByteBuffer.class),
+                IsolationLevel.READ_UNCOMMITTED,
+                "orders",
+                PATIENCE);
+
+        HistoryVerdict verdict = new HistoryChecker().check(recorder.history());
+        assertThat(verdict.conclusion()).as(verdict.report()).isEqualTo(Conclusion.HOLDS);
+        assertThat(recorder.history().sends()).extracting(History.Send::value).containsExactly("\\xC8", "\\xC9");
     }
 
     @Test

@@ -1,0 +1,41 @@
+package io.tidemark.chaos.exactlyonce;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.Cluster;
+import java.util.List;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Verdicts tell records apart whose bytes are not UTF-8. */
+@Timeout(120)
+class BinaryContentIT {
+    @Test
+    void aRunWithOtherBytesDiffers() throws Exception {
+        assertThat(billsWith(201).differenceTo(billsWith(200), List.of("bills")))
+                .isEqualTo("lost \\xC8 in bills; added \\xC9 to bills");
+    }
+
+    @Test
+    void outputKeepsItsBytesAsTextAndAsAnArray() {
+        OutputFormat format = new OutputFormat();
+        format.use(record -> 7, new StringDeserializer(), new ByteArrayDeserializer());
+
+        assertThat(format.read(new ConsumerRecord<>("bills", 0, 0, new byte[] {(byte) 200}, new byte[] {(byte) 201})))
+                .isEqualTo(new Observation.Content(7, "bills", "\\xC8", "\\xC9"));
+    }
+
+    private static TopicContents billsWith(int value) throws Exception {
+        try (Cluster cluster = Cluster.builder().topic("bills", topic -> {}).start()) {
+            cluster.clients()
+                    .producer(byte[].class, byte[].class)
+                    .send(new ProducerRecord<>("bills", new byte[] {(byte) value}))
+                    .get();
+            return TopicContents.of(cluster);
+        }
+    }
+}
