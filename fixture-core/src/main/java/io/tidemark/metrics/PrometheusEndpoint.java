@@ -3,6 +3,7 @@ package io.tidemark.metrics;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.tidemark.http.HttpGuard;
+import io.tidemark.http.HttpPorts;
 import io.tidemark.state.MetricSample;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,7 +45,8 @@ public final class PrometheusEndpoint implements AutoCloseable {
         HttpServer serving = server;
         if (serving == null) {
             try {
-                serving = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), port), 0);
+                InetSocketAddress address = new InetSocketAddress(InetAddress.getByName("127.0.0.1"), port);
+                serving = HttpPorts.bind(HttpServer.create(), address);
             } catch (IOException e) {
                 throw new UncheckedIOException("Cannot serve metrics at port " + port + ": " + e.getMessage(), e);
             }

@@ -4,6 +4,7 @@ import io.netty.channel.ChannelId;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.tidemark.broker.journal.NodeLog;
 import java.io.IOException;
+import java.net.SocketAddress;
 import java.nio.channels.SocketChannel;
 import java.util.List;
 
@@ -14,6 +15,11 @@ final class NodeServerChannel extends NioServerSocketChannel {
     @Override
     protected ChannelId newId() {
         return new NodeChannelId();
+    }
+
+    @Override
+    protected void doBind(SocketAddress address) throws IOException {
+        BusyPorts.retry(() -> javaChannel().bind(address, config().getBacklog()));
     }
 
     @Override

@@ -58,7 +58,7 @@ public final class PortReservation implements Closeable {
             return reserveFrom(address, ThreadLocalRandom.current().nextInt(PORT_COUNT));
         }
         try {
-            return take(new InetSocketAddress(address, port), true);
+            return BusyPorts.retry(() -> take(new InetSocketAddress(address, port), true));
         } catch (IOException e) {
             throw new IOException(
                     "Port [" + host + ":" + port + "] is not available: " + e.getMessage()

@@ -1,5 +1,6 @@
 package io.tidemark.containers;
 
+import io.tidemark.broker.network.BusyPorts;
 import io.tidemark.broker.time.Threads;
 import io.tidemark.node.ClusterListeners;
 import java.io.Closeable;
@@ -33,7 +34,8 @@ final class PortRelay implements Closeable {
 
     /** @throws IOException if the port is in use */
     PortRelay(int port, InetSocketAddress target) throws IOException {
-        this.server = new ServerSocket(port, BACKLOG, InetAddress.getByName(ClusterListeners.HOST));
+        this.server =
+                BusyPorts.retry(() -> new ServerSocket(port, BACKLOG, InetAddress.getByName(ClusterListeners.HOST)));
         this.target = target;
         this.acceptor = thread(this::acceptAll);
         acceptor.start();

@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.tidemark.http.HttpGuard;
+import io.tidemark.http.HttpPorts;
 import io.tidemark.registry.format.Json;
 import io.tidemark.registry.schema.RegistryError;
 import io.tidemark.registry.schema.RegistryException;
@@ -69,7 +70,7 @@ public final class RegistryServer implements AutoCloseable {
         new SettingsApi(store, clusterId, usesPlain409).addTo(routes);
         new ApicurioApi(store).addTo(routes);
         try {
-            server = tls == null ? HttpServer.create(address, 0) : https(address, tls);
+            server = tls == null ? HttpPorts.bind(HttpServer.create(), address) : https(address, tls);
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "The schema registry cannot listen at [" + address + "]: " + e.getMessage(), e);
@@ -85,7 +86,7 @@ public final class RegistryServer implements AutoCloseable {
     }
 
     private static HttpServer https(InetSocketAddress address, SSLContext tls) throws IOException {
-        HttpsServer server = HttpsServer.create(address, 0);
+        HttpsServer server = HttpPorts.bind(HttpsServer.create(), address);
         server.setHttpsConfigurator(new HttpsConfigurator(tls));
         return server;
     }
