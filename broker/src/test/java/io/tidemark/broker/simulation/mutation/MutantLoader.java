@@ -22,7 +22,10 @@ import javax.tools.ToolProvider;
  */
 final class MutantLoader extends URLClassLoader {
     private static final String BROKER = "io.tidemark.broker.";
-    private static final List<String> SHARED = List.of(BROKER + "protocol.", BROKER + "types.");
+
+    /** The simulated disk uses package-private classes of another module, so it needs the loader of that module. */
+    private static final List<String> SHARED =
+            List.of(BROKER + "protocol.", BROKER + "types.", BROKER + "faults.disk.");
 
     private MutantLoader(List<URL> urls) {
         super(urls.toArray(new URL[0]), MutantLoader.class.getClassLoader());
