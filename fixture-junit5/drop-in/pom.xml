@@ -138,4 +138,17 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Clients before 3.9.1 cannot log in there, because they call Subject.getSubject. -->
+      <id>java-23</id>
+      <activation>
+        <jdk>[23,)</jdk>
+      </activation>
+      <properties>
+        <kafka.clients.version>${old.kafka.clients.version}</kafka.clients.version>
+      </properties>
+    </profile>
+  </profiles>
 </project>
