@@ -69,11 +69,10 @@ public final class GeneralRules {
             REFLECTION::violationsIn);
 
     public static final CodeRule CONSTRUCTOR_PARAMETERS = Sizes.constructors(8);
-    public static final CodeRule PACKAGE_SIZE = Sizes.packages(40);
     public static final CodeRule NO_PACKAGE_CYCLES = PackageCycles.rule();
 
-    static final List<CodeRule> ALL = List.of(
-            NULL_MARKED, NO_STATIC_STATE, NO_REFLECTION, CONSTRUCTOR_PARAMETERS, PACKAGE_SIZE, NO_PACKAGE_CYCLES);
+    static final List<CodeRule> ALL =
+            List.of(NULL_MARKED, NO_STATIC_STATE, NO_REFLECTION, CONSTRUCTOR_PARAMETERS, NO_PACKAGE_CYCLES);
 
     private GeneralRules() {}
 

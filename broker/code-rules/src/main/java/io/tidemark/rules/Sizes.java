@@ -2,10 +2,8 @@ package io.tidemark.rules;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaConstructor;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
-/** Rules on the sizes of constructors and packages. Above each limit there is nearly always a second thing. */
+/** The rule on the size of constructors. Above the limit there is nearly always a second thing. */
 final class Sizes {
     private Sizes() {}
 
@@ -28,20 +26,5 @@ final class Sizes {
         }
         int added = owner.isEnum() ? 2 : owner.isInnerClass() ? 1 : 0;
         return constructor.getRawParameterTypes().size() - added;
-    }
-
-    static CodeRule packages(int most) {
-        return new CodeRule(
-                "no package has more than " + most + " files",
-                "A reader cannot overlook a longer list. Move the files that belong together into a package of their"
-                        + " own",
-                (code, exceptions) -> code.files().stream()
-                        .collect(Collectors.groupingBy(
-                                ModuleCode.SourceFile::packageName, TreeMap::new, Collectors.counting()))
-                        .entrySet()
-                        .stream()
-                        .filter(entry -> entry.getValue() > most && !exceptions.contains(entry.getKey()))
-                        .map(entry -> "package " + entry.getKey() + " has " + entry.getValue() + " files")
-                        .toList());
     }
 }

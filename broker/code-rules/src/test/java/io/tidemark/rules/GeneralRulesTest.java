@@ -39,7 +39,6 @@ class GeneralRulesTest {
                 Arguments.of(GeneralRules.NO_STATIC_STATE, "KeepsStaticState.CACHE is static, and its type"),
                 Arguments.of(GeneralRules.NO_REFLECTION, "LooksUpByName.find"),
                 Arguments.of(GeneralRules.CONSTRUCTOR_PARAMETERS, "TakesManyArguments.<init>"),
-                Arguments.of(Sizes.packages(2), "package " + PACKAGE + ".program has 5 files"),
                 Arguments.of(GeneralRules.NO_PACKAGE_CYCLES, "Cycle detected"),
                 Arguments.of(Reachability.from(PACKAGE + ".program.Program"), "refers to OnlyForTests"));
     }
