@@ -35,6 +35,7 @@ import io.tidemark.requests.RequestFault;
 import io.tidemark.settings.BackendType;
 import io.tidemark.settings.Habit;
 import io.tidemark.settings.HeldReplicas;
+import io.tidemark.state.NodeState;
 import io.tidemark.state.TransactionSnapshot;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -149,6 +150,7 @@ class DocsFeaturesIT {
         String topic = cluster.createTopic(settings -> settings.replicas(0, 1, 2));
         chaos.kill(1); // SIGKILL to the process of broker 1
         producer.send(new ProducerRecord<>(topic, "value")).get();
+        assertThat(cluster.partition(topic, 0).leader()).isEqualTo(2);
     }
 
     @Nested
@@ -235,13 +237,14 @@ class DocsFeaturesIT {
 
     @Test
     @KafkaCluster(brokers = 3, topics = @Topic(name = "orders"))
-    void disks(Chaos chaos, Producer<String, String> producer) throws Exception {
+    void disks(Cluster cluster, Chaos chaos, Producer<String, String> producer) throws Exception {
         producer.send(new ProducerRecord<>("orders", "value")).get();
         // docs: disks
         chaos.disk(2).failWrites(); // or failReads(), full(), fullAfter(bytes), slow(by)
         chaos.disk(1).flipBit("orders", 0, 0); // consumers detect the wrong checksum; followers reject the batch
         chaos.losePower(3).restart(3); // data that was not forced to disk may be lost or torn; the log recovers
         // docs: end
+        assertThat(cluster.broker(3).state()).isEqualTo(NodeState.RUNNING);
     }
 
     @Test
@@ -445,7 +448,8 @@ class DocsFeaturesIT {
 
     @Test
     @KafkaCluster(topics = @Topic(name = "orders"))
-    void pageCache(Cluster cluster) {
+    void pageCache(Cluster cluster, Producer<String, String> producer) throws Exception {
+        producer.send(new ProducerRecord<>("orders", "value")).get();
         try {
             lookAndDrop(cluster);
         } catch (UnsupportedOperationException e) {
@@ -458,5 +462,7 @@ class DocsFeaturesIT {
         cache.drop(); // the next fetch from broker 1 reads from the disk
         cache.warm();
         System.out.println(cache.residency());
+        assertThat(cache.residency().total().residentPages()).isPositive();
+        assertThat(cache.residency().total().isFull()).isTrue();
     }
 }

@@ -2,6 +2,7 @@ package io.tidemark.samples;
 
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.Chaos;
@@ -9,6 +10,7 @@ import io.tidemark.clients.ClientConfig;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
 import io.tidemark.junit5.WithoutHabits;
+import io.tidemark.settings.BackendType;
 import io.tidemark.settings.Habit;
 import java.time.Duration;
 import java.util.List;
@@ -52,7 +54,7 @@ class DocsNewClientsIT {
     }
 
     @Test
-    @KafkaCluster(topics = @Topic(name = "orders"))
+    @KafkaCluster(backend = BackendType.IN_JVM, topics = @Topic(name = "orders"))
     void clientMetrics(Cluster cluster, Admin admin) throws Exception {
         // docs: client metrics
         ConfigEntry interval = new ConfigEntry("interval.ms", "100");
@@ -66,8 +68,12 @@ class DocsNewClientsIT {
         Map<String, String> settings = Map.of("client.id", "orders-app", "enable.metrics.push", "true");
         try (Producer<String, String> orders = cluster.clients().producer(String.class, String.class, settings)) {
             orders.send(new ProducerRecord<>("orders", "value")).get();
+            await("the push of the metrics").atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(
+                            cluster.clientMetrics("orders-app"))
+                    .containsKey("org.apache.kafka.producer.record.send.total"));
             Map<String, Double> metrics = cluster.clientMetrics("orders-app");
             System.out.println(metrics); // {org.apache.kafka.producer.record.send.total=1.0, ...}
+            assertThat(metrics.keySet()).allMatch(name -> name.startsWith("org.apache.kafka.producer."));
         }
     }
 }
