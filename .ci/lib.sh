@@ -4,6 +4,7 @@
 # Programs that are installed or compiled once, and kept for later runs.
 # shellcheck disable=SC2034
 tools=${CI_TOOLS:-${XDG_CACHE_HOME:-$HOME/.cache}/tidemark-ci}
+scripts=$(realpath "$(dirname "${BASH_SOURCE[0]}")")
 
 fail() {
   echo "FAILED: $*" >&2
@@ -32,6 +33,21 @@ need() {
 from_conda() {
   command -v micromamba > /dev/null || fail "this check needs micromamba, to install: ${*:2}"
   micromamba create -y -q -p "$1" -c conda-forge --override-channels "${@:2}" > /dev/null
+}
+
+# named_tests COMMAND...   Runs a Maven command that names tests with -Dtest or -Dit.test, and fails if one of them did not run.
+# No tag excludes a test. Maven's own check demands a match in every module, and is content with one of several names.
+named_tests() {
+  local stamp status=0
+  stamp=$(mktemp)
+  "$@" -DexcludedGroups= -D{surefire,failsafe}.failIfNoSpecifiedTests=false && tests_ran . "$stamp" "$@" || status=$?
+  rm -f "$stamp"
+  return "$status"
+}
+
+tests_ran() {
+  need python3 python3
+  python3 "$scripts/tests-ran.py" "$@"
 }
 
 # block FILE LANGUAGE N   Prints the n-th block of code in that language, so that what a reader is told is what is run.

@@ -1,11 +1,13 @@
 # shellcheck shell=bash
-# Runs the steps of .ci/run and .ci/full: measures them, ends at the first failure, and cleans up.
+# Runs the steps of .ci/run and .ci/full: measures them, and cleans up. The first failure ends the run, unless goes_on is set.
 # shellcheck source=.ci/lib.sh
 source .ci/lib.sh
 
 work=$(mktemp -d)
 touch "$work/started"
+goes_on=${GO_ON:-}
 times=()
+failed=()
 left_out=()
 foreground=
 background=
@@ -47,13 +49,17 @@ step_of_root() {
 # await NAME PROCESS
 await() {
   local start=$SECONDS
-  wait "$2" || fail "$1"
+  if ! wait "$2"; then
+    [ -n "$goes_on" ] || fail "$1"
+    echo "FAILED: $1" >&2
+    failed+=("$1")
+  fi
   times+=("$(printf '%3d min %02d s  %s' $(((SECONDS - start) / 60)) $(((SECONDS - start) % 60)) "$1")")
   echo "${times[-1]}"
 }
 
 # Runs a command beside the next steps, with the CPU time that they leave, so it must have no timeouts. Its failure ends the
-# step that runs then.
+# step that runs then, unless goes_on is set.
 in_background() {
   spawn with_idle_priority "$@" > "$work/background.log" 2>&1
   background=$!
@@ -63,7 +69,7 @@ with_idle_priority() {
   local self=$BASHPID
   chrt --idle --pid 0 "$self" 2> /dev/null || renice -n 19 -p "$self" > /dev/null
   "$@" &
-  wait $! || { kill -USR1 $$ && false; }
+  wait $! || { [ -n "$goes_on" ] || kill -USR1 $$; false; }
 }
 
 # await_background NAME
@@ -75,6 +81,7 @@ await_background() {
 }
 
 need_engine() {
+  [ -z "$engine" ] || return 0
   docker version > /dev/null 2>&1 && return
   engine=$(mktemp -d)
   step "A container engine for the tests, since there is none" .ci/engine start "$engine"
@@ -86,7 +93,7 @@ need_engine() {
 # all_tests [PREFIX...]   Runs the README's command for the tests. On Linux, none may be skipped for what the machine lacks.
 all_tests() {
   "$@" bash -c "$(block README.md sh 2)" || { print_failed_reports; return 1; }
-  if find . -regextype egrep -regex '.*/(surefire|failsafe)-reports/TEST-.*\.xml' -print0 \
+  if find . -regextype egrep -regex '.*/(surefire|failsafe)-reports/TEST-.*\.xml' -newer "$work/started" -print0 \
     | { xargs -0 grep -H -B1 '<skipped' || true; } | cut -c1-400 | grep .; then
     fail "tests were skipped, and CI must run all of them. Install what the reason names"
   fi
@@ -116,7 +123,9 @@ copy_with_crlf() {
 }
 
 report() {
-  printf '\nAll steps passed in %d min:\n' $((SECONDS / 60))
+  printf '\nThe steps took %d min:\n' $((SECONDS / 60))
   printf '%s\n' "${times[@]}"
   [ ${#left_out[@]} = 0 ] || printf 'Left to CI, since it needs root: %s\n' "${left_out[@]}"
+  [ ${#failed[@]} = 0 ] || fail "these steps:$(printf '\n  - %s' "${failed[@]}")"
+  echo "All steps passed"
 }

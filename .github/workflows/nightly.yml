@@ -9,7 +9,22 @@ permissions:
   contents: read
 
 jobs:
+  parts:
+    runs-on: ubuntu-latest
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@v5
+      - id: list
+        run: echo "names=$(.ci/full list | jq -Rnc '[inputs]')" >> "$GITHUB_OUTPUT"
+
+  # Together, the parts take longer than one job may.
   full:
+    needs: parts
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.parts.outputs.names) }}
     runs-on: ubuntu-latest
     timeout-minutes: 360
     steps:
@@ -28,11 +43,11 @@ jobs:
       # As root, the checks install what they need and start container engines.
       - run: |
           sudo git config --system --add safe.directory "$PWD"
-          sudo --set-home env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "JAVA_HOME_25=$JAVA_HOME_25_X64" CI=true .ci/full
+          sudo --set-home env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "JAVA_HOME_25=$JAVA_HOME_25_X64" CI=true .ci/full ${{ matrix.part }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: reports
+          name: reports-${{ matrix.part }}
           path: |
             **/target/*-reports
             **/target/tidemark

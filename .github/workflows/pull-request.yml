@@ -37,3 +37,22 @@ jobs:
           path: |
             **/target/*-reports
             **/target/tidemark
+
+  checks:
+    name: Lint and API
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          # The API is compared with released commits.
+          fetch-depth: 0
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - uses: mamba-org/setup-micromamba@v2
+      - run: .ci/lint-scripts
+      - run: mvn -B -Plint package
+      - run: .ci/api
