@@ -145,6 +145,22 @@ class OpenTransactionIT {
     }
 
     @Test
+    void anOlderReleaseWithCompactionAsItsDefaultTakesRecordsAndOffsets() {
+        try (Cluster older = Cluster.builder()
+                .config("tidemark.kafka.release", "3.9")
+                .config("log.cleanup.policy", "compact")
+                .topic("table", topic -> {})
+                .start()) {
+            PartitionHandle table = older.partition("table", 0);
+            older.transactions()
+                    .open("shop", table, "a")
+                    .sendOffset("billing", table, 1)
+                    .commit();
+            assertThat(older.group("billing")).hasCommitted("table", 0, 1);
+        }
+    }
+
+    @Test
     void anotherEpochIsNotResumedAndTheMessageSaysWhatThereIs() {
         OpenTransaction open = cluster.transactions().open("other-epoch", partition(), "one");
 

@@ -13,6 +13,7 @@ import io.tidemark.PartitionHandle;
 import io.tidemark.TopicHandle;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.state.NodeState;
+import io.tidemark.waiting.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,23 @@ class SettlingIT {
 
     private void delay(ApiKey api) {
         cluster.requests().on(api).fromNodes().toBroker(1, 2, 3).delay(BRIEFLY);
+    }
+
+    /** Broker 2, the next leader, has the records and gets no further answer before they are committed. */
+    private void commitUnknownToTheNextLeader() throws Exception {
+        LinkFault last = cluster.links().stallReplication(3);
+        send("1", "a", "a");
+        Wait.upTo(20_000, "a fetch of broker 2")
+                .until(() -> orders.snapshot()
+                                .replica(1)
+                                .log()
+                                .followerLogEndOffsets()
+                                .getOrDefault(2, 2L)
+                        == 2);
+        cluster.links().cutOneWay(List.of(1), List.of(2));
+        last.heal();
+        assertThat(orders).eventually().hasHighWatermark(2);
+        assertThat(orders.snapshot().replica(2).log().highWatermark()).isZero();
     }
 
     private static void assertDuplicate(TopicAssert records) {
@@ -119,16 +137,15 @@ class SettlingIT {
 
     @Test
     void theHighWatermarkOfANewLeaderSettles() throws Exception {
+        commitUnknownToTheNextLeader();
         delay(ApiKey.FETCH);
-        send("all", "a", "a");
         cluster.broker(1).kill();
         assertThat(orders).hasHighWatermark(2);
     }
 
     @Test
     void committedRecordsAreSeenAboveTheHeldWatermarkOfANewLeader() throws Exception {
-        cluster.requests().on(ApiKey.FETCH).fromNodes().toBroker(1).delayAnswer(BRIEFLY);
-        send("all", "a", "a");
+        commitUnknownToTheNextLeader();
         cluster.links().stallReplication(3);
         cluster.broker(1).kill();
         send("1", "not committed");
