@@ -118,6 +118,19 @@ class RecoveryIT {
     }
 
     @Test
+    void nothingIsAbsentBecauseARestartedBrokerHasNoMetadata() {
+        try (Cluster cluster = Cluster.builder().topic("orders").start();
+                Chaos chaos = Chaos.on(cluster)) {
+            chaos.kill(1001).kill(1).restart(1);
+
+            assertThat(catchThrowable(() -> assertThat(cluster.topic("orders")).doesNotExist()))
+                    .isNotNull();
+            assertThat(catchThrowable(() -> assertThat(cluster).hasNoOfflinePartitions()))
+                    .isNotNull();
+        }
+    }
+
+    @Test
     void interruptedFaultsAndHealsAreHealed() throws Exception {
         try (Cluster cluster = threeBrokers().start();
                 Chaos chaos = Chaos.on(cluster)) {

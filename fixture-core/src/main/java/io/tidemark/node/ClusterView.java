@@ -89,7 +89,7 @@ public record ClusterView(
         return "does not answer; it is " + state + (failure == null ? "" : " and has failed with " + failure);
     }
 
-    /** Returns the newest metadata, or null if no node answered. */
+    /** Returns the newest metadata, or null if no node answered with any. A node that starts without a quorum has none. */
     @Nullable
     public MetadataReport metadata() {
         MetadataReport newest = null;
@@ -98,7 +98,7 @@ public record ClusterView(
                 newest = snapshot.metadata();
             }
         }
-        return newest;
+        return newest == null || (newest.lastOffset() < 0 && newest.brokers().isEmpty()) ? null : newest;
     }
 
     /**
