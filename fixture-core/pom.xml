@@ -38,6 +38,7 @@
       <artifactId>assertj-core</artifactId>
     </dependency>
     <dependency>
+      <!-- The tests of users rely on getting it from here. -->
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
     </dependency>

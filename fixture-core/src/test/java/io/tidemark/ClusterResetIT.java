@@ -105,6 +105,22 @@ class ClusterResetIT {
     }
 
     @Test
+    void keepsTheDefaultUser() {
+        try (Cluster cluster = Cluster.builder()
+                .security(Security.SCRAM_SHA_256)
+                .user("shop")
+                .user("billing")
+                .start()) {
+            Map<String, String> login = cluster.clientConfig();
+            cluster.users().delete("shop");
+
+            cluster.reset();
+
+            assertThat(cluster.clientConfig()).isEqualTo(login);
+        }
+    }
+
+    @Test
     void forgetsTheTimelineAndTheIdsOfAddedNodes() {
         try (Cluster cluster = Cluster.builder().topic("orders").start()) {
             cluster.clock().advance(Duration.ofHours(1));

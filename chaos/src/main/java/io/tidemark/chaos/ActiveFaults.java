@@ -157,7 +157,7 @@ final class ActiveFaults {
     }
 
     boolean exists(String topic, int partition) {
-        return cluster.partitions().stream()
+        return cluster.partitionsNow().stream()
                 .anyMatch(state -> state.topic().equals(topic) && state.partition() == partition);
     }
 

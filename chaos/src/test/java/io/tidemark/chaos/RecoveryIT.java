@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterNode;
 import io.tidemark.PartitionHandle;
+import io.tidemark.state.TimelineEvent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
@@ -114,6 +116,31 @@ class RecoveryIT {
 
             send(cluster, "two");
             assertThat(cluster.topic("orders")).hasValues("one", "two");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void recordsThatTheLeaderCannotServeAreHeldUntilTheHeal(boolean isDamaged) throws Exception {
+        try (Cluster cluster = threeBrokers().start();
+                Chaos chaos = Chaos.on(cluster)) {
+            chaos.holdHighWatermark("orders", 0);
+            cluster.clients()
+                    .producer(String.class, String.class, Map.of("acks", "1"))
+                    .send(new ProducerRecord<>("orders", "one"))
+                    .get();
+            if (isDamaged) {
+                chaos.disk(1).flipBit("orders", 0, 0);
+            } else {
+                chaos.disk(1).failReads("orders", 0);
+            }
+            chaos.healRequests();
+            assertThat(cluster.partition("orders", 0)).hasHighWatermark(0);
+            assertThat(cluster.timeline()).noneMatch(event -> event.kind() == TimelineEvent.Kind.WARNING);
+
+            chaos.heal();
+
+            assertThat(cluster.topic("orders")).hasValues("one");
         }
     }
 

@@ -49,7 +49,10 @@ public final class ClusterAssert extends WaitingAssert<ClusterAssert, Cluster> {
      * broker with a replica was killed.
      */
     public ClusterAssert hasNoUnderReplicatedPartitions() {
-        return check("under-replicated partitions", List.of(), state -> names(state.underReplicated()));
+        return check(
+                "under-replicated partitions",
+                List.of(),
+                state -> names(known(state).underReplicated()));
     }
 
     /**
@@ -61,12 +64,13 @@ public final class ClusterAssert extends WaitingAssert<ClusterAssert, Cluster> {
         return check(
                 "under-replicated partitions",
                 Arrays.stream(partitions).sorted().toList(),
-                state -> names(state.underReplicated()));
+                state -> names(known(state).underReplicated()));
     }
 
     /** Verifies that every partition has a leader. Fails while all replicas of a partition are down. */
     public ClusterAssert hasNoOfflinePartitions() {
-        return check("offline partitions", List.of(), state -> names(state.offline()));
+        return check(
+                "offline partitions", List.of(), state -> names(known(state).offline()));
     }
 
     /**
@@ -102,7 +106,7 @@ public final class ClusterAssert extends WaitingAssert<ClusterAssert, Cluster> {
      * returned by {@link Cluster#awaitMetadata(java.time.Duration)} and {@code NodeStatus.metadataOffset()}.
      */
     public ClusterAssert hasMetadataUpTo(long offset) {
-        return check("nodes that lack metadata up to " + offset, List.of(), state -> state.nodes().stream()
+        return check("nodes that lack metadata up to " + offset, List.of(), state -> known(state).nodes().stream()
                 .filter(node -> node.metadataOffset().isPresent()
                         && node.metadataOffset().getAsLong() < offset)
                 .map(NodeStatus::nodeId)
@@ -173,6 +177,15 @@ public final class ClusterAssert extends WaitingAssert<ClusterAssert, Cluster> {
 
     private static List<String> names(List<PartitionState> partitions) {
         return partitions.stream().map(PartitionState::name).sorted().toList();
+    }
+
+    /** A cluster that cannot be seen has no partitions to complain of, which must not count as health. */
+    private static ClusterState known(ClusterState state) {
+        if (state.partitions().isEmpty()
+                && state.nodes().stream().allMatch(node -> node.metadataOffset().orElse(-1) < 0)) {
+            throw new IllegalStateException("no node answers with metadata; restart or resume a quorum of controllers");
+        }
+        return state;
     }
 
     private ClusterAssert check(String what, Object expected, Function<ClusterState, Object> actualOf) {

@@ -6,6 +6,7 @@ import io.tidemark.backend.Capability;
 import io.tidemark.backend.ClusterCommands;
 import io.tidemark.backend.HaltCheck;
 import io.tidemark.backend.NodeSpec;
+import io.tidemark.broker.faults.control.FaultCommand;
 import io.tidemark.broker.faults.control.FaultCommand.SkewClock;
 import io.tidemark.broker.faults.event.NodeEvent;
 import io.tidemark.broker.faults.event.NodeEvent.DiskFaultTriggered;
@@ -154,6 +155,17 @@ public final class ClusterControl {
     /** Returns what the faults in force keep nodes from doing. */
     public Obstacles obstacles() {
         return obstacles;
+    }
+
+    /** Returns the faults that can still affect a node. */
+    public List<FaultCommand> inEffectOn(int nodeId) {
+        return requestFaults.inEffectOn(nodeId);
+    }
+
+    /** Returns true if a replica has a flipped bit at an offset or after it. */
+    public boolean isDamagedFrom(int nodeId, String partition, long offset) {
+        DiskControl disk = disks.get(nodeId);
+        return disk != null && disk.isDamagedFrom(partition, offset);
     }
 
     /** Returns the watches on the fetches of consumers. Requires {@link Capability#REQUEST_FAULTS}. */

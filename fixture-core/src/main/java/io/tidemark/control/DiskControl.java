@@ -7,6 +7,8 @@ import io.tidemark.broker.faults.disk.DiskFault;
 import io.tidemark.broker.faults.event.NodeEvent.DiskFaultTriggered;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 
@@ -23,6 +25,7 @@ public final class DiskControl {
     private final ClusterCommands commands;
     private final List<Long> injected = new ArrayList<>();
     private final AtomicLong triggerCount = new AtomicLong();
+    private final Map<String, Long> lastDamagedOffsets = new ConcurrentHashMap<>();
     private long lastId;
     private volatile BiConsumer<String, String> triggerListener = (how, operation) -> {};
 
@@ -38,11 +41,21 @@ public final class DiskControl {
         commands.begin(nodeId, new Key(id), new InjectDiskFault(id, fault)).join();
     }
 
+    /** Notes that a replica has a flipped bit until the next heal. */
+    public void onBitFlipped(String partition, long offset) {
+        lastDamagedOffsets.merge(partition, offset, Math::max);
+    }
+
+    boolean isDamagedFrom(String partition, long offset) {
+        return lastDamagedOffsets.getOrDefault(partition, -1L) >= offset;
+    }
+
     /** Ends all faults. Errors that already occurred stay. */
     public synchronized void heal() {
         commands.end(nodeId, injected.stream().map(Key::new).toList(), new HealDisk())
                 .join();
         injected.clear();
+        lastDamagedOffsets.clear();
     }
 
     private record Key(long faultId) {}

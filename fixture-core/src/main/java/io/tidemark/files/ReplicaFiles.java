@@ -69,14 +69,6 @@ public final class ReplicaFiles {
         return records;
     }
 
-    /** Returns the records that a read_committed consumer can read, given the last stable offset. */
-    public static List<ReplicaRecord> readCommitted(List<ReplicaRecord> records, long lastStableOffset) {
-        return records.stream()
-                .filter(record -> record.offset() < lastStableOffset)
-                .filter(ReplicaFiles::isCommitted)
-                .toList();
-    }
-
     /** Returns true unless the record belongs to an open or aborted transaction. */
     public static boolean isCommitted(ReplicaRecord record) {
         return record.transactionOutcome() == TransactionOutcome.PLAIN

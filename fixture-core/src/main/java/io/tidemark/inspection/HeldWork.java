@@ -1,7 +1,5 @@
 package io.tidemark.inspection;
 
-import io.tidemark.backend.Capability;
-import io.tidemark.broker.faults.control.FaultCommand;
 import io.tidemark.broker.faults.control.FaultCommand.DeclareRequestFault;
 import io.tidemark.broker.faults.control.FaultCommand.HoldLinks;
 import io.tidemark.broker.faults.control.FaultCommand.InjectDiskFault;
@@ -72,7 +70,10 @@ record HeldWork(ClusterView view, ClusterControl control) {
         if (brokerId == leader) {
             return goal;
         }
-        if (holdsReplica(partition, brokerId) || holdsLink(brokerId, leader, LinkPurpose.REPLICA_FETCHER)) {
+        if (holdsReplica(partition, brokerId)
+                || holdsLink(brokerId, leader, LinkPurpose.REPLICA_FETCHER)
+                || cannotRead(
+                        partition, leader, partition.logEndOffset(brokerId).orElse(0))) {
             return 0;
         }
         long end = goal;
@@ -105,10 +106,20 @@ record HeldWork(ClusterView view, ClusterControl control) {
     private boolean holdsReplica(PartitionState partition, int brokerId) {
         return !learnsOfLeader(partition, brokerId)
                 || (control.hasFailedDisk(brokerId) && logOn(partition, brokerId) == null)
-                || faultsOn(brokerId).stream()
+                || control.inEffectOn(brokerId).stream()
                         .anyMatch(fault -> fault instanceof InjectDiskFault disk
                                 && disk.fault() instanceof DiskFault.SlowWrites slow
                                 && slow.delayMs() > SHORT_DELAY_MS);
+    }
+
+    /** Returns true if a leader cannot give its followers intact records from an offset on. */
+    private boolean cannotRead(PartitionState partition, int leader, long offset) {
+        return control.isDamagedFrom(leader, partition.name(), offset)
+                || control.inEffectOn(leader).stream()
+                        .anyMatch(fault -> fault instanceof InjectDiskFault disk
+                                && disk.fault() instanceof DiskFault.FailingReads reads
+                                && List.of(DiskFault.EVERY_FOLDER, partition.name())
+                                        .contains(reads.folder()));
     }
 
     private boolean learnsOfLeader(PartitionState partition, int brokerId) {
@@ -129,12 +140,7 @@ record HeldWork(ClusterView view, ClusterControl control) {
     }
 
     private boolean holdsLink(int opener, int other, String purpose) {
-        if (!control.capabilities().contains(Capability.REQUEST_FAULTS)) {
-            // The scopes of the holds are not known then.
-            return control.capabilities().contains(Capability.CUT_LINKS)
-                    && !control.links().holds().isEmpty();
-        }
-        return faultsOn(other).stream()
+        return control.inEffectOn(other).stream()
                 .anyMatch(fault -> fault instanceof RefuseConnections
                         || (fault instanceof HoldLinks hold
                                 && (hold.scope().covers(opener, other, opener, purpose)
@@ -142,7 +148,7 @@ record HeldWork(ClusterView view, ClusterControl control) {
     }
 
     private List<RequestFaultSpec> requestFaults(ApiKey api, int sender, int receiver) {
-        return faultsOn(receiver).stream()
+        return control.inEffectOn(receiver).stream()
                 .flatMap(fault ->
                         fault instanceof DeclareRequestFault declared ? Stream.of(declared.fault()) : Stream.empty())
                 .filter(fault -> covers(fault.scope(), api, sender, receiver) && !isBrief(fault.action()))
@@ -169,12 +175,6 @@ record HeldWork(ClusterView view, ClusterControl control) {
         return scope.topic().isEmpty()
                 || (scope.topic().equals(partition.topic())
                         && (scope.partition() < 0 || scope.partition() == partition.partition()));
-    }
-
-    private List<FaultCommand> faultsOn(int nodeId) {
-        return control.capabilities().contains(Capability.REQUEST_FAULTS)
-                ? control.requestFaults().inEffectOn(nodeId)
-                : List.of();
     }
 
     private int minIsr(PartitionState partition) {

@@ -59,6 +59,7 @@ public final class NodeDiskFaults {
         Path folder = node.readableFolder(partition);
         node.onBitFlipped();
         corruptions.add(Uninterrupted.get(() -> SegmentCorruption.flipBit(folder, offset)));
+        faults.onBitFlipped(partition, offset);
     }
 
     /** Heals all faults and reverts flipped bits whose batches still exist. */

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -269,7 +270,11 @@ public final class ClusterSecurity implements AutoCloseable {
 
     /** Returns the user of clients for which the test names none; an empty string if clients do not log in. */
     public synchronized String defaultUser() {
-        return passwords.isEmpty() ? "" : passwords.keySet().iterator().next();
+        // A declared user keeps its place when it is deleted and added again.
+        return Stream.concat(spec.users().keySet().stream(), passwords.keySet().stream())
+                .filter(passwords::containsKey)
+                .findFirst()
+                .orElse("");
     }
 
     /**
@@ -305,7 +310,8 @@ public final class ClusterSecurity implements AutoCloseable {
         Map<String, String> users = way.mechanism().equals("PLAIN") ? spec.users() : passwords;
         String password = users.get(user);
         if (password == null) {
-            throw new IllegalArgumentException("The cluster has no user [" + user + "]; it has " + users.keySet());
+            throw new IllegalArgumentException("The cluster has no user [" + user + "]; it has " + users.keySet()
+                    + (users.isEmpty() ? ". Create the client before its user is deleted, or add a user" : ""));
         }
         if (way == Security.MUTUAL_TLS) {
             Identity client =

@@ -131,7 +131,7 @@ final class Backlog {
     }
 
     boolean isNothingOpen(List<String> topics) {
-        return settings.cluster.partitions().stream()
+        return settings.cluster.partitionsNow().stream()
                 .filter(partition -> topics.contains(partition.topic()))
                 .allMatch(partition -> partition.highWatermark().isPresent()
                         && partition.highWatermark().equals(partition.lastStableOffset()));

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.exactlyonce;
 
+import io.tidemark.waiting.Wait;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Set;
@@ -45,7 +46,7 @@ final class Ending {
      */
     boolean isOverWithin(Duration patience) {
         try {
-            ended.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            Wait.get(ended, patience.toMillis(), TimeUnit.MILLISECONDS);
             return true;
         } catch (TimeoutException e) {
             return false;

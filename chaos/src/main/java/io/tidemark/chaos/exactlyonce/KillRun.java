@@ -6,6 +6,7 @@ import io.tidemark.chaos.kills.KillPoint;
 import io.tidemark.chaos.kills.KillSwitch;
 import io.tidemark.chaos.kills.RequestLog;
 import io.tidemark.spi.TestRun;
+import io.tidemark.waiting.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -115,7 +116,7 @@ final class KillRun implements TestRun {
     /** @param failure the failure of the test that followed; null if it has not failed */
     private static void await(CompletableFuture<Void> restarted, @Nullable Throwable failure) throws Exception {
         try {
-            restarted.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            Wait.get(restarted, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             AssertionError notStarted =
                     new AssertionError("the application did not start again: " + e.getCause(), e.getCause());

@@ -55,7 +55,7 @@ final class RunOutput implements AutoCloseable {
     /** Returns the output records in the logs of all brokers, those of leaders first. */
     List<Output> inLogs() {
         List<Output> found = new ArrayList<>();
-        for (PartitionState partition : settings.cluster.partitions()) {
+        for (PartitionState partition : settings.cluster.partitionsNow()) {
             if (reader != null && settings.outputs.contains(partition.topic())) {
                 PartitionHandle handle = settings.cluster.partition(partition.topic(), partition.partition());
                 partition.replicaIds().stream()

@@ -3,6 +3,7 @@ package io.tidemark.chaos.exactlyonce;
 import io.tidemark.Cluster;
 import io.tidemark.chaos.exactlyonce.Observation.Content;
 import io.tidemark.chaos.exactlyonce.Observation.Output;
+import io.tidemark.waiting.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -62,7 +63,7 @@ final class TopicReader implements AutoCloseable {
     /** Asks the nodes, because the consumer keeps its metadata for minutes. */
     private void addNewPartitions() {
         checkedNanos = System.nanoTime();
-        add(cluster.partitions().stream()
+        add(cluster.partitionsNow().stream()
                 .filter(state -> topics.contains(state.topic()))
                 .map(state -> new TopicPartition(state.topic(), state.partition())));
     }
@@ -86,11 +87,11 @@ final class TopicReader implements AutoCloseable {
     List<Output> readToEnd(Duration patience) {
         addNewPartitions();
         Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
-        long deadlineNanos = System.nanoTime() + patience.toNanos();
+        Deadline deadline = Deadline.after(patience);
         while (!partitions.stream()
                 .allMatch(partition -> consumer.position(partition) >= ends.getOrDefault(partition, 0L))) {
             poll();
-            if (System.nanoTime() - deadlineNanos > 0) {
+            if (deadline.hasPassed()) {
                 throw new IllegalStateException("Reading to the end offsets " + ends + " took longer than "
                         + patience.toMillis() + " ms. Does every partition have a leader, and are all faults healed?");
             }

@@ -14,6 +14,7 @@ import io.tidemark.broker.transport.Network;
 import io.tidemark.broker.transport.NodeHost;
 import io.tidemark.broker.types.Uuid;
 import io.tidemark.state.NodeState;
+import io.tidemark.waiting.Wait;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -166,7 +167,7 @@ public final class Gateways implements AutoCloseable {
             }
         });
         try {
-            return done.get(ANSWER_SECONDS, TimeUnit.SECONDS);
+            return Wait.get(done, ANSWER_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("Interrupted while waiting for the gateways", e);
@@ -207,7 +208,7 @@ public final class Gateways implements AutoCloseable {
     public void close() {
         try {
             if (failure == null) {
-                call(this::endSessionsOfKilled).get(CLEANUP_SECONDS, TimeUnit.SECONDS);
+                Wait.get(call(this::endSessionsOfKilled), CLEANUP_SECONDS, TimeUnit.SECONDS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
