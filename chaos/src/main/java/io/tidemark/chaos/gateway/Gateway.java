@@ -79,7 +79,7 @@ public final class Gateway {
     Gateway(Gateways all, int instance, List<String> brokers) {
         this.all = all;
         this.instance = instance;
-        this.threads = new InstanceThreads(this, instance);
+        this.threads = new InstanceThreads(this);
         StringJoiner addresses = new StringJoiner(",");
         for (String broker : brokers) {
             int colon = broker.lastIndexOf(':');

@@ -1,9 +1,10 @@
 package io.tidemark.chaos.gateway;
 
 import java.util.Arrays;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The threads that an instance starts in this JVM. A connection pool hides that the gateway is cut: it lets its callers
@@ -13,55 +14,87 @@ import java.util.function.Supplier;
 public final class InstanceThreads {
     private static final long LOOK_MS = 20;
 
-    private final Gateway gateway;
-    private final ThreadGroup group;
+    /** A thread that may be another's is interrupted only after this many looks, because no working pool takes so long. */
+    private static final int LOOKS_IN_DOUBT = 250;
 
-    InstanceThreads(Gateway gateway, int instance) {
+    private final Gateway gateway;
+    private final ThreadFamily family = new ThreadFamily();
+    private @Nullable Thread caller;
+    private boolean hasInterruptedCaller;
+
+    InstanceThreads(Gateway gateway) {
         this.gateway = gateway;
-        this.group = new ThreadGroup("instance " + instance);
     }
 
-    /** Runs code of the application in a thread of the instance, and waits for it. Passes an interrupt on. */
+    /**
+     * Runs code of the application in the calling thread, which belongs to the instance meanwhile. The code may read the
+     * test's thread-local values, and Spring Boot recognizes a test by the stack.
+     */
     public <T> T call(Supplier<T> code) {
-        FutureTask<T> task = new FutureTask<>(code::get);
-        Thread thread = new Thread(group, task, "main of " + group.getName());
-        thread.start();
-        boolean isInterrupted = false;
+        enter();
         try {
-            while (true) {
-                try {
-                    thread.join();
-                    return task.get();
-                } catch (InterruptedException e) {
-                    isInterrupted = true;
-                    thread.interrupt();
-                }
-            }
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof Error error) {
-                throw error;
-            }
-            throw e.getCause() instanceof RuntimeException failure ? failure : new IllegalStateException(e.getCause());
+            return family.call(code);
+        } catch (Exception e) {
+            // Kotlin does not declare checked exceptions.
+            throw e instanceof RuntimeException failure ? failure : new IllegalStateException(e);
         } finally {
-            if (isInterrupted) {
-                Thread.currentThread().interrupt();
-            }
+            leave();
+        }
+    }
+
+    private synchronized void enter() {
+        caller = Thread.currentThread();
+        hasInterruptedCaller = false;
+    }
+
+    private synchronized void leave() {
+        caller = null;
+        if (hasInterruptedCaller) {
+            Thread.interrupted();
         }
     }
 
     /** Interrupts the threads that wait for a pool, again and again until all threads have ended. On the loop. */
     void releaseFromPools() {
-        Thread[] threads = new Thread[group.activeCount() + 1];
-        boolean hasThreads = false;
-        for (Thread thread : Arrays.copyOf(threads, group.enumerate(threads))) {
-            hasThreads |= !thread.getName().startsWith(Gateways.THREAD_NAME);
-            if (waitsForPool(thread)) {
-                thread.interrupt();
+        release(0, Map.of());
+    }
+
+    /** @param waitingSince the look since which each thread waits */
+    private void release(int look, Map<Thread, Integer> waitingSince) {
+        boolean hasThreads = releaseCaller();
+        Map<Thread, Integer> waiting = new HashMap<>();
+        for (Thread thread : allThreads()) {
+            hasThreads |= family.contains(thread) && !thread.getName().startsWith(Gateways.THREAD_NAME);
+            if (family.mayContain(thread) && waitsForPool(thread)) {
+                int since = waitingSince.getOrDefault(thread, look);
+                waiting.put(thread, since);
+                if (family.contains(thread) || look - since >= LOOKS_IN_DOUBT) {
+                    thread.interrupt();
+                }
             }
         }
-        if (hasThreads) {
-            gateway.all().loop().schedule(LOOK_MS, this::releaseFromPools);
+        if (hasThreads || !waiting.isEmpty() || look < LOOKS_IN_DOUBT) {
+            gateway.all().loop().schedule(LOOK_MS, () -> release(look + 1, waiting));
         }
+    }
+
+    /** Returns true if a thread is in {@link #call}. */
+    private synchronized boolean releaseCaller() {
+        Thread calling = caller;
+        if (calling != null && waitsForPool(calling)) {
+            hasInterruptedCaller = true;
+            calling.interrupt();
+        }
+        return calling != null;
+    }
+
+    private static Thread[] allThreads() {
+        ThreadGroup root = Thread.currentThread().getThreadGroup();
+        while (root.getParent() != null) {
+            root = root.getParent();
+        }
+        Thread[] threads = new Thread[2 * root.activeCount()];
+        return Arrays.copyOf(threads, root.enumerate(threads));
     }
 
     private static boolean waitsForPool(Thread thread) {
