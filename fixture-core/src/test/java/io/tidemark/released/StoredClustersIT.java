@@ -31,7 +31,7 @@ class StoredClustersIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @ParameterizedTest
-    @ValueSource(strings = {"data-2053e3af", "saved-2053e3af", "saved-dfb6188b"})
+    @ValueSource(strings = {"data-2053e3af", "saved-2053e3af", "saved-dfb6188b", "data-fc9148a9", "saved-fc9148a9"})
     void folderOpensWithAllItsContent(String name, @TempDir Path folder) throws Exception {
         unzip(file(name + ".zip"), folder);
 
@@ -49,6 +49,16 @@ class StoredClustersIT {
         assertThat(recording.length()).isEqualTo(Duration.ofMillis(132_353));
         try (Cluster cluster = recording.open(recording.length())) {
             assertContent(cluster, "recording-f5ae3ab3.txt");
+            assertNewProducerReplacesTheOpenTransaction(cluster);
+        }
+    }
+
+    @Test
+    void recordingOfTheSecondReleaseOpens() throws Exception {
+        ClusterRecording recording = ClusterRecording.read(file("recording-fc9148a9.zip"));
+
+        try (Cluster cluster = recording.open(recording.length())) {
+            assertContent(cluster, "recording-fc9148a9.txt");
             assertNewProducerReplacesTheOpenTransaction(cluster);
         }
     }

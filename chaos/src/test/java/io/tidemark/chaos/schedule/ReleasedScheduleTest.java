@@ -9,6 +9,7 @@ import io.tidemark.broker.protocol.ErrorCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -26,6 +27,16 @@ class ReleasedScheduleTest {
             assertThat(Schedule.parse(text).steps())
                     .hasSize(45)
                     .containsExactlyElementsOf(everyFault().steps());
+        }
+    }
+
+    @Test
+    void textWithTheFaultThatWasAddedLaterParsesToTheSameStep() throws IOException {
+        Script script = Schedule.script();
+        script.at(ofMillis(10)).killSilently(2);
+        try (InputStream file = getClass().getResourceAsStream("/released/schedule-fc9148a9.txt")) {
+            assertThat(Schedule.parse(new String(file.readAllBytes(), UTF_8)).steps())
+                    .containsExactlyElementsOf(script.build().steps());
         }
     }
 
