@@ -1,0 +1,167 @@
+package io.tidemark.chaos.model;
+
+import io.tidemark.Cluster;
+import io.tidemark.PartitionHandle;
+import io.tidemark.chaos.Chaos;
+import io.tidemark.chaos.model.Model.Kind;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** One run of a sequence: the real cluster beside its model. */
+final class Trial {
+    final Transcript transcript = new Transcript();
+    final Set<Operation> performed = EnumSet.noneOf(Operation.class);
+    final Shape shape;
+    final Path folder;
+    final Cluster.Builder builder;
+    Cluster cluster;
+    Model model;
+    Map<String, Object> whenNew = Map.of();
+    Map<String, String> firstClientConfig = Map.of();
+    boolean isFromSavedData;
+    boolean hasChangedVoters;
+    boolean isEnding;
+
+    private final Sequence sequence;
+    private final Deque<Chaos> scopes = new ArrayDeque<>();
+    private final Deque<String> scopeNames = new ArrayDeque<>();
+    private Random random = new Random(0);
+    private int names;
+
+    Trial(Sequence sequence, int port, Path folder) {
+        this.sequence = sequence;
+        this.shape = sequence.shape();
+        this.folder = folder;
+        this.model = new Model(shape);
+        this.builder = shape.builder(sequence.seed(), port);
+        transcript.add("Cluster.Builder builder = " + shape.java(sequence.seed(), port));
+    }
+
+    void run() {
+        cluster = get("Cluster cluster = builder.start()", builder::start);
+        try {
+            whenNew = ClusterChecks.appearance(cluster, model.hasLongSessions());
+            firstClientConfig = cluster.clientConfig();
+            for (Sequence.Call call : sequence.calls()) {
+                if (depth() == 0) {
+                    openChaos();
+                }
+                random = new Random(call.seed());
+                int before = transcript.size();
+                call.operation().runIfAllowed(this);
+                if (transcript.size() > before) {
+                    performed.add(call.operation());
+                    check();
+                }
+            }
+            if (depth() == 0) {
+                openChaos();
+            }
+            while (depth() > 0) {
+                isEnding = depth() == 1;
+                HealCalls.close(this);
+                check();
+            }
+            call("cluster.close()", cluster::close);
+        } finally {
+            cluster.close();
+        }
+    }
+
+    /** Checks the records first, because any other check would give them the time to settle. */
+    void check() {
+        model.records.allowTimeouts();
+        RecordChecks.check(this);
+        ClusterChecks.check(this);
+    }
+
+    void call(String java, Runnable call) {
+        transcript.add(java);
+        call.run();
+    }
+
+    <T> T get(String java, Supplier<T> call) {
+        transcript.add(java);
+        return call.get();
+    }
+
+    /** A call of a {@code Chaos}, with its text. */
+    record ChaosCall(String java, Consumer<Chaos> call) {}
+
+    /** Calls the innermost {@code Chaos}. */
+    void chaos(String java, Consumer<Chaos> call) {
+        call(chaosName() + "." + java, () -> call.accept(scope()));
+    }
+
+    void oneOf(ChaosCall... calls) {
+        ChaosCall chosen = pick(List.of(calls));
+        chaos(chosen.java(), chosen.call());
+    }
+
+    Chaos scope() {
+        return scopes.element();
+    }
+
+    String chaosName() {
+        return scopeNames.element();
+    }
+
+    int depth() {
+        return scopes.size();
+    }
+
+    void openChaos() {
+        scopeNames.push(newName("chaos"));
+        scopes.push(get("Chaos " + chaosName() + " = Chaos.on(cluster)", () -> Chaos.on(cluster)));
+    }
+
+    void closeChaos() {
+        chaos("close()", Chaos::close);
+        scopes.pop();
+        scopeNames.pop();
+    }
+
+    void injected(Kind kind, int nodeId) {
+        model.inject(kind, nodeId, depth());
+    }
+
+    PartitionHandle orders(int partition) {
+        return cluster.partition("orders", partition);
+    }
+
+    String newName(String prefix) {
+        return prefix + ++names;
+    }
+
+    int below(int bound) {
+        return random.nextInt(bound);
+    }
+
+    <T> T pick(List<T> choice) {
+        return choice.get(below(choice.size()));
+    }
+
+    <T> List<T> shuffled(Collection<T> all) {
+        List<T> shuffled = new ArrayList<>(all);
+        Collections.shuffle(shuffled, random);
+        return shuffled;
+    }
+
+    /** Acts on one of the candidates, if there is any. */
+    <T> void withOne(List<T> candidates, Consumer<T> action) {
+        if (!candidates.isEmpty()) {
+            action.accept(pick(candidates));
+        }
+    }
+}
