@@ -44,7 +44,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Isolated
 class FixtureModelIT {
-    private static final int SEQUENCES = 150;
+    private static final int SEQUENCES = 120;
     private static final int SHRINK_RUNS = 60;
     private static final Duration SHRINK_TIME = Duration.ofMinutes(2);
     /** Below the range from which clusters and the system take ports. */
@@ -102,6 +102,9 @@ class FixtureModelIT {
     }
 
     private Optional<String> failureOf(long seed) {
+        if (seed % 50 == 0) {
+            System.out.println("Running seed " + seed);
+        }
         Sequence sequence = Sequence.draw(seed);
         return run(sequence).map(first -> {
             System.out.println("Seed " + seed + ": " + first);

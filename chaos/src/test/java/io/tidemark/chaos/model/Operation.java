@@ -4,7 +4,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** The kinds of calls: when and how often each is drawn, the state that it needs, and what it does. */
-@SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
 enum Operation {
     WRITE(Phase.WORK, 10, model -> true, RecordCalls::write),
     WRITE_BINARY(Phase.WORK, 1, Model::serves, RecordCalls::writeBinary),
