@@ -2,6 +2,7 @@ package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.lifecycle.ClusterHealing;
+import io.tidemark.node.Node;
 import io.tidemark.state.OrphanTransaction;
 import io.tidemark.transactions.TransactionCleanup;
 import java.time.Duration;
@@ -46,6 +47,24 @@ public final class FaultSet implements AutoCloseable {
      */
     public void addFault(BooleanSupplier end) {
         steps.addEnd(end);
+    }
+
+    /**
+     * Adds a fault that lasts as long as its node belongs to the cluster, and that other sets may have there too.
+     *
+     * @param part what it affects, as {@code FaultClaims} names it
+     * @param inject injects it again after the heal of another set
+     * @param endAll ends all faults of this part of the node
+     */
+    public void addNodeFault(int nodeId, String part, Runnable inject, Runnable endAll) {
+        Node node = cluster.members().node(nodeId);
+        node.claims().add(this, part, inject);
+        addFault(() -> {
+            if (cluster.members().all().contains(node)) {
+                node.claims().end(this, part, endAll);
+            }
+            return true;
+        });
     }
 
     /** Adds a node that may be paused or down. */

@@ -9,6 +9,7 @@ import io.tidemark.LinkFault;
 import io.tidemark.NodeDisk;
 import io.tidemark.SecurityChange;
 import io.tidemark.ServiceFault;
+import io.tidemark.node.FaultClaims;
 import io.tidemark.requests.RequestFault;
 import io.tidemark.state.NodeState;
 import java.time.Duration;
@@ -93,21 +94,10 @@ final class ActiveFaults {
         }
     }
 
-    /** Registers the end of a fault that lasts as long as its node belongs to the cluster. */
-    private void endWith(int nodeId, Consumer<ClusterNode> end) {
-        ClusterNode node = cluster.node(nodeId);
-        toHeal.addFault(() -> {
-            if (cluster.nodes().contains(node)) {
-                end.accept(node);
-            }
-            return true;
-        });
-    }
-
     void refuseConnections(int nodeId) {
         fault("refuseConnections", nodeId, ClusterNode::refuseConnections);
         refusing.add(nodeId);
-        endWith(nodeId, node -> {
+        toHeal.addNodeFault(nodeId, FaultClaims.LISTENERS, cluster.node(nodeId)::refuseConnections, () -> {
             if (refusing.contains(nodeId)) {
                 acceptConnections(nodeId);
             }
@@ -120,14 +110,18 @@ final class ActiveFaults {
     }
 
     void skew(int nodeId, Duration by) {
-        action("skew", nodeId + " by " + by, () -> cluster.clock().skew(nodeId, by));
-        endWith(nodeId, node -> cluster.clock().skew(nodeId, Duration.ZERO));
+        Runnable inject = () -> cluster.clock().skew(nodeId, by);
+        action("skew", nodeId + " by " + by, inject);
+        toHeal.addNodeFault(
+                nodeId, FaultClaims.CLOCK, inject, () -> cluster.clock().skew(nodeId, Duration.ZERO));
     }
 
     /** Injects a disk fault that has an effect at once. */
     void diskFault(String kind, int nodeId, Runnable doIt) {
         fault(kind, nodeId, node -> doIt.run());
-        endWith(nodeId, node -> node.disk().heal());
+        toHeal.addNodeFault(nodeId, FaultClaims.DISK, doIt, () -> cluster.node(nodeId)
+                .disk()
+                .heal());
     }
 
     /** Injects a disk fault that has an effect only when the node uses its disk. */

@@ -105,7 +105,8 @@ public final class ChaosDisk {
 
     /** Heals all faults of this disk and restores flipped bits. Does not restart a broker that has stopped. */
     public ChaosDisk heal() {
-        return fault("heal the disk", disk::heal);
+        chaos.activeFaults().fault("heal the disk", nodeId, node -> disk.heal());
+        return this;
     }
 
     private ChaosDisk waiting(String kind, Runnable doIt) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterNode;
 import io.tidemark.PartitionHandle;
+import io.tidemark.requests.KafkaRequests;
 import io.tidemark.state.TimelineEvent;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,6 +96,25 @@ class RecoveryIT {
             outer.heal();
 
             assertThat(cluster.partition("orders", 0)).hasLeader(1);
+        }
+    }
+
+    @Test
+    void healLeavesTheFaultsThatAnotherChaosHasOnTheSameNode() {
+        try (Cluster cluster = Cluster.builder().topic("orders").start();
+                Chaos outer = Chaos.on(cluster)) {
+            Runnable write = () -> cluster.broker(1).send(KafkaRequests.produce("orders", 0, -1, -1, -1, "one"));
+            outer.refuseConnections(1).disk(1).slow(Duration.ofMillis(1));
+
+            try (Chaos inner = Chaos.on(cluster)) {
+                inner.refuseConnections(1).disk(1).slow(Duration.ofMillis(2));
+            }
+
+            assertThat(catchThrowable(write::run)).hasMessageContaining("gave no answer");
+            outer.acceptConnections(1);
+            long delayed = cluster.broker(1).disk().triggerCount();
+            write.run();
+            assertThat(cluster.broker(1).disk().triggerCount()).isGreaterThan(delayed);
         }
     }
 

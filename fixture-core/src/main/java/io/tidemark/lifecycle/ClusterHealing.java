@@ -40,6 +40,7 @@ public final class ClusterHealing {
     /** Ends all faults. On return every node runs, and every broker sees all others unfenced. */
     void healAll() {
         awaitElections();
+        nodes.all().forEach(node -> node.claims().clear());
         Set<Capability> capabilities = control.capabilities();
         if (capabilities.contains(Capability.CUT_LINKS)) {
             control.links().releaseAll();

@@ -64,6 +64,8 @@ public final class Node {
     /** The bit flips in its files that have not been reverted. */
     private final List<SegmentCorruption> corruptions = new CopyOnWriteArrayList<>();
 
+    private final FaultClaims claims = new FaultClaims();
+
     /** Records what is done to the node. */
     private volatile @Nullable FaultListener listener;
 
@@ -322,6 +324,10 @@ public final class Node {
         return new NodeDiskFaults(this, control.disk(id), corruptions);
     }
 
+    public FaultClaims claims() {
+        return claims;
+    }
+
     /** Shuts the node down cleanly. */
     public synchronized void stop() {
         require(Capability.STOP);
@@ -452,6 +458,7 @@ public final class Node {
 
     public synchronized void acceptConnections() {
         refuse(false, "take connections again at");
+        claims.clear(FaultClaims.LISTENERS);
         recordAction("takes connections");
     }
 

@@ -65,6 +65,7 @@ public final class NodeDiskFaults {
     /** Heals all faults and reverts flipped bits whose batches still exist. */
     public void heal() {
         faults.heal();
+        node.claims().clear(FaultClaims.DISK);
         for (SegmentCorruption corruption : corruptions) {
             Uninterrupted.run(corruption::heal);
             corruptions.remove(corruption);

@@ -13,6 +13,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.testcontainers.DockerClientFactory;
@@ -71,6 +72,7 @@ record EngineHost(InetAddress address) {
      */
     Socket connect(int port, BooleanSupplier isInVain) throws IOException {
         AtomicReference<IOException> failure = new AtomicReference<>();
+        AtomicBoolean hasEnded = new AtomicBoolean();
         Optional<Socket> connected = Wait.upTo(Duration.ofSeconds(CONNECT_SECONDS), "the port of a container")
                 .every(Duration.ofMillis(RETRY_MS))
                 .until(
@@ -79,15 +81,16 @@ record EngineHost(InetAddress address) {
                                 return Optional.of(connectOnce(port));
                             } catch (IOException e) {
                                 failure.set(e);
+                                hasEnded.set(isInVain.getAsBoolean());
                                 return Optional.<Socket>empty();
                             }
                         },
-                        socket -> socket.isPresent() || isInVain.getAsBoolean());
+                        socket -> socket.isPresent() || hasEnded.get());
         if (connected.isPresent()) {
             return connected.get();
         }
         IOException last = Objects.requireNonNull(failure.get());
-        if (isInVain.getAsBoolean()) {
+        if (hasEnded.get()) {
             throw new IOException("Its container has ended", last);
         }
         throw new IOException(
