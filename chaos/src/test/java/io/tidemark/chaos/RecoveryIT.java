@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -96,6 +97,23 @@ class RecoveryIT {
             outer.heal();
 
             assertThat(cluster.partition("orders", 0)).hasLeader(1);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void healReturnsIfItsBrokerCannotCopyARecordThatAnotherChaosHasDamaged() throws Exception {
+        try (Cluster cluster = threeBrokers().start();
+                Chaos outer = Chaos.on(cluster)) {
+            try (Chaos inner = Chaos.on(cluster)) {
+                inner.kill(3);
+                send(cluster, "one");
+                outer.disk(1).flipBit("orders", 0, 0);
+            }
+            assertThat(cluster).hasRunningNodes(1, 2, 3, 1001).hasUnderReplicatedPartitions("orders-0");
+
+            outer.heal();
+            assertThat(cluster).hasNoUnderReplicatedPartitions();
         }
     }
 

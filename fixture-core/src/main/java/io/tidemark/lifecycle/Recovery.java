@@ -52,7 +52,8 @@ final class Recovery {
         // A write that failed before the heal stops its node one turn of the node's loop later, so wait for two turns.
         Stream.generate(nodes::view).limit(2).forEach(view -> {});
         restartNodes();
-        boolean mayBeInVain = nodes.all().stream().anyMatch(node -> obstacles.hasUncertainEffect(node.id()));
+        boolean mayBeInVain =
+                nodes.all().stream().anyMatch(node -> obstacles.hasUncertainEffect(node.id()) || node.hasFlippedBit());
         List<String> missing = Wait.upTo(
                         mayBeInVain ? Math.min(timeoutMs, PATIENCE_BESIDE_FAULTS_MS) : timeoutMs,
                         "the cluster to recover")

@@ -283,6 +283,11 @@ public final class Node {
         hadFlippedBit = true;
     }
 
+    /** Returns true if a record is still damaged, so that no follower can copy it. */
+    public boolean hasFlippedBit() {
+        return !corruptions.isEmpty();
+    }
+
     /** Kills the node at once and informs the controllers. */
     public synchronized void kill() {
         end("killed");
