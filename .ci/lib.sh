@@ -40,6 +40,8 @@ from_conda() {
 named_tests() {
   local stamp status=0
   stamp=$(mktemp)
+  # Failsafe would fail a module without named tests for the result of an earlier step.
+  find . -name failsafe-summary.xml -delete
   "$@" -DexcludedGroups= -D{surefire,failsafe}.failIfNoSpecifiedTests=false && tests_ran . "$stamp" "$@" || status=$?
   rm -f "$stamp"
   return "$status"

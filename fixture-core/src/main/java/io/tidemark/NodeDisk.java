@@ -56,10 +56,10 @@ public final class NodeDisk {
     /**
      * Makes every read of a file fail, including data that is sent to clients directly from the page cache. As in
      * Kafka, fetches then fail but the broker remains the leader. A node that cannot read its files when it starts
-     * stops.
+     * stops. The metadata log of a broker stays readable.
      */
     public NodeDisk failReads() {
-        faults.inject(new DiskFault.FailingReads(DiskFault.EVERY_FOLDER), "reads fail");
+        faults.failReads();
         return this;
     }
 

@@ -63,7 +63,7 @@ public final class ChaosDisk {
                 "fail writes to log directory " + position + " of the disk", () -> disk.failLogDirectory(position));
     }
 
-    /** Makes every read of a file fail. */
+    /** Makes every read of a file fail, except those of a broker's metadata log. */
     public ChaosDisk failReads() {
         return waiting("fail reads of the disk", disk::failReads);
     }

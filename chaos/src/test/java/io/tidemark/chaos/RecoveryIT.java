@@ -12,6 +12,7 @@ import io.tidemark.state.TimelineEvent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -97,6 +98,38 @@ class RecoveryIT {
             outer.heal();
 
             assertThat(cluster.partition("orders", 0)).hasLeader(1);
+        }
+    }
+
+    @Test
+    void brokerWhoseReadsFailKeepsFollowingTheMetadata() {
+        try (Cluster cluster = Cluster.builder().topic("orders").start();
+                Chaos chaos = Chaos.on(cluster)) {
+            chaos.disk(1).failReads();
+
+            cluster.node(1)
+                    .awaitMetadata(
+                            cluster.controller().snapshot().metadataOffset().orElseThrow() + 1, Duration.ofSeconds(20));
+
+            assertThat(cluster.partition("orders", 0)).hasLeader(1);
+        }
+    }
+
+    @Test
+    void tornLogOfAKilledBrokerIsReadUpToTheDamage() throws Exception {
+        try (Cluster cluster = Cluster.builder().topic("orders").start()) {
+            send(cluster, "one");
+            send(cluster, "two");
+            cluster.broker(1).kill();
+            Path log = cluster.broker(1).logDirectory().resolve("orders-0/00000000000000000000.log");
+            byte[] torn = Files.readAllBytes(log);
+            // The second batch keeps only its offset and its length.
+            Arrays.fill(torn, torn.length / 2 + Long.BYTES + Integer.BYTES, torn.length, (byte) 0);
+            Files.write(log, torn);
+
+            assertThat(cluster.partition("orders", 0).recordsOn(1))
+                    .extracting(record -> record.valueText())
+                    .containsExactly("one");
         }
     }
 

@@ -118,7 +118,7 @@ record HeldWork(ClusterView view, ClusterControl control) {
                 || control.inEffectOn(leader).stream()
                         .anyMatch(fault -> fault instanceof InjectDiskFault disk
                                 && disk.fault() instanceof DiskFault.FailingReads reads
-                                && List.of(DiskFault.EVERY_FOLDER, partition.name())
+                                && List.of(DiskFault.ALL_BUT_METADATA, partition.name())
                                         .contains(reads.folder()));
     }
 

@@ -76,7 +76,13 @@ public record PartitionInspection(ClusterNodes nodes, TopicPartition partition) 
             return new TierInspection(broker, partition)::forEachBatch;
         }
         Path folder = broker.recordsOf(partition);
-        return isOfEarlierTopic(folder) ? take -> {} : take -> ReplicaFiles.forEachBatch(folder, take);
+        if (isOfEarlierTopic(folder)) {
+            return take -> {};
+        }
+        // A power loss may have torn the log, which the next start cuts there.
+        return broker.state() == NodeState.KILLED && !broker.hasFlippedBit()
+                ? take -> ReplicaFiles.forEachIntactBatch(folder, take)
+                : take -> ReplicaFiles.forEachBatch(folder, take);
     }
 
     /**

@@ -31,6 +31,8 @@ final class ClusterTopics {
     /** Creates topics. On return they have their leaders, and every connected broker knows them and is in their ISRs. */
     List<String> create(List<TopicSpec> wanted, long timeoutMs) {
         List<Integer> running = nodes.runningBrokerIds();
+        // Read first, so that a broker that halts over the new topic fails the wait.
+        List<Integer> connected = nodes.connectivity().connectedBrokerIds();
         List<TopicSpec> named = named(wanted);
         if (!named.isEmpty()) {
             TopicCreation.create(nodes, named, nodes.brokers().size(), running, timeoutMs, created::add);
@@ -38,7 +40,7 @@ final class ClusterTopics {
         List<String> names = named.stream()
                 .map(topic -> Objects.requireNonNull(topic.name()))
                 .toList();
-        Readiness.awaitAmong(nodes, nodes.connectivity().connectedBrokerIds(), names, timeoutMs);
+        Readiness.awaitAmong(nodes, connected, names, timeoutMs);
         return names;
     }
 

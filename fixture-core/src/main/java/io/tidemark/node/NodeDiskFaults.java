@@ -31,6 +31,13 @@ public final class NodeDiskFaults {
         node.recordAction("disk: " + text);
     }
 
+    /** Makes reads fail. A broker reads a new record of its metadata log twice a second, and would stop at the next one. */
+    public void failReads() {
+        inject(
+                new DiskFault.FailingReads(node.isBroker() ? DiskFault.ALL_BUT_METADATA : DiskFault.EVERY_FOLDER),
+                "reads fail");
+    }
+
     /**
      * Makes the writes to one log directory fail.
      *

@@ -68,7 +68,11 @@ class BlockedStopIT {
                                     new Application(instance, RightPipelines.plainTransactionalLoop()),
                                     instance,
                                     stops))
-                    .during(run -> run.send(10).awaitOutputs(1).stop(0))
+                    .during(run -> {
+                        // With some seeds, the first ten records are all aborted.
+                        run.sendCommitted(10);
+                        run.awaitOutputs(1).stop(0);
+                    })
                     .verdict();
 
             assertThat(verdict.findings()).as(verdict.report()).isEmpty();

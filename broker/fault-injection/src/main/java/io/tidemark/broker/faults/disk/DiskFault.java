@@ -1,6 +1,7 @@
 package io.tidemark.broker.faults.disk;
 
 import io.tidemark.broker.faults.disk.DiskOperation.Kind;
+import io.tidemark.broker.types.InternalTopics;
 import java.nio.file.Path;
 
 /**
@@ -11,6 +12,9 @@ import java.nio.file.Path;
 public sealed interface DiskFault {
     /** The folder name that stands for all folders. */
     String EVERY_FOLDER = "";
+
+    /** Stands for every folder but that of the metadata log. */
+    String ALL_BUT_METADATA = "*";
 
     void injectInto(DiskFaults faults);
 
@@ -57,6 +61,9 @@ public sealed interface DiskFault {
     }
 
     private static boolean isIn(String folder, Path path) {
+        if (folder.equals(ALL_BUT_METADATA)) {
+            return !isIn(InternalTopics.CLUSTER_METADATA + "-0", path);
+        }
         Path parent = path.getParent();
         // A log directory has files of its own, and the folders of replicas.
         Path above = parent == null ? null : parent.getParent();
