@@ -31,7 +31,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The methods of {@link Cluster} that read or await its state without changing it. Thread-safe.
@@ -44,8 +43,6 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Stable
 public abstract sealed class InspectableCluster permits Cluster {
     private final ClusterServices services = new ClusterServices(this);
-
-    private volatile @Nullable Settling settling;
 
     InspectableCluster() {}
 
@@ -113,12 +110,7 @@ public abstract sealed class InspectableCluster permits Cluster {
     }
 
     Settling settling() {
-        Settling known = settling;
-        if (known == null) {
-            known = new Settling(members(), running().control(), faultLog()::warn);
-            settling = known;
-        }
-        return known;
+        return running().settling();
     }
 
     /** Returns the log of what a test does to the cluster. */

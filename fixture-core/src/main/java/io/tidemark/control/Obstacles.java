@@ -67,12 +67,11 @@ public final class Obstacles {
      * @param purpose that of the link; empty for links that only a cut of all traffic holds
      */
     public boolean blocks(int from, int to, String purpose) {
-        return from != to
-                && commands.lastingOn(to).stream()
-                        .anyMatch(fault -> fault instanceof RefuseConnections
-                                || (fault instanceof HoldLinks hold
-                                        && (hold.scope().covers(from, to, from, purpose)
-                                                || hold.scope().covers(to, from, from, purpose))));
+        return commands.lastingOn(to).stream()
+                .anyMatch(fault -> fault instanceof RefuseConnections
+                        || (fault instanceof HoldLinks hold
+                                && (hold.scope().covers(from, to, from, purpose)
+                                        || hold.scope().covers(to, from, from, purpose))));
     }
 
     /** Returns true if a node has a fault that may block its work with other nodes, or may only slow it down. */

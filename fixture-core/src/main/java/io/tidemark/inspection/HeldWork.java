@@ -1,9 +1,7 @@
 package io.tidemark.inspection;
 
 import io.tidemark.broker.faults.control.FaultCommand.DeclareRequestFault;
-import io.tidemark.broker.faults.control.FaultCommand.HoldLinks;
 import io.tidemark.broker.faults.control.FaultCommand.InjectDiskFault;
-import io.tidemark.broker.faults.control.FaultCommand.RefuseConnections;
 import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.NodeReport;
 import io.tidemark.broker.faults.disk.DiskFault;
@@ -71,7 +69,7 @@ record HeldWork(ClusterView view, ClusterControl control) {
             return goal;
         }
         if (holdsReplica(partition, brokerId)
-                || holdsLink(brokerId, leader, LinkPurpose.REPLICA_FETCHER)
+                || control.obstacles().blocks(brokerId, leader, LinkPurpose.REPLICA_FETCHER)
                 || cannotRead(
                         partition, leader, partition.logEndOffset(brokerId).orElse(0))) {
             return 0;
@@ -99,7 +97,7 @@ record HeldWork(ClusterView view, ClusterControl control) {
             return true;
         }
         int leader = partition.leader().orElseThrow();
-        return holdsLink(coordinator, leader, LinkPurpose.TRANSACTION_MARKERS)
+        return control.obstacles().blocks(coordinator, leader, LinkPurpose.TRANSACTION_MARKERS)
                 || !requestFaults(ApiKey.WRITE_TXN_MARKERS, coordinator, leader).isEmpty();
     }
 
@@ -137,14 +135,6 @@ record HeldWork(ClusterView view, ClusterControl control) {
     private boolean getsMetadata(int brokerId) {
         return view.activeController().stream()
                 .anyMatch(controller -> !control.obstacles().mayBlockMetadata(brokerId, controller));
-    }
-
-    private boolean holdsLink(int opener, int other, String purpose) {
-        return control.inEffectOn(other).stream()
-                .anyMatch(fault -> fault instanceof RefuseConnections
-                        || (fault instanceof HoldLinks hold
-                                && (hold.scope().covers(opener, other, opener, purpose)
-                                        || hold.scope().covers(other, opener, opener, purpose))));
     }
 
     private List<RequestFaultSpec> requestFaults(ApiKey api, int sender, int receiver) {

@@ -1,7 +1,5 @@
 package io.tidemark.lifecycle;
 
-import io.tidemark.broker.protocol.message.ApiVersionsRequest;
-import io.tidemark.broker.protocol.message.ApiVersionsResponse;
 import io.tidemark.broker.protocol.message.UpdateFeaturesRequest;
 import io.tidemark.broker.protocol.message.UpdateFeaturesRequest.FeatureUpdateKey;
 import io.tidemark.broker.protocol.message.UpdateFeaturesResponse;
@@ -19,12 +17,7 @@ record FeatureLevels(Map<String, Short> levels) {
     static FeatureLevels of(ClusterNodes nodes) {
         Map<String, Short> levels = new TreeMap<>();
         nodes.runningBroker()
-                .call(
-                        new ApiVersionsRequest()
-                                .setClientSoftwareName("tidemark")
-                                .setClientSoftwareVersion("fixture"),
-                        ApiVersionsResponse.class,
-                        "read the features")
+                .apiVersions()
                 .finalizedFeatures()
                 .forEach(feature -> levels.put(feature.name(), feature.maxVersionLevel()));
         return new FeatureLevels(levels);

@@ -132,7 +132,8 @@ final class Recovery {
                 awaitsReplicas ? view.allTopics() : List.of(),
                 (replica, leader) -> intact.contains(replica)
                         && intact.contains(leader)
-                        && !obstacles.blocks(replica, leader, LinkPurpose.REPLICA_FETCHER)));
+                        && (replica.equals(leader)
+                                || !obstacles.blocks(replica, leader, LinkPurpose.REPLICA_FETCHER))));
         connected.stream()
                 .map(nodes::node)
                 .filter(Node::isJoining)

@@ -15,6 +15,7 @@ import io.tidemark.errors.Closing;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.files.ClusterFiles;
 import io.tidemark.files.ClusterFolder;
+import io.tidemark.inspection.Settling;
 import io.tidemark.layout.DeclaredLayout;
 import io.tidemark.metrics.MetricReader;
 import io.tidemark.metrics.PrometheusEndpoint;
@@ -61,6 +62,7 @@ public final class RunningCluster {
     private final ClusterTopics topics;
     private final ClusterHealing healing;
     private final FaultLog faultLog;
+    private final Settling settling;
     private final MetricReader metrics;
     private final PrometheusEndpoint metricsEndpoint;
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -97,6 +99,7 @@ public final class RunningCluster {
         control.watchHalts(nodes);
         this.users = new UserChanges(nodes, security, layout.clientListeners().scramHashes());
         this.faultLog = new FaultLog(control::wallTimeMs);
+        this.settling = new Settling(nodes, control, faultLog::warn);
         this.membership = new ClusterMembership(nodes, layout, control, faultLog);
         this.topics = new ClusterTopics(random, nodes);
         this.healing = new ClusterHealing(
@@ -297,6 +300,10 @@ public final class RunningCluster {
 
     public ClusterHealing healing() {
         return healing;
+    }
+
+    public Settling settling() {
+        return settling;
     }
 
     public FaultLog faultLog() {

@@ -3,20 +3,16 @@ package io.tidemark.node;
 import io.tidemark.state.NodeState;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.BiPredicate;
 
 /**
  * Tells which nodes can work together under the faults in force, so that nobody waits for the others. It counts only faults
  * that are sure to block: nodes that are down or paused, held links, and refused connections. Thread-safe.
  */
 public record Connectivity(ClusterNodes nodes) {
-    /** Returns true if a majority of the controllers can elect a leader. */
-    public boolean hasQuorum() {
-        return !electable().isEmpty();
-    }
-
     /** Returns true if a node reaches the active controller, or during an election one that can become active. */
     public boolean isConnected(Node node) {
-        List<Node> electable = electable();
+        List<Node> electable = electable(Connectivity::reaches);
         List<Node> reached =
                 electable.stream().filter(leader -> reaches(node, leader)).toList();
         if (reached.isEmpty() || reached.size() == electable.size()) {
@@ -41,18 +37,21 @@ public record Connectivity(ClusterNodes nodes) {
         return nodes.all().stream().anyMatch(node -> node.id() == nodeId && !isConnected(node));
     }
 
-    private List<Node> electable() {
+    /** Returns the controllers that can get the votes of a majority. */
+    List<Node> electable(BiPredicate<Node, Node> reaches) {
         List<Node> voters = nodes.controllers();
         return voters.stream()
                 .filter(leader -> voters.stream()
-                                .filter(voter -> reaches(voter, leader) && reaches(leader, voter))
+                                .filter(voter -> reaches.test(voter, leader) && reaches.test(leader, voter))
                                 .count()
                         > voters.size() / 2)
                 .toList();
     }
 
     private static boolean reaches(Node from, Node to) {
-        return isActive(from) && isActive(to) && !from.obstacles().blocks(from.id(), to.id(), "");
+        return isActive(from)
+                && isActive(to)
+                && (from.equals(to) || !from.obstacles().blocks(from.id(), to.id(), ""));
     }
 
     private static boolean isActive(Node node) {

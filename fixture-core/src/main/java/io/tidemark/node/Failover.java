@@ -151,13 +151,7 @@ public final class Failover {
 
     /** Returns the nodes that are sure to learn what the active controller decides, whichever one that is. */
     private List<Node> informed() {
-        List<Node> voters = nodes.controllers();
-        List<Node> electable = voters.stream()
-                .filter(leader -> voters.stream()
-                                .filter(voter -> reaches(voter, leader) && reaches(leader, voter))
-                                .count()
-                        > voters.size() / 2)
-                .toList();
+        List<Node> electable = nodes.connectivity().electable(this::reaches);
         return electable.isEmpty()
                 ? List.of()
                 : nodes.all().stream()

@@ -172,11 +172,15 @@ public final class Node {
 
     /** Returns true if the node advertises an API to clients. */
     public boolean serves(int apiKey) {
-        ApiVersionsResponse response = call(
+        return apiVersions().apiKeys().stream().anyMatch(api -> api.apiKey() == apiKey);
+    }
+
+    /** Returns the APIs and the features that the node advertises. */
+    public ApiVersionsResponse apiVersions() {
+        return call(
                 new ApiVersionsRequest().setClientSoftwareName("tidemark").setClientSoftwareVersion("fixture"),
                 ApiVersionsResponse.class,
                 "read the API versions of " + this);
-        return response.apiKeys().stream().anyMatch(api -> api.apiKey() == apiKey);
     }
 
     /**
@@ -353,17 +357,12 @@ public final class Node {
         recordAction("stopped");
     }
 
-    /** Starts a killed, stopped or failed node again. Returns when it is ready. */
-    public void restart() {
-        restart(() -> {});
-    }
-
-    /** Restarts the node, and stops waiting if a node has halted that it needs for its start. */
-    public void restart(HaltCheck needed) {
-        restart(needed, () -> false);
-    }
-
-    /** @param isCutOff true if the node cannot join the cluster now; the restart then returns when the node listens */
+    /**
+     * Starts a killed, stopped or failed node again. Returns when it is ready.
+     *
+     * @param needed ends the wait if a node has halted that this one needs for its start
+     * @param isCutOff true if the node cannot join the cluster now; the restart then returns when the node listens
+     */
     synchronized void restart(HaltCheck needed, BooleanSupplier isCutOff) {
         require(Capability.RESTART);
         if (state().isUp() || state == NodeState.STARTING) {
