@@ -408,7 +408,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
 
     /**
      * Brings nodes back whose faults are healed: resumes the paused ones, and restarts those that do not run. On return
-     * they run, and every replica of the cluster is in sync unless another fault prevents that.
+     * they run, and every replica of the cluster is in sync.
      *
      * <pre>{@code
      * cluster.broker(2).disk().heal();
@@ -420,7 +420,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      * @throws ClusterException if the cluster has not recovered in time; the message says what is missing
      */
     public void recover(Set<Integer> nodeIds, Duration timeout, Consumer<ClusterNode> listener) {
-        running.healing().recover(nodeIds, timeout, node -> listener.accept(handleOf(node)));
+        running.healing().recoverFully(nodeIds, timeout, node -> listener.accept(handleOf(node)));
     }
 
     /**

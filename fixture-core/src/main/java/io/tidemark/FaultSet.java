@@ -89,7 +89,7 @@ public final class FaultSet implements AutoCloseable {
     }
 
     /**
-     * Ends the faults, {@linkplain Cluster#recover recovers} the nodes, and undoes the changes.
+     * Ends the faults, brings the nodes back, and undoes the changes.
      *
      * @throws io.tidemark.errors.ClusterException if the cluster has not recovered after 60 seconds
      */

@@ -18,7 +18,6 @@ import io.tidemark.state.PartitionState;
 import io.tidemark.state.SharePartitionState;
 import io.tidemark.state.StreamsGroupState;
 import io.tidemark.timeline.GroupTimeline;
-import io.tidemark.waiting.Deadline;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -218,7 +217,7 @@ public final class GroupHandle {
      * @throws ClusterException if the partitions are not assigned in time; the message shows the group
      */
     public void awaitAssigned(String topic, Duration timeout) {
-        Deadline deadline = Deadline.after(timeout);
+        long startNanos = System.nanoTime();
         List<PartitionHandle> partitions = cluster.topic(topic).partitions();
         Readiness.awaitNothing(
                 cluster.members(),
@@ -227,7 +226,9 @@ public final class GroupHandle {
                 timeout.toMillis());
         if (cluster.running().control().capabilities().contains(Capability.REQUEST_FAULTS)) {
             try {
-                awaitReading(topic, Collections.min(List.of(FETCH_PATIENCE, Duration.ofMillis(deadline.leftMs()))));
+                awaitReading(
+                        topic,
+                        Collections.min(List.of(FETCH_PATIENCE, timeout.minusNanos(System.nanoTime() - startNanos))));
             } catch (ClusterException e) {
                 cluster.requireNoHalt();
                 cluster.warn(

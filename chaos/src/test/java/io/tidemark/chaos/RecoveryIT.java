@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
@@ -102,6 +103,31 @@ class RecoveryIT {
     }
 
     @Test
+    void recoverFailsWhileAReplicaOfAnotherBrokerIsMissing() {
+        try (Cluster cluster = threeBrokers().start()) {
+            cluster.broker(3).kill();
+
+            assertThat(catchThrowable(() -> cluster.recover(Set.of(2), Duration.ofSeconds(1), node -> {})))
+                    .hasMessageContainingAll("has not recovered 1000 ms after the heal", "broker 3");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void healWaitsForAFollowerThatAnotherChaosOnlyDelays() {
+        try (Cluster cluster = threeBrokers().start();
+                Chaos inner = Chaos.on(cluster);
+                Chaos outer = Chaos.on(cluster)) {
+            inner.kill(3);
+            outer.requests().on("FETCH").fromNodes(3).toBroker(1).delay(Duration.ofSeconds(7));
+
+            inner.heal();
+
+            assertThat(cluster.partition("orders", 0)).hasFullIsr();
+        }
+    }
+
+    @Test
     void brokerWhoseReadsFailKeepsFollowingTheMetadata() {
         try (Cluster cluster = Cluster.builder().topic("orders").start();
                 Chaos chaos = Chaos.on(cluster)) {
@@ -144,6 +170,9 @@ class RecoveryIT {
                 outer.disk(1).flipBit("orders", 0, 0);
             }
             assertThat(cluster).hasRunningNodes(1, 2, 3, 1001).hasUnderReplicatedPartitions("orders-0");
+            assertThat(cluster.timeline())
+                    .anyMatch(event -> event.kind() == TimelineEvent.Kind.WARNING
+                            && event.text().contains("had not recovered"));
 
             outer.heal();
             assertThat(cluster).hasNoUnderReplicatedPartitions();

@@ -6,9 +6,11 @@ import io.tidemark.broker.faults.control.FaultCommand.DeclareRequestFault;
 import io.tidemark.broker.faults.control.FaultCommand.HoldLinks;
 import io.tidemark.broker.faults.control.FaultCommand.InjectDiskFault;
 import io.tidemark.broker.faults.control.FaultCommand.RefuseConnections;
+import io.tidemark.broker.faults.disk.DiskFault;
 import io.tidemark.broker.faults.request.ObserveAction;
 import io.tidemark.broker.faults.request.RequestFaultSpec;
 import io.tidemark.broker.faults.request.RequestScope;
+import io.tidemark.broker.faults.request.TimingAction;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.types.InternalTopics;
 import java.util.Set;
@@ -76,9 +78,23 @@ public final class Obstacles {
 
     /** Returns true if a node has a fault that may block its work with other nodes, or may only slow it down. */
     public boolean hasUncertainEffect(int nodeId) {
-        return commands.lastingOn(nodeId).stream()
-                .anyMatch(fault -> fault instanceof InjectDiskFault
-                        || (fault instanceof DeclareRequestFault declared && disturbsNodes(declared.fault())));
+        return commands.lastingOn(nodeId).stream().anyMatch(Obstacles::hasUncertainEffect);
+    }
+
+    private static boolean hasUncertainEffect(FaultCommand fault) {
+        return fault instanceof InjectDiskFault
+                || (fault instanceof DeclareRequestFault declared && disturbsNodes(declared.fault()));
+    }
+
+    /** Returns true if a fault with an uncertain effect does more than delay, so that no time may be enough. */
+    public boolean mayPreventRecovery(int nodeId) {
+        return commands.lastingOn(nodeId).stream().anyMatch(fault -> hasUncertainEffect(fault) && !onlyDelays(fault));
+    }
+
+    private static boolean onlyDelays(FaultCommand fault) {
+        return fault instanceof DeclareRequestFault declared
+                ? declared.fault().action() instanceof TimingAction timing && !(timing instanceof TimingAction.Hold)
+                : fault instanceof InjectDiskFault disk && disk.fault() instanceof DiskFault.SlowWrites;
     }
 
     void onBegin(FaultCommand fault) {

@@ -4,17 +4,22 @@ import io.tidemark.backend.Capability;
 import io.tidemark.control.ClusterControl;
 import io.tidemark.control.Obstacles;
 import io.tidemark.node.ClusterNodes;
+import io.tidemark.node.ClusterView;
 import io.tidemark.node.Failover;
 import io.tidemark.node.Node;
+import io.tidemark.node.Readiness;
 import io.tidemark.state.NodeState;
+import io.tidemark.waiting.Wait;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -25,12 +30,19 @@ public final class ClusterHealing {
     private final ClusterControl control;
     private final Supplier<Failover> failover;
     private final SessionRenewal sessions;
+    private final BiConsumer<String, String> warnings;
     private final Queue<Runnable> postponed = new ConcurrentLinkedQueue<>();
 
     /** The undos of heals that found no quorum. */
     private final Queue<Runnable> dueUndos = new ConcurrentLinkedQueue<>();
 
-    ClusterHealing(ClusterNodes nodes, ClusterControl control, Supplier<Failover> failover, SessionRenewal sessions) {
+    ClusterHealing(
+            ClusterNodes nodes,
+            ClusterControl control,
+            Supplier<Failover> failover,
+            SessionRenewal sessions,
+            BiConsumer<String, String> warnings) {
+        this.warnings = warnings;
         this.sessions = sessions;
         this.failover = failover;
         this.nodes = nodes;
@@ -162,7 +174,7 @@ public final class ClusterHealing {
      * @param nodeIds the nodes; those that were removed from the cluster are ignored
      * @param listener is called with each node before it is resumed or restarted
      */
-    public void recover(Collection<Integer> nodeIds, Duration timeout, Consumer<Node> listener) {
+    private void recover(Collection<Integer> nodeIds, Duration timeout, Consumer<Node> listener) {
         recover(
                 nodes.all().stream().filter(node -> nodeIds.contains(node.id())).toList(),
                 true,
@@ -170,11 +182,30 @@ public final class ClusterHealing {
                 listener);
     }
 
+    /** Brings nodes back like a heal, but fails unless every replica gets in sync, whatever keeps it from that. */
+    public void recoverFully(Collection<Integer> nodeIds, Duration timeout, Consumer<Node> listener) {
+        recover(nodeIds, timeout, listener);
+        List<String> missing = Wait.upTo(timeout, "the cluster to recover")
+                .failingOn(nodes::requireNoHalt)
+                .until(
+                        () -> {
+                            ClusterView view = nodes.view();
+                            return Readiness.missing(view, nodes.brokerIds(), view.allTopics());
+                        },
+                        List::isEmpty);
+        Recovery.requireNothing(missing, timeout.toMillis());
+    }
+
     /** Brings nodes back, and makes sure that the faults that have ended get no broker fenced afterwards. */
     private void recover(Collection<Node> healed, boolean awaitsReplicas, long timeoutMs, Consumer<Node> listener) {
         Obstacles obstacles = control.obstacles();
         Recovery recovery = new Recovery(nodes, obstacles, healed, listener);
-        recovery.run(awaitsReplicas, timeoutMs);
+        List<String> missing = recovery.run(awaitsReplicas, timeoutMs);
+        if (!missing.isEmpty()) {
+            warnings.accept(
+                    "cluster",
+                    "had not recovered beside the faults that the heal left, and the test went on: " + missing.get(0));
+        }
         if (!obstacles.takeLostHeartbeats()) {
             return;
         }

@@ -1,9 +1,12 @@
 package io.tidemark.lifecycle;
 
+import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.UpdateFeaturesRequest;
 import io.tidemark.broker.protocol.message.UpdateFeaturesRequest.FeatureUpdateKey;
 import io.tidemark.broker.protocol.message.UpdateFeaturesResponse;
 import io.tidemark.node.ClusterNodes;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -23,12 +26,13 @@ record FeatureLevels(Map<String, Short> levels) {
         return new FeatureLevels(levels);
     }
 
-    /** Sets these levels again. A level stays if Kafka cannot lower it, as that of {@code kraft.version}. */
-    void restore(ClusterNodes nodes) {
+    /** Sets these levels again, and returns the refusals. Kafka never lowers {@code kraft.version}. */
+    List<String> restore(ClusterNodes nodes) {
+        List<String> refusals = new ArrayList<>();
         FeatureLevels now = of(nodes);
         Set<String> changed = new TreeSet<>(levels.keySet());
         changed.addAll(now.levels.keySet());
-        changed.removeIf(name -> level(name) == now.level(name));
+        changed.removeIf(name -> level(name) == now.level(name) || name.equals("kraft.version"));
         for (String name : changed) {
             UpdateFeaturesRequest request = new UpdateFeaturesRequest();
             request.featureUpdates()
@@ -36,8 +40,13 @@ record FeatureLevels(Map<String, Short> levels) {
                             .setFeature(name)
                             .setMaxVersionLevel(level(name))
                             .setUpgradeType(level(name) > now.level(name) ? UPGRADE : SAFE_DOWNGRADE));
-            nodes.callController(request, UpdateFeaturesResponse.class, "restore the feature " + name);
+            UpdateFeaturesResponse response =
+                    nodes.callController(request, UpdateFeaturesResponse.class, "restore the feature " + name);
+            if (response.errorCode() != ErrorCode.NONE.code()) {
+                refusals.add("keeps " + name + "=" + now.level(name) + " after its reset: " + response.errorMessage());
+            }
         }
+        return refusals;
     }
 
     private short level(String name) {

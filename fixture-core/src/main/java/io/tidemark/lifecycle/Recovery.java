@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * thread-safe.
  */
 final class Recovery {
-    /** The longest wait beside a fault of requests or of a disk, which may or may not prevent the recovery. */
+    /** The longest wait beside a fault that fails or holds requests or disk operations, which may or may not prevent the recovery. */
     private static final long PATIENCE_BESIDE_FAULTS_MS = 5_000;
 
     private final ClusterNodes nodes;
@@ -43,8 +43,11 @@ final class Recovery {
         this.listener = listener;
     }
 
-    /** @param awaitsReplicas false if unfenced brokers are enough */
-    void run(boolean awaitsReplicas, long timeoutMs) {
+    /**
+     * @param awaitsReplicas false if unfenced brokers are enough
+     * @return what is still missing beside a fault that may explain it
+     */
+    List<String> run(boolean awaitsReplicas, long timeoutMs) {
         healed.stream().filter(node -> node.state() == NodeState.PAUSED).forEach(node -> {
             listener.accept(node);
             node.resume();
@@ -53,20 +56,29 @@ final class Recovery {
         Stream.generate(nodes::view).limit(2).forEach(view -> {});
         restartNodes();
         boolean mayBeInVain =
-                nodes.all().stream().anyMatch(node -> obstacles.hasUncertainEffect(node.id()) || node.hasFlippedBit());
+                nodes.all().stream().anyMatch(node -> obstacles.mayPreventRecovery(node.id()) || node.hasFlippedBit());
         List<String> missing = Wait.upTo(
                         mayBeInVain ? Math.min(timeoutMs, PATIENCE_BESIDE_FAULTS_MS) : timeoutMs,
                         "the cluster to recover")
                 .until(
                         () -> {
+                            restartNodes();
+                            List<String> now = missing(awaitsReplicas);
+                            // Checked last, because a node that has halted is not among those that are missed.
                             nodes.all().stream()
                                     .filter(node -> !healed.contains(node))
                                     .forEach(Node::requireNoHalt);
-                            restartNodes();
-                            return missing(awaitsReplicas);
+                            return now;
                         },
                         List::isEmpty);
-        if (!missing.isEmpty() && !mayBeInVain) {
+        if (!mayBeInVain && nodes.all().stream().noneMatch(node -> obstacles.hasUncertainEffect(node.id()))) {
+            requireNothing(missing, timeoutMs);
+        }
+        return missing;
+    }
+
+    static void requireNothing(List<String> missing, long timeoutMs) {
+        if (!missing.isEmpty()) {
             throw new ClusterException("The cluster has not recovered " + timeoutMs + " ms after the heal. Missing:\n  "
                     + String.join("\n  ", missing));
         }

@@ -103,7 +103,11 @@ public final class RunningCluster {
         this.membership = new ClusterMembership(nodes, layout, control, faultLog);
         this.topics = new ClusterTopics(random, nodes);
         this.healing = new ClusterHealing(
-                nodes, control, this::failover, new SessionRenewal(nodes, control, faultLog, spec.config()));
+                nodes,
+                control,
+                this::failover,
+                new SessionRenewal(nodes, control, faultLog, spec.config()),
+                faultLog::warn);
         this.metrics = new MetricReader(nodes);
         this.metricsEndpoint = new PrometheusEndpoint(metrics::all);
     }
@@ -374,7 +378,7 @@ public final class RunningCluster {
     /** Removes everything that was added to the cluster, and adds what was removed, except for the declared topics. */
     private void restore() {
         Readiness.awaitNewestMetadata(nodes);
-        firstFeatures.restore(nodes);
+        List<String> refusals = firstFeatures.restore(nodes);
         new ClusterReset(nodes).run(firstConfigs);
         Uninterrupted.run(membership::restore);
         security.healTokenServer();
@@ -386,6 +390,7 @@ public final class RunningCluster {
         Readiness.awaitNewestMetadata(nodes);
         control.journal().forgetHistories();
         faultLog.beginAfter(Objects.requireNonNull(view().metadata()).lastOffset());
+        refusals.forEach(refusal -> faultLog.warn("cluster", refusal));
     }
 
     /** Copies the data of all nodes into an empty folder, and pauses the nodes meanwhile. */

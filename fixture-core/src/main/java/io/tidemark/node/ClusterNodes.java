@@ -3,7 +3,6 @@ package io.tidemark.node;
 import io.tidemark.backend.HaltCheck;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.state.NodeState;
-import io.tidemark.waiting.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -54,10 +53,15 @@ public final class ClusterNodes implements HaltCheck {
      */
     public void restart(Node node, HaltCheck needed) {
         node.restart(needed, () -> !connectivity().isConnected(node));
-        Wait.upTo(timeout, "the nodes that were restarted before " + node).until(() -> all.stream()
-                .noneMatch(other -> other.isJoining()
-                        && connectivity().isConnected(other)
-                        && !other.obstacles().hasUncertainEffect(other.id())));
+        Readiness.awaitNothing(
+                needed,
+                () -> all.stream()
+                        .filter(other -> other.isJoining()
+                                && connectivity().isConnected(other)
+                                && !other.obstacles().hasUncertainEffect(other.id()))
+                        .toList(),
+                "Nodes that were restarted before " + node + " have not registered",
+                timeoutMs());
     }
 
     @Override

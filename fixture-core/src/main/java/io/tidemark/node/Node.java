@@ -381,7 +381,7 @@ public final class Node {
             joined = current.start();
             awaitStart(needed, isCutOff);
             state = NodeState.RUNNING;
-            recordAction("restarted");
+            recordAction(broker && isJoining() ? "restarted, and cannot register yet" : "restarted");
         } catch (RuntimeException e) {
             current.kill();
             state = before;

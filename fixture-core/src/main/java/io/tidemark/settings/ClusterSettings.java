@@ -377,7 +377,8 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
 
     /**
      * Sets how long the start may take; the default is 30 seconds, or 2 minutes if the nodes run in processes or
-     * containers, where a lower value has no effect. The same limit applies to stopping and restarting a node.
+     * containers, where a lower value has no effect. The same limit applies to creating the topics, and to stopping and
+     * restarting a node.
      */
     public B startTimeout(Duration startTimeout) {
         if (startTimeout.isNegative() || startTimeout.isZero()) {

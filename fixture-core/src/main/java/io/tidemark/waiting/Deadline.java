@@ -48,11 +48,6 @@ public final class Deadline {
         return leftNanos <= 0;
     }
 
-    /** Returns the time that is left, but at least a millisecond, as the timeout of a further step. */
-    public long leftMs() {
-        return hasPassed() ? 1 : Math.max(1, TimeUnit.NANOSECONDS.toMillis(leftNanos));
-    }
-
     long passedNanos() {
         return timeoutNanos - leftNanos;
     }

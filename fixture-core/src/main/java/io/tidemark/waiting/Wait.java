@@ -45,7 +45,7 @@ public final class Wait {
 
     /** @param awaited completes "Interrupted while waiting for" */
     public static Wait upTo(Duration timeout, String awaited) {
-        return new Wait(timeout, awaited, POLL_NANOS, true, () -> {});
+        return new Wait(timeout, awaited, POLL_NANOS, false, () -> {});
     }
 
     public static Wait upTo(long timeoutMs, String awaited) {
@@ -57,7 +57,7 @@ public final class Wait {
         return upTo(Long.MAX_VALUE, awaited);
     }
 
-    /** Sets a fixed pause between two checks. By default the wait {@linkplain #backingOff backs off} from half a millisecond. */
+    /** Sets the pause between two checks, by default half a millisecond. */
     public Wait every(Duration interval) {
         return new Wait(timeout, awaited, interval.toNanos(), false, check);
     }
