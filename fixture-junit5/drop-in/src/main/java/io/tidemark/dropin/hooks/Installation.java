@@ -1,26 +1,22 @@
 package io.tidemark.dropin.hooks;
 
-import io.tidemark.dropin.fixtures.ContainerCalls;
+import io.tidemark.dropin.fixtures.Library;
+import io.tidemark.dropin.fixtures.Mode;
+import io.tidemark.dropin.fixtures.Originals;
+import io.tidemark.dropin.fixtures.Outcomes;
 import io.tidemark.dropin.fixtures.Refusal;
-import io.tidemark.dropin.fixtures.SpringCalls;
-import io.tidemark.dropin.fixtures.StrimziCalls;
-import io.tidemark.dropin.patch.Diversion;
 import io.tidemark.dropin.patch.JUnitEdits;
 import io.tidemark.dropin.patch.Patch;
 import io.tidemark.dropin.patch.Patcher;
 import java.io.IOException;
 import java.lang.instrument.UnmodifiableClassException;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Lists the patches, and applies each of them once to the class loader of the drop-in. */
 final class Installation {
-    private static final String SPRING = "org.springframework.kafka.test";
-    private static final String CONTAINERS = "org.testcontainers.containers";
-    private static final String STRIMZI = "io.strimzi.test.container";
     private static final String HOOKS = Installation.class.getPackageName();
 
     private static final Patcher PATCHER = new Patcher(Installation.class.getClassLoader());
@@ -33,9 +29,9 @@ final class Installation {
         if (!PATCHED.add(HOOKS) || !isOn()) {
             return;
         }
-        List<Patch> patches = new ArrayList<>(ofSpring());
-        patches.addAll(ofContainers());
-        patches.forEach(Installation::apply);
+        of(Library.SPRING, () -> SpringPatches.of(PATCHER));
+        of(Library.TESTCONTAINERS, () -> ContainerPatches.of(PATCHER));
+        of(Library.STRIMZI, StrimziPatches::of);
     }
 
     /** Puts the drop-in around the tests of Jupiter. */
@@ -60,91 +56,20 @@ final class Installation {
         }
     }
 
-    private static List<Patch> ofSpring() {
-        Diversion ofAll = Diversion.to(SpringCalls.class, "afterPropertiesSet", "destroy");
-        Patch.Edit[] withZooKeeper = {
-            ofAll,
-            Diversion.to(
-                    SpringCalls.class,
-                    "bounce",
-                    "restart",
-                    "getBrokerAddress",
-                    "getKafkaServer",
-                    "getKafkaServers",
-                    "getZkPort",
-                    "getZookeeper",
-                    "getZooKeeperClient",
-                    "getZookeeperConnectionString"),
-            Diversion.ofField(SpringCalls.class, "addTopics", "zookeeper")
-        };
-        if (!PATCHER.has(SPRING + ".EmbeddedKafkaKraftBroker")) {
-            // Up to 3.0, there is one class. Later, it is the interface of the two below.
-            return List.of(
-                    Patch.of(SPRING, "EmbeddedKafkaBroker", "EmbeddedKafkaBroker$EmbeddedZookeeper", withZooKeeper));
+    /** Applies all patches of a library, or leaves its fixtures to the original. */
+    private static void of(Library library, Supplier<List<Patch>> source) {
+        List<Patch> patches = List.of();
+        try {
+            patches = source.get();
+            PATCHER.apply(patches.toArray(Patch[]::new));
+        } catch (IOException
+                | ClassNotFoundException
+                | UnmodifiableClassException
+                | RuntimeException
+                | LinkageError e) {
+            Originals.addClasses(patches.stream().map(Patch::className).toList());
+            Outcomes.left("each fixture of " + library.title(), new Refusal("change this version", e.toString(), e));
         }
-        return List.of(
-                Patch.of(SPRING, "EmbeddedKafkaZKBroker", "EmbeddedKafkaBroker", withZooKeeper),
-                Patch.of(
-                        SPRING,
-                        "EmbeddedKafkaKraftBroker",
-                        "EmbeddedKafkaBroker",
-                        ofAll,
-                        Diversion.to(SpringCalls.class, "getBrokersAsString", "getCluster"),
-                        Diversion.ofField(SpringCalls.class, "addTopics", "cluster")));
-    }
-
-    /** A type comes after those that it extends, because defining it loads them. */
-    private static List<Patch> ofContainers() {
-        if (!PATCHER.has(CONTAINERS + ".KafkaContainer")
-                && !PATCHER.has("org.testcontainers.kafka.KafkaContainer")
-                && !PATCHER.has(STRIMZI + ".StrimziKafkaContainer")) {
-            return List.of();
-        }
-        Diversion ofContainer = Diversion.to(
-                ContainerCalls.class,
-                "start",
-                "stop",
-                "toString",
-                "isCreated",
-                "isRunning",
-                "isHealthy",
-                "getHost",
-                "getMappedPort",
-                "getDockerImageName",
-                "getDockerClient",
-                "getContainerInfo",
-                "getCurrentContainerInfo",
-                "getLogs",
-                "followOutput",
-                "execInContainer",
-                "execInContainerWithUser",
-                "copyFileToContainer",
-                "copyFileFromContainer");
-        return List.of(
-                Patch.of(CONTAINERS, "ContainerState", "BindMode", ofContainer),
-                Patch.of(CONTAINERS, "Container", "BindMode", ofContainer),
-                Patch.of(CONTAINERS, "GenericContainer", "BindMode", ofContainer),
-                Patch.of(
-                        "org.testcontainers.junit.jupiter",
-                        "TestcontainersExtension",
-                        "Testcontainers",
-                        Diversion.to(ContainerCalls.class, "isDockerAvailable")),
-                Patch.of(
-                        STRIMZI,
-                        "StrimziKafkaContainer",
-                        "WaitException",
-                        Diversion.to(
-                                StrimziCalls.class,
-                                "getInternalZooKeeperConnect",
-                                "getBootstrapControllers",
-                                "getNetworkBootstrapServers",
-                                "getNetworkBootstrapControllers")),
-                Patch.of(
-                        STRIMZI,
-                        "StrimziKafkaCluster",
-                        "WaitException",
-                        Diversion.to(
-                                StrimziCalls.class, "start", "stop", "getZookeeper", "getInternalZooKeeperConnect")));
     }
 
     private static void apply(Patch patch) {
@@ -162,13 +87,6 @@ final class Installation {
     }
 
     private static boolean isOn() {
-        String value = System.getProperty(Refusal.PROPERTY, "");
-        return switch (value.strip().toLowerCase(Locale.ROOT)) {
-            case "true", "" -> true;
-            case "false" -> false;
-            default ->
-                throw new IllegalArgumentException(
-                        Refusal.PROPERTY + " cannot be [" + value + "]: set it to true or false");
-        };
+        return Mode.ofRun() != Mode.OFF;
     }
 }

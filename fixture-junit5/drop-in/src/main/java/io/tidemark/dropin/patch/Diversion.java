@@ -1,6 +1,8 @@
 package io.tidemark.dropin.patch;
 
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -18,42 +20,58 @@ import org.objectweb.asm.Type;
  *
  * <p>Arguments and results may be objects, {@code int} and {@code boolean}.
  */
-public record Diversion(Class<?> handler, Set<String> methods) implements Patch.Edit {
+public final class Diversion {
     /** The result of a handler that leaves the call to the original method. */
     public static final Object ORIGINAL = new Object();
 
     private static final String OBJECT = "java/lang/Object";
     private static final String ON = "(Ljava/lang/Object;Ljava/lang/String;[Ljava/lang/Object;)Ljava/lang/Object;";
 
-    public static Diversion to(Class<?> handler, String... methods) {
-        return new Diversion(handler, Set.of(methods));
+    private Diversion() {}
+
+    /** Diverts methods that the class itself must implement. */
+    public static Patch.Edit to(Class<?> handler, String... methods) {
+        return new Patch.Edit(
+                Stream.of(methods).map(name -> name + "()").toList(),
+                ifPresent(handler, methods).change());
+    }
+
+    /** Diverts methods that only some versions of the class implement. */
+    public static Patch.Edit ifPresent(Class<?> handler, String... methods) {
+        List<String> names = List.of(methods);
+        return new Patch.Edit(
+                List.of(),
+                (name, descriptor, isStatic, code, matched) ->
+                        isStatic || !names.contains(name) ? code : diverted(handler, name, descriptor, code, matched));
     }
 
     /** Returns an edit after which methods whose names have a prefix ask the handler, in place of reading a field. */
     public static Patch.Edit ofField(Class<?> handler, String methodPrefix, String field) {
-        return (name, descriptor, isStatic, code) -> !name.startsWith(methodPrefix)
-                ? code
-                : new MethodVisitor(Opcodes.ASM9, code) {
-                    @Override
-                    public void visitFieldInsn(int opcode, String owner, String fieldName, String type) {
-                        if (opcode == Opcodes.GETFIELD && fieldName.equals(field)) {
-                            call(code, handler, field, new Type[0]);
-                        } else {
-                            super.visitFieldInsn(opcode, owner, fieldName, type);
-                        }
-                    }
-                };
+        String place = field + " in " + methodPrefix + "()";
+        return new Patch.Edit(
+                List.of(place),
+                (name, descriptor, isStatic, code, matched) -> !name.startsWith(methodPrefix)
+                        ? code
+                        : new MethodVisitor(Opcodes.ASM9, code) {
+                            @Override
+                            public void visitFieldInsn(int opcode, String owner, String fieldName, String type) {
+                                if (opcode == Opcodes.GETFIELD && fieldName.equals(field)) {
+                                    matched.add(place);
+                                    call(code, handler, field, new Type[0]);
+                                } else {
+                                    super.visitFieldInsn(opcode, owner, fieldName, type);
+                                }
+                            }
+                        });
     }
 
-    @Override
-    public MethodVisitor of(String name, String descriptor, boolean isStatic, MethodVisitor code) {
-        if (isStatic || !methods.contains(name)) {
-            return code;
-        }
+    private static MethodVisitor diverted(
+            Class<?> handler, String name, String descriptor, MethodVisitor code, Set<String> matched) {
         return new MethodVisitor(Opcodes.ASM9, code) {
             @Override
             public void visitCode() {
                 super.visitCode();
+                matched.add(name + "()");
                 Label original = new Label();
                 code.visitVarInsn(Opcodes.ALOAD, 0);
                 call(code, handler, name, Type.getArgumentTypes(descriptor));

@@ -1,5 +1,6 @@
 package io.tidemark.dropin.patch;
 
+import java.util.List;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -18,24 +19,27 @@ public final class JUnitEdits {
      * gets a default extension again, which Jupiter skips.
      */
     public static Patch.Edit defaultExtension(String extension) {
-        return (name, descriptor, isStatic, code) -> !name.equals("createRegistryWithDefaultExtensions")
-                ? code
-                : new MethodVisitor(Opcodes.ASM9, code) {
-                    @Override
-                    public void visitInsn(int opcode) {
-                        if (opcode == Opcodes.ARETURN) {
-                            code.visitInsn(Opcodes.DUP);
-                            loadClass(code, extension);
-                            code.visitMethodInsn(
-                                    Opcodes.INVOKEVIRTUAL,
-                                    REGISTRY,
-                                    "registerExtension",
-                                    "(Ljava/lang/Class;)V",
-                                    false);
-                        }
-                        super.visitInsn(opcode);
-                    }
-                };
+        return new Patch.Edit(
+                List.of("createRegistryWithDefaultExtensions()"),
+                (name, descriptor, isStatic, code, matched) -> !name.equals("createRegistryWithDefaultExtensions")
+                        ? code
+                        : new MethodVisitor(Opcodes.ASM9, code) {
+                            @Override
+                            public void visitInsn(int opcode) {
+                                if (opcode == Opcodes.ARETURN) {
+                                    matched.add(name + "()");
+                                    code.visitInsn(Opcodes.DUP);
+                                    loadClass(code, extension);
+                                    code.visitMethodInsn(
+                                            Opcodes.INVOKEVIRTUAL,
+                                            REGISTRY,
+                                            "registerExtension",
+                                            "(Ljava/lang/Class;)V",
+                                            false);
+                                }
+                                super.visitInsn(opcode);
+                            }
+                        });
     }
 
     private static void loadClass(MethodVisitor code, String name) {
@@ -56,22 +60,26 @@ public final class JUnitEdits {
 
     /** Lets {@code ParentRunner.runLeaf} of JUnit 4 run {@code Wrapper.around(statement, description)}. */
     public static Patch.Edit aroundEachTest(String wrapper) {
-        return (name, descriptor, isStatic, code) -> !name.equals("runLeaf") || !descriptor.startsWith(OF_TEST)
-                ? code
-                : new MethodVisitor(Opcodes.ASM9, code) {
-                    @Override
-                    public void visitCode() {
-                        super.visitCode();
-                        code.visitVarInsn(Opcodes.ALOAD, 1);
-                        code.visitVarInsn(Opcodes.ALOAD, 2);
-                        code.visitMethodInsn(
-                                Opcodes.INVOKESTATIC,
-                                wrapper.replace('.', '/'),
-                                "around",
-                                OF_TEST + ")" + STATEMENT,
-                                false);
-                        code.visitVarInsn(Opcodes.ASTORE, 1);
-                    }
-                };
+        return new Patch.Edit(
+                List.of("runLeaf()"),
+                (name, descriptor, isStatic, code, matched) ->
+                        !name.equals("runLeaf") || !descriptor.startsWith(OF_TEST)
+                                ? code
+                                : new MethodVisitor(Opcodes.ASM9, code) {
+                                    @Override
+                                    public void visitCode() {
+                                        super.visitCode();
+                                        matched.add(name + "()");
+                                        code.visitVarInsn(Opcodes.ALOAD, 1);
+                                        code.visitVarInsn(Opcodes.ALOAD, 2);
+                                        code.visitMethodInsn(
+                                                Opcodes.INVOKESTATIC,
+                                                wrapper.replace('.', '/'),
+                                                "around",
+                                                OF_TEST + ")" + STATEMENT,
+                                                false);
+                                        code.visitVarInsn(Opcodes.ASTORE, 1);
+                                    }
+                                });
     }
 }

@@ -31,15 +31,28 @@ public record Patcher(ClassLoader loader) {
         }
     }
 
-    /** Changes the class, if the class path has it. */
-    public void apply(Patch patch) throws IOException, ClassNotFoundException, UnmodifiableClassException {
-        byte[] changed;
-        try (InputStream original = loader.getResourceAsStream(fileOf(patch.className()))) {
-            if (original == null) {
-                return;
+    /**
+     * Changes those of the classes that the class path has, in the given order.
+     *
+     * @throws IllegalArgumentException if a patch does not fit; no class is changed then
+     */
+    public void apply(Patch... patches) throws IOException, ClassNotFoundException, UnmodifiableClassException {
+        byte[][] changed = new byte[patches.length][];
+        for (int i = 0; i < patches.length; i++) {
+            try (InputStream original = loader.getResourceAsStream(fileOf(patches[i].className()))) {
+                if (original != null) {
+                    changed[i] = patches[i].applyTo(original.readAllBytes());
+                }
             }
-            changed = patch.applyTo(original.readAllBytes());
         }
+        for (int i = 0; i < patches.length; i++) {
+            if (changed[i] != null && !patches[i].edits().isEmpty()) {
+                define(patches[i], changed[i]);
+            }
+        }
+    }
+
+    private void define(Patch patch, byte[] changed) throws ClassNotFoundException, UnmodifiableClassException {
         try {
             Class<?> neighbour = Class.forName(patch.neighbour(), false, loader);
             MethodHandles.privateLookupIn(neighbour, MethodHandles.lookup()).defineClass(changed);

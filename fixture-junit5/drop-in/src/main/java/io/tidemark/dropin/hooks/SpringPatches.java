@@ -1,0 +1,47 @@
+package io.tidemark.dropin.hooks;
+
+import io.tidemark.dropin.fixtures.SpringCalls;
+import io.tidemark.dropin.patch.Diversion;
+import io.tidemark.dropin.patch.Patch;
+import io.tidemark.dropin.patch.Patcher;
+import java.util.List;
+
+/** The changes to Spring's embedded brokers. */
+final class SpringPatches {
+    private static final String SPRING = "org.springframework.kafka.test";
+
+    private SpringPatches() {}
+
+    static List<Patch> of(Patcher patcher) {
+        Patch.Edit ofAll = Diversion.to(SpringCalls.class, "afterPropertiesSet", "destroy");
+        Patch.Edit[] withZooKeeper = {
+            ofAll,
+            Diversion.to(
+                    SpringCalls.class,
+                    "bounce",
+                    "restart",
+                    "getBrokerAddress",
+                    "getKafkaServer",
+                    "getKafkaServers",
+                    "getZkPort",
+                    "getZookeeper",
+                    "getZooKeeperClient",
+                    "getZookeeperConnectionString"),
+            Diversion.ofField(SpringCalls.class, "addTopics", "zookeeper")
+        };
+        if (!patcher.has(SPRING + ".EmbeddedKafkaKraftBroker")) {
+            // Up to 3.0, there is one class. Later, it is the interface of the two below.
+            return List.of(
+                    Patch.of(SPRING, "EmbeddedKafkaBroker", "EmbeddedKafkaBroker$EmbeddedZookeeper", withZooKeeper));
+        }
+        return List.of(
+                Patch.of(SPRING, "EmbeddedKafkaZKBroker", "EmbeddedKafkaBroker", withZooKeeper),
+                Patch.of(
+                        SPRING,
+                        "EmbeddedKafkaKraftBroker",
+                        "EmbeddedKafkaBroker",
+                        ofAll,
+                        Diversion.to(SpringCalls.class, "getBrokersAsString", "getCluster"),
+                        Diversion.ofField(SpringCalls.class, "addTopics", "cluster")));
+    }
+}

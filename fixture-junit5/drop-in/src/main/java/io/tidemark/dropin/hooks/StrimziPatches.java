@@ -1,0 +1,33 @@
+package io.tidemark.dropin.hooks;
+
+import io.tidemark.dropin.fixtures.StrimziCalls;
+import io.tidemark.dropin.patch.Diversion;
+import io.tidemark.dropin.patch.Patch;
+import java.util.List;
+
+/** The changes to Strimzi's test container, beyond those to Testcontainers. */
+final class StrimziPatches {
+    private static final String STRIMZI = "io.strimzi.test.container";
+
+    private StrimziPatches() {}
+
+    static List<Patch> of() {
+        return List.of(
+                Patch.of(
+                        STRIMZI,
+                        "StrimziKafkaContainer",
+                        "WaitException",
+                        Diversion.ifPresent(
+                                StrimziCalls.class,
+                                "getInternalZooKeeperConnect",
+                                "getBootstrapControllers",
+                                "getNetworkBootstrapServers",
+                                "getNetworkBootstrapControllers")),
+                Patch.of(
+                        STRIMZI,
+                        "StrimziKafkaCluster",
+                        "WaitException",
+                        Diversion.to(StrimziCalls.class, "start", "stop"),
+                        Diversion.ifPresent(StrimziCalls.class, "getZookeeper", "getInternalZooKeeperConnect")));
+    }
+}
