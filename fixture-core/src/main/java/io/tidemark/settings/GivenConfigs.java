@@ -1,5 +1,6 @@
 package io.tidemark.settings;
 
+import io.tidemark.broker.acl.StandardAuthorizer;
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.PluginConfigs;
 import io.tidemark.broker.config.TopicConfigs;
@@ -27,6 +28,9 @@ final class GivenConfigs {
 
     /** A properties file, whose configs are set at once. */
     static final String FILE = "tidemark.config.file";
+
+    /** The authorizer of Kafka with ZooKeeper. Its successor decides in the same way (KIP-801). */
+    private static final String ACL_AUTHORIZER = "kafka.security.authorizer.AclAuthorizer";
 
     private static final int MIN_SEGMENT_BYTES = 1024 * 1024;
 
@@ -67,7 +71,9 @@ final class GivenConfigs {
             values.remove(name);
             values.remove(TopicConfigs.SMALL_LOG_SEGMENT_BYTES);
         }
-        values.put(known, value);
+        boolean isAclAuthorizer = name.equals(BrokerConfigs.AUTHORIZER_CLASS_NAME)
+                && value.strip().equals(ACL_AUTHORIZER);
+        values.put(known, isAclAuthorizer ? StandardAuthorizer.CLASS_NAME : value);
     }
 
     private static boolean isSmallSegment(String bytes) {

@@ -33,7 +33,7 @@ class PluginLifecycleIT {
         "create.topic.policy.class.name, io.tidemark.plugins.EchoPolicy, refused.prefix is missing",
         "create.topic.policy.class.name, org.apache.kafka.server.policy.CreateTopicPolicy, a public constructor",
         "authorizer.class.name, com.example.Missing, but [com.example.Missing] is not on the class path",
-        "authorizer.class.name, kafka.security.authorizer.AclAuthorizer, needs ZooKeeper",
+        "authorizer.class.name, kafka.security.auth.SimpleAclAuthorizer, needs ZooKeeper",
         "principal.builder.class, io.tidemark.plugins.TeamAuthorizer, does not implement",
         "group.share.assignors, io.tidemark.plugins.EchoPolicy, ShareGroupPartitionAssignor"
     })

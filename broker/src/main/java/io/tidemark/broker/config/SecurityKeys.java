@@ -19,7 +19,6 @@ import static io.tidemark.broker.config.ConfigType.STRING;
  * Apache Kafka 4.4.
  */
 final class SecurityKeys {
-    /** Kafka's authorizer, which this broker implements itself. */
 
     /** Kafka's class that checks signed tokens, which this broker does itself. */
     private static final String TOKEN_VALIDATOR =
@@ -63,7 +62,11 @@ final class SecurityKeys {
 
     private static void addPeerLogins(ConfigKeys keys) {
         keys.add("sasl.client.callback.handler.class", CLASS, null).with(MissingFeatures.SECURITY_CLASSES);
-        keys.add("sasl.login.callback.handler.class", CLASS, null).with(MissingFeatures.SECURITY_CLASSES);
+        // With Kafka's own class, a node only gets the token for its links to other nodes.
+        String tokenLogin = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler";
+        String oldTokenLogin = "org.apache.kafka.common.security.oauthbearer.secured.OAuthBearerLoginCallbackHandler";
+        keys.add("sasl.login.callback.handler.class", CLASS, null, oneOf(tokenLogin, oldTokenLogin, ""))
+                .with(MissingFeatures.TOKEN_CLIENTS);
         keys.add("sasl.login.class", CLASS, null).with(MissingFeatures.SECURITY_CLASSES);
         keys.add("sasl.mechanism.controller.protocol", STRING, "GSSAPI");
         keys.add("sasl.mechanism.inter.broker.protocol", STRING, "GSSAPI");
