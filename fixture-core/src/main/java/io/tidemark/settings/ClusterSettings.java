@@ -12,6 +12,7 @@ import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.TieringConfigs;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.UnsupportedByBackendException;
+import io.tidemark.names.RunProperties;
 import io.tidemark.security.Security;
 import io.tidemark.security.SecuritySpec;
 import java.nio.file.Path;
@@ -436,6 +437,7 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
     }
 
     public ClusterSpec spec() {
+        RunProperties.warnOfUnknown();
         if (backend == BackendType.RUNNING && !settingsOfNodes().isEmpty()) {
             throw new UnsupportedByBackendException(
                     backend.toString(),

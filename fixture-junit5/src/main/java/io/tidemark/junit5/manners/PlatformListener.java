@@ -6,24 +6,29 @@ import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 
 /**
- * Follows each session of the JUnit Platform that asks for manners or near misses. The report comes at its end, because a build
- * tool may execute a plan for each class.
+ * Follows each session of the JUnit Platform, for its settings, manners and near misses. The report comes at its end, because a
+ * build tool may execute a plan for each class.
  */
 public final class PlatformListener implements LauncherSessionListener {
-    private final Map<LauncherSession, PlatformRun> runs = new ConcurrentHashMap<>();
+    private final Map<LauncherSession, Runnable> ends = new ConcurrentHashMap<>();
 
     @Override
     public void launcherSessionOpened(LauncherSession session) {
+        SessionSettings settings = new SessionSettings();
         PlatformRun run = new PlatformRun();
-        runs.put(session, run);
-        session.getLauncher().registerTestExecutionListeners(run);
+        ends.put(session, () -> {
+            settings.end();
+            run.end();
+        });
+        session.getLauncher().registerLauncherDiscoveryListeners(settings);
+        session.getLauncher().registerTestExecutionListeners(settings, run);
     }
 
     @Override
     public void launcherSessionClosed(LauncherSession session) {
-        PlatformRun run = runs.remove(session);
-        if (run != null) {
-            run.end();
+        Runnable end = ends.remove(session);
+        if (end != null) {
+            end.run();
         }
     }
 }

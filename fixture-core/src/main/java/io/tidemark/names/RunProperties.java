@@ -1,0 +1,85 @@
+package io.tidemark.names;
+
+import io.tidemark.broker.config.BrokerConfigs;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.Charset;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/** The names of the settings of a test run in all modules, and the warning about a name that is none of them. */
+public final class RunProperties {
+    /** Each of these is a system property and a configuration parameter of JUnit. */
+    public static final List<String> NAMES = List.of(
+            "tidemark.backend",
+            "tidemark.bootstrap.servers",
+            "tidemark.client.config",
+            "tidemark.clients.directory",
+            "tidemark.containers.image",
+            "tidemark.containers.share.folder",
+            "tidemark.departures",
+            "tidemark.drop-in",
+            "tidemark.evidence.directory",
+            "tidemark.evidence.recording.bytes",
+            "tidemark.http.hosts",
+            "tidemark.kafka.image",
+            "tidemark.kafka.jars",
+            "tidemark.manners",
+            "tidemark.manners.search.seconds",
+            "tidemark.near.misses");
+
+    /** JUnit takes the byte order mark of its file, or a pasted -D, for a part of the name. */
+    private static final Pattern MEANT_FOR_TIDEMARK = Pattern.compile("(?i)\\W*D?tidemark[._-].*");
+
+    /** Properties of Spring applications, the one that Tidemark sets itself, and the version in a user's build. */
+    private static final Pattern OF_OTHERS =
+            Pattern.compile("tidemark\\.(direct(\\[\\d+])?|route\\..+|manners\\.running|version)");
+
+    /** Marks the names that have had their warning. All class loaders share system properties. */
+    private static final String WARNED = "io.tidemark.warned.";
+
+    private RunProperties() {}
+
+    /** Warns of unknown system properties. It uses no logger, because a project may have no binding for it. */
+    public static void warnOfUnknown() {
+        warnOfUnknown(System.getProperties().stringPropertyNames(), RunProperties::print);
+    }
+
+    /** Passes one line for each unknown name to the console, once in a JVM. */
+    public static void warnOfUnknown(Collection<String> names, Consumer<String> console) {
+        for (String name : new TreeSet<>(names)) {
+            if (MEANT_FOR_TIDEMARK.matcher(name).matches()
+                    && !NAMES.contains(name)
+                    && !OF_OTHERS.matcher(name).matches()
+                    && System.setProperty(WARNED + name, "true") == null) {
+                console.accept("Tidemark ignores [" + name + "], which is no setting of a test run. " + advice(name));
+            }
+        }
+    }
+
+    private static String advice(String name) {
+        if (BrokerConfigs.DEFINITION.key(name) != null) {
+            return "Set it as a config of the cluster.";
+        }
+        String nearest = KnownNames.nearest(NAMES, name);
+        if (nearest == null) {
+            nearest = NAMES.stream()
+                    .filter(known -> known.startsWith(name) || name.startsWith(known))
+                    .findFirst()
+                    .orElse(null);
+        }
+        return nearest == null ? "The settings are " + NAMES + "." : "Did you mean [" + nearest + "]?";
+    }
+
+    private static void print(String line) {
+        // Gradle hides System.err, and shows the stream of the process, which must stay open.
+        PrintStream console = System.getProperty("org.gradle.test.worker") == null
+                ? System.err
+                : new PrintStream(new FileOutputStream(FileDescriptor.err), true, Charset.defaultCharset());
+        console.println(line);
+    }
+}

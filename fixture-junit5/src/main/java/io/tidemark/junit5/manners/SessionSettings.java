@@ -1,0 +1,51 @@
+package io.tidemark.junit5.manners;
+
+import io.tidemark.names.RunProperties;
+import java.util.Set;
+import org.junit.platform.engine.ConfigurationParameters;
+import org.junit.platform.launcher.LauncherDiscoveryListener;
+import org.junit.platform.launcher.LauncherDiscoveryRequest;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestPlan;
+
+/**
+ * Exports the settings of a session, and warns of unknown ones. It begins with the discovery, in which a static field may
+ * already start a cluster.
+ */
+final class SessionSettings implements LauncherDiscoveryListener, TestExecutionListener {
+    private final ExportedParameters exported = new ExportedParameters();
+    private volatile boolean hasEnded;
+
+    @Override
+    public void launcherDiscoveryStarted(LauncherDiscoveryRequest request) {
+        export(request.getConfigurationParameters());
+    }
+
+    @Override
+    public void testPlanExecutionStarted(TestPlan plan) {
+        export(plan.getConfigurationParameters());
+        // Not at the discovery, which Maven may also run in its own JVM.
+        RunProperties.warnOfUnknown(namesOf(plan.getConfigurationParameters()), ReportOutput::print);
+    }
+
+    private void export(ConfigurationParameters parameters) {
+        // An older launcher keeps the listeners of its earlier sessions.
+        if (!hasEnded) {
+            exported.export(RunProperties.NAMES, parameters::get);
+        }
+    }
+
+    private static Set<String> namesOf(ConfigurationParameters parameters) {
+        try {
+            return parameters.keySet();
+        } catch (NoSuchMethodError e) {
+            // JUnit lists its parameters since 5.9.
+            return System.getProperties().stringPropertyNames();
+        }
+    }
+
+    void end() {
+        hasEnded = true;
+        exported.close();
+    }
+}
