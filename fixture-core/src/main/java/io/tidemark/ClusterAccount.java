@@ -1,6 +1,8 @@
 package io.tidemark;
 
 import io.tidemark.account.Account;
+import io.tidemark.account.AccountKeeper;
+import io.tidemark.account.When;
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.inspection.GroupSurvey;
@@ -24,11 +26,20 @@ public final class ClusterAccount {
 
     /** Returns the account with all that running nodes have answered before this call. It outlives the cluster. */
     public static Account of(Cluster cluster) {
+        return keeperOf(cluster).copy();
+    }
+
+    /** Returns a moment after all that running nodes have answered before this call. */
+    public static When now(Cluster cluster) {
+        return keeperOf(cluster).now();
+    }
+
+    private static AccountKeeper keeperOf(Cluster cluster) {
         if (!cluster.isClosed()) {
             // A node in another process sends its state after its earlier events.
             cluster.view();
         }
-        return cluster.journal().account().copy();
+        return cluster.journal().account();
     }
 
     /** Returns false if the requests of clients do not pass the fixture, so that the account stays empty. */

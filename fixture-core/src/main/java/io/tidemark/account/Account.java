@@ -23,6 +23,7 @@ public record Account(
         List<Commit> commits,
         List<Milestone> milestones,
         List<ErrorSeen> errors,
+        List<CloseCall> closeCalls,
         boolean hasAllWrites,
         boolean hasAllReads) {
     /** A client as the consumer of one partition. */

@@ -4,6 +4,7 @@ import io.tidemark.broker.faults.event.NodeEvent.ClientMessage;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.EntityVisitor;
 import io.tidemark.broker.protocol.message.CreateTopicsResponse;
+import io.tidemark.broker.protocol.message.EndTxnResponse;
 import io.tidemark.broker.protocol.message.FetchRequest;
 import io.tidemark.broker.protocol.message.FetchResponse;
 import io.tidemark.broker.protocol.message.ListOffsetsRequest;
@@ -34,6 +35,7 @@ public final class AccountKeeper {
     private final Newest<Uuid, String> topicNames = new Newest<>(10 * MOST);
     private final Newest<String, ClientProfile> clients = new Newest<>(MOST);
     private final Newest<List<Object>, ErrorSeen> errors = new Newest<>(MOST);
+    private final CloseCallBook closeCalls = new CloseCallBook();
     private WriteBook writes = new WriteBook();
     private ReadBook reads = new ReadBook();
     private CoordinatorBook coordinators = new CoordinatorBook();
@@ -64,6 +66,7 @@ public final class AccountKeeper {
         if (message.isRequest()) {
             client.onRequest(call.api(), now);
             onRequest(call, message.body(), message.version());
+            closeCalls.onRequest(call, message.body());
         } else {
             onAnswer(call, message.body());
         }
@@ -113,10 +116,13 @@ public final class AccountKeeper {
             });
         } else {
             coordinators.onAnswer(call, answer);
+            if (answer instanceof EndTxnResponse end) {
+                closeCalls.onAnswer(call, end);
+            }
         }
     }
 
-    private When now() {
+    public When now() {
         return new When(clockMs.getAsLong(), System.nanoTime());
     }
 
@@ -124,6 +130,7 @@ public final class AccountKeeper {
     public synchronized void clear() {
         clients.clear();
         errors.clear();
+        closeCalls.clear();
         writes = new WriteBook();
         reads = new ReadBook();
         coordinators = new CoordinatorBook();
@@ -142,6 +149,7 @@ public final class AccountKeeper {
                 coordinators.commits.values(),
                 coordinators.milestones.values(),
                 errors.values(),
+                closeCalls.calls.values(),
                 writes.writes.isComplete(),
                 reads.isComplete());
     }

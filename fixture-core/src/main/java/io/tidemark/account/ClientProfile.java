@@ -17,6 +17,7 @@ public final class ClientProfile {
     private final Set<String> topics = new LinkedHashSet<>();
     private final Map<ApiKey, When> lastRequests = new HashMap<>();
     private When lastSeen;
+    When lastJoin;
     String groupId = "";
     boolean isReadCommitted;
     boolean asksForAllTopics;
@@ -30,6 +31,7 @@ public final class ClientProfile {
     ClientProfile(String id, When when) {
         this.id = id;
         this.lastSeen = when;
+        this.lastJoin = when;
     }
 
     void onRequest(ApiKey api, When when) {

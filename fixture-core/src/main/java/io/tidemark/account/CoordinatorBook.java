@@ -108,6 +108,7 @@ final class CoordinatorBook {
     private Milestone.@Nullable Type onMemberEpoch(Call call, String groupId, int epoch, int rebalanceTimeoutMs) {
         if (epoch == 0) {
             call.client().pollIntervalMs = rebalanceTimeoutMs;
+            call.client().lastJoin = call.when();
             add(call, Milestone.Type.ASKED_TO_JOIN, groupId, null);
             return Milestone.Type.JOINED;
         }
@@ -117,7 +118,7 @@ final class CoordinatorBook {
         return null;
     }
 
-    private static Map<TopicPartition, Long> offsetsOf(Call call, ApiMessage request) {
+    static Map<TopicPartition, Long> offsetsOf(Call call, ApiMessage request) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
         if (request instanceof OffsetCommitRequest commit) {
             commit.topics().forEach(topic -> topic.partitions()

@@ -2,6 +2,9 @@ package io.tidemark.nearmiss;
 
 import io.netty.buffer.Unpooled;
 import io.tidemark.Cluster;
+import io.tidemark.ClusterAccount;
+import io.tidemark.account.CloseCall;
+import io.tidemark.account.When;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.Records;
 import io.tidemark.broker.protocol.message.FetchResponse;
@@ -14,7 +17,6 @@ import io.tidemark.broker.types.Uuid;
 import io.tidemark.requests.ObservedMessage;
 import io.tidemark.requests.RequestFault;
 import io.tidemark.requests.RequestObserver;
-import io.tidemark.requests.RequestRule;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -27,19 +29,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Observes the requests of clients for one {@link Risk} while a test runs. */
+/** Looks for one {@link Risk} while a test runs. */
 public abstract class RiskWatch implements AutoCloseable {
-    /** From this part of a timeout on, an application is close to it. */
-    static final int CLOSE_PERCENT = 90;
-
     final Cluster cluster;
+    final When start;
 
     /** Null in the first run. */
     @Nullable
     Trial trial;
-
-    @Nullable
-    NearMiss found;
 
     private final ApiKey[] apis;
     private final Map<String, String> topicNames = new HashMap<>();
@@ -57,25 +54,42 @@ public abstract class RiskWatch implements AutoCloseable {
     RiskWatch(Cluster cluster, ApiKey... apis) {
         this.cluster = cluster;
         this.apis = apis;
+        this.start = ClusterAccount.now(cluster);
     }
 
     abstract void onMessage(ObservedMessage message);
 
-    /** Returns true if messages wait for {@link #onMessage}. The first run should disturb the test as little as possible. */
-    boolean holds() {
-        return trial != null;
+    /** Returns true if the first run needs more of the writes than the account keeps, and so gets them as messages. */
+    boolean observesWrites() {
+        return false;
     }
 
     final RiskWatch begin(@Nullable Trial second) {
         trial = second;
-        RequestRule rule = cluster.requests().on(apis);
-        observer = holds() ? rule.intercept(this::onMessage) : rule.observe(this::onMessage);
+        if (second != null) {
+            observer = cluster.requests().on(apis).intercept(this::onMessage);
+        } else if (observesWrites()) {
+            observer = cluster.requests().on(ApiKey.PRODUCE).observe(this::onMessage);
+        }
         return this;
     }
 
     /** Returns the first near miss. Call it after {@link #close}. */
-    public Optional<NearMiss> nearMiss() {
-        return Optional.ofNullable(found);
+    public abstract Optional<NearMiss> nearMiss();
+
+    final Optional<CloseCall> first(CloseCall.Type type) {
+        return ClusterAccount.of(cluster).closeCalls().stream()
+                .filter(call -> call.type() == type && start.isBefore(call.when()))
+                .findFirst();
+    }
+
+    /** Returns the first close call if the client of a message has had it. A request is in the account before it is held. */
+    final Optional<CloseCall> firstOf(ObservedMessage message, CloseCall.Type type) {
+        return first(type).filter(call -> call.clientId().equals(message.clientId()));
+    }
+
+    final void onLoss(String description) {
+        Objects.requireNonNull(trial).onLoss().accept(description);
     }
 
     /** Returns the name of a topic of which a message has either the name or the id. */
@@ -124,7 +138,9 @@ public abstract class RiskWatch implements AutoCloseable {
 
     @Override
     public final void close() {
-        Objects.requireNonNull(observer).close();
+        if (observer != null) {
+            observer.close();
+        }
         faults.forEach(RequestFault::heal);
     }
 }

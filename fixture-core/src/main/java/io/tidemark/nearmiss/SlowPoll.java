@@ -1,88 +1,65 @@
 package io.tidemark.nearmiss;
 
 import io.tidemark.Cluster;
+import io.tidemark.ClusterAccount;
+import io.tidemark.account.CloseCall;
+import io.tidemark.account.Milestone;
 import io.tidemark.broker.protocol.ApiKey;
-import io.tidemark.broker.protocol.ApiMessage;
-import io.tidemark.broker.protocol.message.ConsumerGroupHeartbeatRequest;
-import io.tidemark.broker.protocol.message.FetchRequest;
-import io.tidemark.broker.protocol.message.JoinGroupRequest;
-import io.tidemark.broker.protocol.message.LeaveGroupRequest;
 import io.tidemark.broker.protocol.message.OffsetCommitRequest;
 import io.tidemark.requests.ObservedMessage;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer commits shortly before its {@code max.poll.interval.ms}. A broker does not see polls, so the time counts from
- * the last fetch. A consumer that has polled buffered records since then is not confirmed in the second run.
+ * A consumer commits shortly before its {@code max.poll.interval.ms}. A consumer that has polled buffered records since its last
+ * fetch is not confirmed in the second run.
  */
 final class SlowPoll extends RiskWatch {
+
     /** The time for a client to notice that the interval is over. */
     private static final long NOTICE_MS = 1_000;
 
-    private final Map<String, Integer> intervalsMs = new HashMap<>();
-    private final Map<String, Long> lastFetchNanos = new HashMap<>();
-    private @Nullable String delayedClientId;
-    private boolean hasLeft;
+    private @Nullable CloseCall provoked;
 
     SlowPoll(Cluster cluster) {
-        super(
-                cluster,
-                ApiKey.JOIN_GROUP,
-                ApiKey.CONSUMER_GROUP_HEARTBEAT,
-                ApiKey.LEAVE_GROUP,
-                ApiKey.FETCH,
-                ApiKey.OFFSET_COMMIT);
+        super(cluster, ApiKey.JOIN_GROUP, ApiKey.CONSUMER_GROUP_HEARTBEAT, ApiKey.OFFSET_COMMIT);
+    }
+
+    @Override
+    public Optional<NearMiss> nearMiss() {
+        return first(CloseCall.Type.SLOW_POLL)
+                .map(slow -> new NearMiss(
+                        Risk.SLOW_POLL,
+                        0,
+                        "The consumer [" + slow.clientId() + "] worked for " + slow.percent()
+                                + " % of its max.poll.interval.ms of " + slow.limit()
+                                + ". Lower max.poll.records, or raise the interval"));
     }
 
     @Override
     void onMessage(ObservedMessage message) {
-        String clientId = message.clientId();
-        ApiMessage body = message.body();
-        if (body instanceof JoinGroupRequest join) {
-            onJoin(clientId, join.rebalanceTimeoutMs());
-        } else if (body instanceof ConsumerGroupHeartbeatRequest heartbeat && heartbeat.memberEpoch() == 0) {
-            onJoin(clientId, heartbeat.rebalanceTimeoutMs());
-        } else if (body instanceof LeaveGroupRequest
-                || (body instanceof ConsumerGroupHeartbeatRequest heartbeat && heartbeat.memberEpoch() < 0)) {
-            hasLeft |= clientId.equals(delayedClientId);
-        } else if (body instanceof FetchRequest) {
-            lastFetchNanos.put(clientId, message.timeNanos());
-        } else if (body instanceof OffsetCommitRequest && found == null) {
-            onCommit(clientId, message.timeNanos());
+        if (provoked == null && message.body() instanceof OffsetCommitRequest) {
+            firstOf(message, CloseCall.Type.SLOW_POLL).ifPresent(this::delay);
+        } else if (provoked != null && hasReturned(provoked)) {
+            onLoss("its commit took the rest of the interval, and the consumer lost its partitions");
         }
     }
 
-    /** Consumers send their poll interval as the rebalance timeout. A closed one leaves too, but does not return. */
-    private void onJoin(String clientId, int rebalanceTimeoutMs) {
-        intervalsMs.put(clientId, rebalanceTimeoutMs);
-        lastFetchNanos.remove(clientId);
-        if (trial != null && hasLeft && clientId.equals(delayedClientId)) {
-            trial.onLoss().accept("its commit took the rest of the interval, and the consumer lost its partitions");
+    private void delay(CloseCall slow) {
+        provoked = slow;
+        try {
+            Thread.sleep(Math.max(0, slow.limit() - slow.value()) + Math.min(NOTICE_MS, slow.limit() / 10));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
-    private void onCommit(String clientId, long timeNanos) {
-        int intervalMs = intervalsMs.getOrDefault(clientId, 0);
-        long tookMs = TimeUnit.NANOSECONDS.toMillis(timeNanos - lastFetchNanos.getOrDefault(clientId, timeNanos));
-        if (intervalMs <= 0 || 100 * tookMs < (long) CLOSE_PERCENT * intervalMs) {
-            return;
-        }
-        found = new NearMiss(
-                Risk.SLOW_POLL,
-                0,
-                "The consumer [" + clientId + "] worked for " + 100 * tookMs / intervalMs
-                        + " % of its max.poll.interval.ms of " + intervalMs
-                        + ". Lower max.poll.records, or raise the interval");
-        if (trial != null) {
-            delayedClientId = clientId;
-            try {
-                Thread.sleep(Math.max(0, intervalMs - tookMs) + Math.min(NOTICE_MS, intervalMs / 10));
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-        }
+    /** A closed consumer leaves too, but does not return. */
+    private boolean hasReturned(CloseCall slow) {
+        return ClusterAccount.of(cluster).milestones().stream()
+                .filter(step ->
+                        step.clientId().equals(slow.clientId()) && slow.when().isBefore(step.when()))
+                .dropWhile(step -> step.type() != Milestone.Type.LEFT)
+                .anyMatch(step -> step.type() == Milestone.Type.ASKED_TO_JOIN);
     }
 }

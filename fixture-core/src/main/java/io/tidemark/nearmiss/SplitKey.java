@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,7 @@ final class SplitKey extends RiskWatch {
 
     private final Map<Key, FirstWrite> firstWrites = new HashMap<>();
     private @Nullable Key withheld;
+    private @Nullable NearMiss found;
 
     /** @param bytes a copy of the record's key */
     private record Key(String topic, ByteBuffer bytes) {
@@ -43,6 +45,17 @@ final class SplitKey extends RiskWatch {
 
     SplitKey(Cluster cluster) {
         super(cluster, ApiKey.PRODUCE, ApiKey.FETCH);
+    }
+
+    /** The account has only the first keys of a batch. */
+    @Override
+    boolean observesWrites() {
+        return true;
+    }
+
+    @Override
+    public Optional<NearMiss> nearMiss() {
+        return Optional.ofNullable(found);
     }
 
     @Override
@@ -77,12 +90,10 @@ final class SplitKey extends RiskWatch {
 
     private void onFetched(TopicPartition partition, LogRecord record) {
         Key key = Key.of(partition, record);
-        if (trial != null
-                && key != null
+        if (key != null
                 && key.equals(withheld)
                 && !Objects.requireNonNull(firstWrites.get(key)).partition().equals(partition)) {
-            trial.onLoss()
-                    .accept("one partition was slower, and a consumer got the later record before the earlier one");
+            onLoss("one partition was slower, and a consumer got the later record before the earlier one");
         }
     }
 }

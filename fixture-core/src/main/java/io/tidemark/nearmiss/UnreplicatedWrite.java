@@ -26,13 +26,18 @@ import org.jspecify.annotations.Nullable;
 final class UnreplicatedWrite extends RiskWatch {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    private final long startNanos = System.nanoTime();
     private @Nullable PartitionState partition;
     private String clientId = "";
     private boolean isAcknowledged;
 
     UnreplicatedWrite(Cluster cluster) {
         super(cluster, ApiKey.PRODUCE);
+    }
+
+    /** The account does not have the ISR at the time of a write. */
+    @Override
+    boolean observesWrites() {
+        return true;
     }
 
     @Override
@@ -90,9 +95,8 @@ final class UnreplicatedWrite extends RiskWatch {
         }
         if (handle.recordsOn(handle.leader()).stream()
                 .noneMatch(record -> record.offset() == write.baseOffset() && record.leaderEpoch() <= leaderEpoch)) {
-            trial.onLoss()
-                    .accept("the leader crashed after its first answer, and the acknowledged record at offset "
-                            + write.baseOffset() + " was lost");
+            onLoss("the leader crashed after its first answer, and the acknowledged record at offset "
+                    + write.baseOffset() + " was lost");
         }
     }
 
@@ -113,9 +117,7 @@ final class UnreplicatedWrite extends RiskWatch {
     private String acknowledgedIn(String name) {
         Account account = ClusterAccount.of(cluster);
         long count = account.writes().stream()
-                .filter(write -> write.isAcknowledged()
-                        && write.acks() == 1
-                        && write.when().nanos() - startNanos >= 0)
+                .filter(write -> write.isAcknowledged() && write.acks() == 1 && start.isBefore(write.when()))
                 .filter(write -> write.clientId().equals(clientId)
                         && write.partition().toString().equals(name))
                 .mapToLong(write -> write.batch().recordCount())

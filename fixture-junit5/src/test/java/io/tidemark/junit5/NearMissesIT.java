@@ -59,7 +59,7 @@ class NearMissesIT {
 
     @Test
     void nothingIsShownWithoutALoss() {
-        InnerRun.with(NearMisses.PROPERTY, "fail", Careful.class).passed(4);
+        InnerRun.with(NearMisses.PROPERTY, "fail", Careful.class).passed(5);
     }
 
     @Test
@@ -198,6 +198,12 @@ class NearMissesIT {
         @Test
         void commitsItsTransactionInHalfTheTime() throws Exception {
             commitTransactionAfter(Duration.ofMinutes(5));
+        }
+
+        @Test
+        void expectsItsTransactionToTimeOut() {
+            assertThat(catchThrowable(() -> commitTransactionAfter(Duration.ofMinutes(11))))
+                    .isNotNull();
         }
 
         @Test
