@@ -41,7 +41,7 @@ final class Comparison {
         this.databases = databases;
         this.findings = findings;
         this.delivery = delivery;
-        this.lastLook = ClusterAccount.of(cluster).now();
+        this.lastLook = ClusterAccount.now(cluster);
     }
 
     /** Returns false if the group has not handled the record again. */
@@ -68,8 +68,7 @@ final class Comparison {
         // A periodic writer that has hit both deliveries also hits a time as long as both.
         Map<String, Change> idle = isKnown || Collections.disjoint(first.keySet(), second.keySet())
                 ? Map.of()
-                : changesAfter(start.msUntil(lastLook)
-                        - lastLook.msUntil(ClusterAccount.of(cluster).now()));
+                : changesAfter(start.msUntil(lastLook) - lastLook.msUntil(ClusterAccount.now(cluster)));
         for (Change change : first.values()) {
             String doubt = change.doubt();
             if (shared.begunTests.get() != tests) {

@@ -25,7 +25,7 @@ public final class JudgedHabits implements AutoCloseable {
         JudgedCluster judged = JudgedCluster.of(cluster);
         this.cluster = cluster;
         this.shared = judged;
-        this.start = ClusterAccount.of(cluster).now();
+        this.start = ClusterAccount.now(cluster);
         this.redeliveries = chosen.contains(Habit.REDELIVERY) ? new Redeliveries(cluster, start, findings) : null;
         this.habits = HabitControl.on(cluster, chosen, clientId -> judged.application.roleOf(clientId) == Role.TEST);
         judged.runningTests.incrementAndGet();

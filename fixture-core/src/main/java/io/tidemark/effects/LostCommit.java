@@ -47,7 +47,7 @@ final class LostCommit implements AutoCloseable {
 
     /** Returns true when a member has got the record again, and waits for the answer to its commit. */
     boolean deliverAgain() {
-        Round next = new Round(ClusterAccount.of(cluster).now(), new AtomicBoolean(), new CompletableFuture<>());
+        Round next = new Round(ClusterAccount.now(cluster), new AtomicBoolean(), new CompletableFuture<>());
         return restartAt(offset, next) && await(next.isHeld()::get);
     }
 

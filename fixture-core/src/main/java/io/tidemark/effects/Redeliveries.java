@@ -59,12 +59,13 @@ final class Redeliveries {
     }
 
     void judge() {
-        end = account().now();
+        end = ClusterAccount.now(cluster);
         if (!application.equals(JudgedCluster.of(cluster).application)) {
             // Some runners prepare Spring's context after the test has begun.
             application = JudgedCluster.of(cluster).application;
             databases = new Databases(application.databases(), unreadTables);
         }
+        Unjudged.consumers(account(), start, application).forEach(findings.unchecked::add);
         if (cluster.isClosed() || cluster.nodes().stream().anyMatch(node -> node.state() != NodeState.RUNNING)) {
             lastDeliveries(delivery -> true)
                     .forEach(delivery -> leaveOut(delivery, "a node was down at the end of the test"));
@@ -96,10 +97,13 @@ final class Redeliveries {
                 .forEach(delivery -> {
                     // An earlier comparison may have written to this topic.
                     Optional<ReplicaRecord> last = isInTurn(delivery) ? awaitCommit(delivery) : Optional.empty();
+                    int harms = findings.harms.size();
                     if (last.isPresent()
                             && !new Comparison(cluster, databases, findings, delivery)
                                     .run(stateOf(delivery).orElseThrow(), last.get())) {
                         leaveOut(delivery, "it did not fetch and commit the record again in time");
+                    } else if (last.isPresent() && findings.harms.size() == harms) {
+                        Unjudged.earlierRecords(account(), start, delivery).ifPresent(findings.unchecked::add);
                     }
                     awaitListeners();
                 });
@@ -125,10 +129,9 @@ final class Redeliveries {
         Map<String, Role> roles = new HashMap<>();
         for (Delivery delivery : account().deliveries()) {
             if (start.isBefore(delivery.when())
-                    && !delivery.groupId().isEmpty()
                     && roles.computeIfAbsent(delivery.clientId(), application::roleOf) != Role.TEST
                     && hasARecord.test(delivery)) {
-                last.put(List.of(delivery.groupId(), delivery.partition().topic()), delivery);
+                last.put(List.of(readerOf(delivery), delivery.partition().topic()), delivery);
             }
         }
         return last.values();
@@ -138,21 +141,23 @@ final class Redeliveries {
         if (JudgedCluster.of(cluster).runningTests.get() > 1) {
             return leaveOut(delivery, "another test uses the cluster at the same time");
         }
-        return end.msUntil(account().now()) < MOST_MS || leaveOut(delivery, "the time for this test was used up");
+        return end.msUntil(ClusterAccount.now(cluster)) < MOST_MS
+                || leaveOut(delivery, "the time for this test was used up");
     }
 
     private boolean canComeAgain(Delivery delivery) {
-        if (!account()
-                        .client(delivery.clientId())
-                        .hasSent(
-                                ApiKey.JOIN_GROUP,
-                                ApiKey.HEARTBEAT,
-                                ApiKey.CONSUMER_GROUP_HEARTBEAT,
-                                ApiKey.STREAMS_GROUP_HEARTBEAT,
-                                ApiKey.OFFSET_COMMIT)
-                && !isListener(delivery)) {
-            // It only looks at the topic, as tests do.
-            return false;
+        if (delivery.groupId().isEmpty()
+                || (!account()
+                                .client(delivery.clientId())
+                                .hasSent(
+                                        ApiKey.JOIN_GROUP,
+                                        ApiKey.HEARTBEAT,
+                                        ApiKey.CONSUMER_GROUP_HEARTBEAT,
+                                        ApiKey.STREAMS_GROUP_HEARTBEAT,
+                                        ApiKey.OFFSET_COMMIT)
+                        && !isListener(delivery))) {
+            // Tests look at a topic like this, but so does an application that stores its offsets itself.
+            return !delivery.clientId().startsWith("tidemark-") && leaveOut(delivery, "it commits no offsets to Kafka");
         }
         if (isTransactional(delivery)) {
             return false;
@@ -212,7 +217,7 @@ final class Redeliveries {
         // The last poll of the test may have left a fetch behind, and so it takes two.
         boolean polls = ClusterAccount.connected(cluster).contains(delivery.clientId());
         for (int fetches = 0; polls && fetches < 2; fetches++) {
-            When now = account().now();
+            When now = ClusterAccount.now(cluster);
             polls = await(FETCH_MS, () -> account()
                     .client(delivery.clientId())
                     .last(ApiKey.FETCH)
@@ -269,9 +274,13 @@ final class Redeliveries {
     /** Reports why a record does not come again, and returns false. */
     private boolean leaveOut(Delivery delivery, String reason) {
         findings.unchecked.add("The effects of a repeated delivery from "
-                + delivery.partition().topic() + " to group [" + delivery.groupId() + "] were not compared: " + reason
+                + delivery.partition().topic() + " to " + readerOf(delivery) + " were not compared: " + reason
                 + ".");
         return false;
+    }
+
+    private static String readerOf(Delivery delivery) {
+        return delivery.groupId().isEmpty() ? "[" + delivery.clientId() + "]" : "group [" + delivery.groupId() + "]";
     }
 
     private Account account() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.Cluster;
+import io.tidemark.ClusterAccount;
 import io.tidemark.ClusterHabits;
 import io.tidemark.effects.Application.Role;
 import io.tidemark.settings.Habit;
@@ -19,10 +20,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -170,6 +173,45 @@ class RedeliveriesIT {
         billing.commitSync();
 
         assertThat(next.end()).isEqualTo(new Judgement(List.of(), List.of(), List.of(), Set.of()));
+    }
+
+    @Test
+    void earlierRecordsAreUnchecked() {
+        Consumer<String, String> billing = consumer("classic");
+        producer.send(new ProducerRecord<>("orders", "6", "coffee"));
+        producer.send(new ProducerRecord<>("orders", "7", "tea"));
+        onOrder(billing, billing::commitSync, this::bill);
+        await("both bills").atMost(Duration.ofMinutes(1)).until(() -> bills.get() == 2);
+
+        assertThat(habits.end().unchecked())
+                .singleElement()
+                .asString()
+                .startsWith("Only the last record of orders came again");
+    }
+
+    @Test
+    void consumerWithOffsetsOfItsOwnIsUnchecked() {
+        Consumer<String, String> ledger = cluster.clients()
+                .consumer(String.class, String.class, Map.of("client.id", "ledger", "enable.auto.commit", "false"));
+        ledger.assign(List.of(new org.apache.kafka.common.TopicPartition("orders", 0)));
+        onOrder(ledger, this::bill);
+
+        assertThat(judgeAnOrder().unchecked()).singleElement().asString().contains("it commits no offsets to Kafka");
+    }
+
+    @Test
+    void shareGroupIsUnchecked() {
+        Map<String, Object> config = Map.of("bootstrap.servers", cluster.bootstrapServers(), "group.id", "workers");
+        try (var worker = new KafkaShareConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+            worker.subscribe(List.of("orders"));
+            await("the member")
+                    .pollInSameThread()
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> worker.poll(Duration.ofMillis(50)).isEmpty()
+                            && !ClusterAccount.of(cluster).milestones().isEmpty());
+
+            assertThat(habits.end().unchecked()).containsExactly("No record came again to share group [workers].");
+        }
     }
 
     private Judgement judgeAnOrder() {
