@@ -57,7 +57,9 @@ final class ConsumerCauses {
         List<ReplicaRecord> before = facts.valid(seek.partition(), 0, seek.offset());
         List<ReplicaRecord> skipped = facts.neverSent(client, seek.partition(), before);
         String start = Words.of(client) + " started at offset " + seek.offset() + " of " + seek.partition();
-        if (skipped.isEmpty()) {
+        // Saved data has offsets, but not the fetches that led to them.
+        boolean isOlder = seek.origin() == Origin.COMMITTED && committerOf(seek).isEmpty();
+        if (skipped.isEmpty() || isOlder) {
             boolean hasOnlyRebalanced = account.milestones(Milestone.Type.LEFT)
                             .noneMatch(left -> left.clientId().equals(client.id())
                                     && left.when().isBefore(seek.when()))
@@ -90,14 +92,18 @@ final class ConsumerCauses {
                 });
     }
 
-    private Cause resumed(Seek seek, String start, List<ReplicaRecord> before) {
-        String committer = account.commits().stream()
+    private Optional<String> committerOf(Seek seek) {
+        return account.commits().stream()
                 .filter(commit -> commit.groupId().equals(seek.groupId())
                         && commit.partition().equals(seek.partition())
-                        && commit.offset() == seek.offset())
+                        && commit.offset() == seek.offset()
+                        && commit.when().isBefore(seek.when()))
                 .map(commit -> Words.client(commit.clientId()))
-                .findFirst()
-                .orElse("its group");
+                .findFirst();
+    }
+
+    private Cause resumed(Seek seek, String start, List<ReplicaRecord> before) {
+        String committer = committerOf(seek).orElse("its group");
         String text = start + ", which " + committer + " had committed, so " + Words.of(before)
                 + " did not come again. To read records again, use a new group.id."
                 + " If they were not processed, commit later, with enable.auto.commit=false";

@@ -12,6 +12,7 @@ import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TimelineEvent.Kind;
 import io.tidemark.state.TransactionOutcome;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -32,6 +33,7 @@ public final class Facts {
     private final Supplier<List<TimelineEvent>> timeline;
     private final Map<TopicPartition, List<Write>> writes;
     private final Map<TopicPartition, List<Delivery>> deliveries;
+    private final Map<List<Object>, When> lastAppends = new HashMap<>();
     private @Nullable Map<Kind, List<TimelineEvent>> events;
 
     /** @param timeline called at most once */
@@ -45,6 +47,8 @@ public final class Facts {
         this.timeline = timeline;
         logs.forEach(log -> this.logs.put(log.partition(), log));
         writes = account.writes().stream().collect(Collectors.groupingBy(Write::partition));
+        account.writes()
+                .forEach(write -> lastAppends.put(List.of(write.partition(), write.baseOffset()), write.when()));
         deliveries = account.deliveries().stream().collect(Collectors.groupingBy(Delivery::partition));
     }
 
@@ -86,6 +90,14 @@ public final class Facts {
     boolean wasDelivered(Write write) {
         return deliveries.getOrDefault(write.partition(), List.of()).stream()
                 .anyMatch(delivery -> write.when().isBefore(delivery.when()) && delivery.covers(write.baseOffset()));
+    }
+
+    /** Returns true if a later write has got the same offset. That of an idempotent producer may be the same write. */
+    boolean isOverwritten(Write write) {
+        return !write.batch().hasProducerId()
+                && write.when()
+                        .isBefore(
+                                lastAppends.getOrDefault(List.of(write.partition(), write.baseOffset()), write.when()));
     }
 
     /** Returns when a topic of this name was last deleted; 0 for never. */

@@ -11,6 +11,9 @@ import java.util.stream.Stream;
 
 /** Finds members of groups that have no partitions, or keep them from others. */
 final class GroupCauses {
+    /** The last fetch may be sent a moment after the last poll. */
+    private static final int LATE_FETCH_MS = 2_000;
+
     private final Account account;
     private final List<SubscribedGroup> groups;
     private final Set<String> connected;
@@ -37,8 +40,10 @@ final class GroupCauses {
 
     private boolean wasSilent(Milestone left) {
         int intervalMs = account.client(left.clientId()).pollIntervalMs();
-        // The last fetch may be sent a moment after the last poll.
-        return intervalMs > 0 && connected.contains(left.clientId()) && left.sinceFetchMs() >= intervalMs / 2;
+
+        return intervalMs > 0
+                && connected.contains(left.clientId())
+                && left.sinceFetchMs() >= Math.max(intervalMs / 2, intervalMs - LATE_FETCH_MS);
     }
 
     Stream<Cause> deadMembers() {

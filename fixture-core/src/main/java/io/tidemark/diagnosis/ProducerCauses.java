@@ -41,13 +41,15 @@ final class ProducerCauses {
                         .stream());
     }
 
-    /** Leaves out the writes whose records were all sent again later. */
+    /** Leaves out the writes whose records were all sent again later. Nobody repeats one that has succeeded for good. */
     static List<Write> lastAttempts(List<Write> writes) {
         Set<Object> sentLater = new HashSet<>();
         Deque<Write> last = new ArrayDeque<>();
         for (int i = writes.size() - 1; i >= 0; i--) {
-            if (sentLater.addAll(contentsOf(writes.get(i)))) {
-                last.addFirst(writes.get(i));
+            Write write = writes.get(i);
+            if (sentLater.addAll(contentsOf(write))
+                    || (write.isAcknowledged() && write.transactionalId().isEmpty())) {
+                last.addFirst(write);
             }
         }
         return List.copyOf(last);

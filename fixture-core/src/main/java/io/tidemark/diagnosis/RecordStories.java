@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Tells an assertion what has happened to the records that it misses, or finds twice. */
 public final class RecordStories {
@@ -56,8 +58,21 @@ public final class RecordStories {
         if (!knowsAll) {
             return ofLostWrites().stream().findFirst().map(story -> "may be in this write: " + story);
         }
-        return Optional.of("was never sent to " + topic.name() + " by a client"
+        return Optional.of((hasOlderRecords()
+                                ? "was not sent to %s by a client since the cluster started or was reset"
+                                : "was never sent to %s by a client")
+                        .formatted(topic.name())
                 + last.map(this::elsewhere).orElse(""));
+    }
+
+    /** Returns true if a partition has records from before the account, as those of saved data are. */
+    private boolean hasOlderRecords() {
+        return cluster.partitionsNow().stream()
+                .filter(state -> state.topic().equals(topic.name())
+                        && state.highWatermark().orElse(0) > 0)
+                .anyMatch(state -> account.writes().stream()
+                        .noneMatch(write ->
+                                write.covers(0) && write.partition().toString().equals(state.name())));
     }
 
     private String elsewhere(Write write) {
@@ -109,20 +124,24 @@ public final class RecordStories {
         });
     }
 
+    private static Predicate<ReplicaRecord> firstRecordOf(Write write) {
+        return write.acks() == 0 ? WriteFates.mayBeFirstOf(write) : record -> record.offset() == write.baseOffset();
+    }
+
     /** Of the logs, keeps only the first record of each write. */
     private Facts factsOf(List<Write> writes) {
         List<PartitionState> partitions = cluster.partitionsNow();
         List<LeaderLog> logs = new ArrayList<>();
         for (PartitionState state : partitions) {
-            List<Write> open = new ArrayList<>(writes);
-            open.removeIf(write -> !write.partition().toString().equals(state.name()));
+            List<Predicate<ReplicaRecord>> open = writes.stream()
+                    .filter(write -> write.partition().toString().equals(state.name()))
+                    .map(RecordStories::firstRecordOf)
+                    .collect(Collectors.toCollection(ArrayList::new));
             if (!open.isEmpty() && state.leader().isPresent()) {
                 List<ReplicaRecord> kept = new ArrayList<>();
                 topic.partition(state.partition())
                         .forEachRecordOn(state.leader().getAsInt(), record -> {
-                            if (open.removeIf(write -> write.acks() == 0
-                                    ? WriteFates.mayBeFirstOf(write).test(record)
-                                    : write.baseOffset() == record.offset())) {
+                            if (open.removeIf(isFirst -> isFirst.test(record))) {
                                 kept.add(record);
                             }
                         });

@@ -92,7 +92,7 @@ final class WriteFates {
         LeaderLog log = facts.logs.get(write.partition());
         long offset = write.baseOffset();
         Optional<ReplicaRecord> there = log == null ? Optional.empty() : log.at(offset);
-        if (there.filter(record -> isFirstOf(write, record)).isPresent()) {
+        if (there.filter(record -> isFirstOf(write, record)).isPresent() && !facts.isOverwritten(write)) {
             return there.filter(record -> record.transactionOutcome() == TransactionOutcome.ABORTED)
                     .map(record -> aborted(write));
         }

@@ -95,8 +95,7 @@ public record Evidence(
 
     private static Evidence collect(
             Cluster cluster, String title, @Nullable Throwable failure, @Nullable Duration testTime) {
-        return EvidenceSecrets.hide(
-                new EvidenceCollector(cluster).collect(title, testTime).withFailure(failure), cluster);
+        return EvidenceSecrets.hide(new EvidenceCollector(cluster).collect(title, failure, testTime), cluster);
     }
 
     /** Returns this evidence with another failure, for example one that occurred when the cluster was closed. */
@@ -146,9 +145,13 @@ public record Evidence(
 
     /** Returns the last events like {@link #lastEvents()}, without the faults, which {@link #findings()} lists. */
     public String lastEventsWithoutFaults() {
-        return lastOf(telling().stream()
+        return lastOf(tellingWithoutFaults());
+    }
+
+    List<TimelineEvent> tellingWithoutFaults() {
+        return telling().stream()
                 .filter(event -> event.kind() != Kind.FAULT && event.kind() != Kind.TRIGGERED)
-                .toList());
+                .toList();
     }
 
     private String lastOf(List<TimelineEvent> telling) {

@@ -54,7 +54,7 @@ final class EvidenceCollector {
     }
 
     /** @param testTime null to look for no causes */
-    Evidence collect(String title, @Nullable Duration testTime) {
+    Evidence collect(String title, @Nullable Throwable failure, @Nullable Duration testTime) {
         Optional<When> testStart =
                 Optional.ofNullable(testTime).map(time -> new When(0, System.nanoTime() - time.toNanos()));
         // Before the logs, so that they have all that it calls acknowledged.
@@ -84,7 +84,7 @@ final class EvidenceCollector {
                 lags,
                 cluster.replicaHistories(),
                 cluster.connectedClients(),
-                "");
+                failure == null ? "" : FailureTrace.of(failure).text());
     }
 
     private List<Cause> causes(

@@ -39,7 +39,7 @@ final class EvidencePage {
         }
         out.append(Html.list("findings", Findings.of(evidence)));
         List<PartitionState> unfolded = partitions();
-        section("What happened last", views.lastEvents(unfolded));
+        section("What happened last", views.lastOf(evidence.tellingWithoutFaults(), unfolded));
         int count = evidence.events().size();
         out.append(Html.folded("All " + count + " events", views.events(evidence.events(), count)));
         List<TimelineEvent> lines = evidence.events().stream()

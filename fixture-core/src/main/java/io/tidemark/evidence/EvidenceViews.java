@@ -108,9 +108,13 @@ public final class EvidenceViews {
 
     /** Returns a table of the last important events, without the elections and ISR changes of other partitions. */
     public String lastEvents(List<PartitionState> partitions) {
+        return lastOf(evidence.telling(), partitions);
+    }
+
+    String lastOf(List<TimelineEvent> telling, List<PartitionState> partitions) {
         List<String> names = partitions.stream().map(PartitionState::name).toList();
         return events(
-                evidence.telling().stream()
+                telling.stream()
                         .filter(event -> (event.kind() != Kind.LEADER && event.kind() != Kind.ISR)
                                 || names.contains(event.subject()))
                         .toList(),

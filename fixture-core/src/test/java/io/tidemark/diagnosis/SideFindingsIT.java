@@ -1,0 +1,116 @@
+package io.tidemark.diagnosis;
+
+import static io.tidemark.diagnosis.Steps.send;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.Cluster;
+import io.tidemark.broker.quota.QuotaKey;
+import io.tidemark.evidence.Evidence;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.kafka.clients.producer.Producer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Findings that are no first cause in {@link CausesIT}, and conclusions that the account must not draw. */
+@Tag("slow")
+@Timeout(120)
+class SideFindingsIT {
+
+    private final Scene scene = new Scene();
+
+    @AfterEach
+    void close() {
+        scene.close();
+    }
+
+    @Test
+    void tombstone() throws Exception {
+        Producer<String, String> shop = scene.producer("shop");
+        send(shop, "order-1");
+        assertThat(findings()).doesNotContain("tombstone");
+        send(shop, null);
+        assertThat(findings()).contains("orders-0 offset 1 has no value");
+    }
+
+    @Test
+    void marker() throws Exception {
+        send(scene.producer("shop"), "order-1");
+        assertThat(findings()).doesNotContain("marker");
+        Producer<String, String> checkout = scene.producer("checkout", "transactional.id=checkout");
+        checkout.initTransactions();
+        checkout.beginTransaction();
+        send(checkout, "order-2");
+        checkout.commitTransaction();
+        Steps.await("the marker", () -> scene.orders().lastStableOffset() == 3);
+        assertThat(findings()).contains("ends at offset 3 and has 2 records");
+    }
+
+    @Test
+    void quota() throws Exception {
+        Producer<String, String> shop = scene.producer("shop");
+        send(shop, "x".repeat(50_000));
+        assertThat(findings()).doesNotContain("A quota");
+        scene.cluster().quotas().limit("ANONYMOUS", QuotaKey.PRODUCER_BYTE_RATE, 1_000);
+        send(shop, "y".repeat(50_000));
+        assertThat(findings()).startsWith("  A quota has held [shop] back");
+    }
+
+    @Test
+    void membersThatShareTheRecords() {
+        scene.start(builder -> builder.topic("orders", topic -> topic.partitions(2)));
+        var first = scene.subscriber("billing-1", "heartbeat.interval.ms=50");
+        scene.readToEnd(first);
+        assertThat(findings()).doesNotContain("are all in group");
+        var second = scene.subscriber("billing-2");
+        Steps.pollUntil(
+                first,
+                "the rebalance",
+                () -> Steps.poll(second).isEmpty()
+                        && second.assignment().size() == 1
+                        && first.assignment().size() == 1);
+        scene.readToEnd(second);
+        assertThat(findings()).contains("[billing-1], [billing-2] are all in group billing");
+    }
+
+    @Test
+    void savedDataIsNeitherUnfetchedNorUnsent(@TempDir Path folder) throws Exception {
+        try (Scene earlier = new Scene()) {
+            send(earlier.producer("shop"), "order-1");
+            try (var billing = earlier.subscriber("billing-1")) {
+                Steps.read(billing, 1);
+                billing.commitSync();
+            }
+            earlier.cluster().saveTo(folder);
+        }
+        scene.start(builder -> builder.from(folder));
+        scene.readToEnd(scene.subscriber("billing-2"));
+
+        assertThat(findings()).contains("which its group had committed").doesNotContain("without fetching");
+        assertThat(new RecordStories(scene.cluster().topic("orders")).ofMissing(List.of("order-0")))
+                .containsExactly("order-0 was not sent to orders by a client since the cluster started or was reset");
+    }
+
+    @Test
+    void equalRecordDoesNotHideALostOne() throws Exception {
+        Cluster cluster = scene.start(builder -> builder.brokers(2)
+                .topic("orders", topic -> topic.replicas(0, 1, 2).config("min.insync.replicas", "1")));
+        Producer<String, String> shop = scene.producer("shop", "acks=1");
+        cluster.links().stallReplication(2);
+        send(shop, "click");
+        cluster.broker(1).kill();
+        send(shop, "click");
+
+        assertThat(findings())
+                .startsWith("  click was acknowledged to [shop] with acks=1 while only broker 1 had it")
+                .doesNotContain("only broker 2");
+    }
+
+    private String findings() {
+        return Evidence.of(scene.cluster(), "test", new AssertionError("failed"), scene.testTime())
+                .findings();
+    }
+}
