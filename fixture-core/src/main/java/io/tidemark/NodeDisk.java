@@ -81,9 +81,26 @@ public final class NodeDisk {
         return this;
     }
 
-    /** Delays every write and every force by the given time. */
+    /** Delays every append to a partition, and every write and force in the background. The node does its other work meanwhile. */
     public NodeDisk slow(Duration by) {
         faults.inject(new DiskFault.SlowWrites(by.toMillis()), "slower by " + by.toMillis() + " ms");
+        return this;
+    }
+
+    /**
+     * Like {@link #slow}, for one log directory.
+     *
+     * @param position its position in the config {@code log.dirs}, from 0
+     * @throws IllegalArgumentException if the node has no such log directory
+     */
+    public NodeDisk slowLogDirectory(int position, Duration by) {
+        faults.slowLogDirectory(position, by.toMillis());
+        return this;
+    }
+
+    /** Delays a fetch for each partition of which it reads records that {@link ReplicaPageCache#drop} has made cold. */
+    public NodeDisk slowColdReads(Duration by) {
+        faults.inject(new DiskFault.SlowColdReads(by.toMillis()), "cold reads slower by " + by.toMillis() + " ms");
         return this;
     }
 

@@ -8,8 +8,8 @@ import io.tidemark.errors.ClusterException;
 import io.tidemark.node.Node;
 
 /**
- * Reads and changes how much of a partition's segments is in the page cache, on one broker. This works on 64-bit Linux,
- * with Java 22 or newer or with {@code net.java.dev.jna:jna} on the class path. Thread-safe.
+ * Reads and changes how much of a partition's segments is in the page cache, on one broker. On 64-bit Linux, with Java 22 or
+ * {@code net.java.dev.jna:jna}, that is the cache of the system. Elsewhere the node keeps account of what is cold. Thread-safe.
  *
  * <pre>{@code
  * ReplicaPageCache cache = cluster.partition("orders", 0).pageCache(1);
@@ -17,8 +17,7 @@ import io.tidemark.node.Node;
  * // Fetches from broker 1 now read from the disk.
  * }</pre>
  *
- * <p>Every method throws an {@link UnsupportedOperationException} that says what to do if the page cache cannot be
- * controlled, an {@link IllegalStateException} if the broker does not run, and a {@link ClusterException} if it has no
+ * <p>Every method throws an {@link IllegalStateException} if the broker does not run, and a {@link ClusterException} if it has no
  * replica of the partition. Index files are not included: the broker maps them into memory, and the system keeps mapped
  * files cached.
  */

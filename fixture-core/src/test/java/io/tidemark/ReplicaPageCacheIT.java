@@ -70,7 +70,8 @@ class ReplicaPageCacheIT {
         // The last data sent to the follower may still be in a socket for a moment.
         await("nothing of the leader's segments is in memory")
                 .atMost(Duration.ofSeconds(30))
-                .until(() -> leader.drop().total().isNone());
+                .until(() ->
+                        leader.drop().total().isNone() && leader.residency().isMeasured());
         PageCacheReport follower = orders.pageCache(2).residency();
 
         assertThat(leader.residency().total().isNone()).isTrue();

@@ -1,6 +1,7 @@
 package io.tidemark.broker;
 
 import io.tidemark.broker.disk.PageResidency;
+import io.tidemark.broker.disk.Residencies;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.TopicPartition;
 import java.util.Collections;
@@ -25,9 +26,15 @@ public record PageCacheReport(int nodeId, TopicPartition topicPartition, SortedM
         return files.values().stream().reduce(PageResidency.EMPTY, PageResidency::plus);
     }
 
-    /** Returns, for example, {@code orders-0 on node 1: 3 of 25 pages, {00000000000000000000.log=3 of 25 pages}}. */
+    /** Returns true if the operating system has counted the pages, and false if the node's disk keeps account of them in its place. */
+    public boolean isMeasured() {
+        return Residencies.areMeasured(files);
+    }
+
+    /** Returns, for example, {@code orders-0 on node 1: 3 of 25 pages (measured), {00000000000000000000.log=3 of 25 pages}}. */
     @Override
     public String toString() {
-        return topicPartition + " on node " + nodeId + ": " + total() + ", " + files;
+        return topicPartition + " on node " + nodeId + ": " + total()
+                + (isMeasured() ? " (measured), " : " (modelled), ") + files;
     }
 }

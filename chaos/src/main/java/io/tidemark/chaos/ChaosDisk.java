@@ -33,8 +33,6 @@ public final class ChaosDisk {
     /**
      * Drops the segments of one partition from the page cache, so that the next fetch reads from the disk. There is
      * nothing to heal. See {@link io.tidemark.ReplicaPageCache#drop}.
-     *
-     * @throws UnsupportedOperationException if the page cache cannot be controlled on this machine
      */
     public ChaosDisk evict(String topic, int partition) {
         chaos.activeFaults().action("evict", topic + "-" + partition + " of node " + nodeId, () -> cluster.partition(
@@ -86,9 +84,21 @@ public final class ChaosDisk {
         return waiting("fill the disk after " + bytes + " bytes", () -> disk.fullAfter(bytes));
     }
 
-    /** Delays every write to the disk and every force by this time. */
+    /** Delays the work that writes to the disk by this time. See {@link NodeDisk#slow}. */
     public ChaosDisk slow(Duration by) {
         return waiting("slow the disk by " + by.toMillis() + " ms", () -> disk.slow(by));
+    }
+
+    /** Delays the work that writes to one log directory. See {@link NodeDisk#slowLogDirectory}. */
+    public ChaosDisk slowLogDirectory(int position, Duration by) {
+        return waiting(
+                "slow log directory " + position + " of the disk by " + by.toMillis() + " ms",
+                () -> disk.slowLogDirectory(position, by));
+    }
+
+    /** Delays fetches of what {@link #evict} has dropped. Records that were written or read since then stay fast. */
+    public ChaosDisk slowColdReads(Duration by) {
+        return waiting("slow cold reads of the disk by " + by.toMillis() + " ms", () -> disk.slowColdReads(by));
     }
 
     /**

@@ -40,8 +40,6 @@ import org.apache.kafka.common.errors.PolicyViolationException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -525,7 +523,6 @@ abstract class AnyBackend extends ThreeBrokers {
 
     @Test
     @Needs(Capability.PAGE_CACHE)
-    @EnabledOnOs(value = OS.LINUX, disabledReason = "page cache control needs Linux")
     void theSegmentsOfAReplicaCanBeEvicted() throws Exception {
         String topic = ledBy(1);
         done(send(producer("writer"), topic));

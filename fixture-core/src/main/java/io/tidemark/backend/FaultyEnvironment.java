@@ -1,11 +1,13 @@
 package io.tidemark.backend;
 
 import io.tidemark.broker.BrokerEnvironment;
+import io.tidemark.broker.BrokerEnvironment.HostLimits;
 import io.tidemark.broker.SystemEnvironment;
 import io.tidemark.broker.disk.Disk;
 import io.tidemark.broker.disk.FileSystemDisk;
 import io.tidemark.broker.disk.RemoteAccess;
 import io.tidemark.broker.faults.control.NodeFaults;
+import io.tidemark.broker.faults.disk.FaultyDisk;
 import io.tidemark.broker.faults.event.NodeEvent.MetricsPushed;
 import io.tidemark.broker.faults.event.NodeEvent.ReplicaChanged;
 import io.tidemark.broker.faults.event.NodeListener;
@@ -22,7 +24,7 @@ import java.util.function.Consumer;
  * reported.
  */
 record FaultyEnvironment(
-        SystemEnvironment real, NodeFaults faults, Disk ownDisk, NodeStalls stalls, NodeListener listener)
+        SystemEnvironment real, NodeFaults faults, FaultyDisk ownDisk, NodeStalls stalls, NodeListener listener)
         implements BrokerEnvironment {
     @Override
     public Clock clock() {
@@ -41,6 +43,7 @@ record FaultyEnvironment(
                 clock(),
                 onFault,
                 whenFailed -> real.newHost(threadName, limits, whenFailed, faults.journal()));
+        ownDisk.faults().neverBlock(pulsed.loop()::inLoop);
         return faults.wrap(pulsed, limits.connectTimeoutMs());
     }
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /** The disk of a node: the file system, a layer that records what was forced, and a layer that causes faults. */
 record InProcessDisk(int nodeId, PowerLossDisk power, FaultyDisk faulty) {
@@ -29,7 +30,10 @@ record InProcessDisk(int nodeId, PowerLossDisk power, FaultyDisk faulty) {
             deleteRemains(deleted);
         }
         PowerLossDisk power = new PowerLossDisk(FileSystemDisk.withoutForces(), deleted);
-        return new InProcessDisk(nodeId, power, new FaultyDisk(power, new DiskFaults(ms -> pause(ms, clock))));
+        return new InProcessDisk(
+                nodeId,
+                power,
+                new FaultyDisk(power, DiskFaults.pausingWith((ms, isHealed) -> pause(ms, isHealed, clock))));
     }
 
     /** Deletes what a node has left there whose process was killed. */
@@ -42,12 +46,14 @@ record InProcessDisk(int nodeId, PowerLossDisk power, FaultyDisk faulty) {
     }
 
     /** Reads the clock meanwhile, which would otherwise take the only node of a JVM for frozen. */
-    private static void pause(long ms, Clock clock) {
+    private static void pause(long ms, BooleanSupplier isHealed, Clock clock) {
         long endMs = clock.elapsedMs() + ms;
         for (long leftMs = ms;
-                leftMs > 0 && !Thread.currentThread().isInterrupted();
+                leftMs > 0
+                        && !isHealed.getAsBoolean()
+                        && !Thread.currentThread().isInterrupted();
                 leftMs = endMs - clock.elapsedMs()) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(Math.min(leftMs, 100)));
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(Math.min(leftMs, 10)));
         }
     }
 

@@ -69,17 +69,24 @@ final class InProcessNode implements BackendNode, ControlledNode {
 
     @Override
     public CompletableFuture<Void> shutdown() {
+        releaseThreads();
         return broker.shutdown().thenRun(disk::settle);
     }
 
     @Override
     public void kill() {
+        releaseThreads();
         broker.kill();
+    }
+
+    /** The end of a node waits for its threads, which a disk that hangs would hold. */
+    private void releaseThreads() {
+        disk.faulty().faults().neverBlock(() -> true);
     }
 
     @Override
     public void losePower(long seed) {
-        broker.kill();
+        kill();
         Uninterrupted.run(() -> disk.losePower(seed, broker.config()));
     }
 

@@ -4,10 +4,12 @@ import io.tidemark.backend.ClusterCommands;
 import io.tidemark.broker.faults.control.FaultCommand.HealDisk;
 import io.tidemark.broker.faults.control.FaultCommand.InjectDiskFault;
 import io.tidemark.broker.faults.disk.DiskFault;
+import io.tidemark.broker.faults.disk.DiskOperation;
 import io.tidemark.broker.faults.event.NodeEvent.DiskFaultTriggered;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
@@ -26,6 +28,10 @@ public final class DiskControl {
     private final List<Long> injected = new ArrayList<>();
     private final AtomicLong triggerCount = new AtomicLong();
     private final Map<String, Long> lastDamagedOffsets = new ConcurrentHashMap<>();
+
+    /** What faults have met since the last heal, as in {@code READ of orders-0}. */
+    private final Set<String> met = ConcurrentHashMap.newKeySet();
+
     private long lastId;
     private volatile BiConsumer<String, String> triggerListener = (how, operation) -> {};
 
@@ -50,11 +56,17 @@ public final class DiskControl {
         return lastDamagedOffsets.getOrDefault(partition, -1L) >= offset;
     }
 
+    /** Returns true if a fault has affected such an operation on a replica since the last heal. */
+    public boolean hasMet(DiskOperation.Kind kind, String partition) {
+        return met.contains(kind + " of " + partition);
+    }
+
     /** Ends all faults. Errors that already occurred stay. */
     public synchronized void heal() {
         commands.end(nodeId, injected.stream().map(Key::new).toList(), new HealDisk())
                 .join();
         injected.clear();
+        met.clear();
         lastDamagedOffsets.clear();
     }
 
@@ -69,6 +81,10 @@ public final class DiskControl {
     }
 
     void onTriggered(DiskFaultTriggered event) {
+        int endOfFolder = event.operation().indexOf('/');
+        if (endOfFolder > 0) {
+            met.add(event.operation().substring(0, endOfFolder));
+        }
         triggerCount.incrementAndGet();
         triggerListener.accept(event.how(), event.operation());
     }

@@ -5,6 +5,7 @@ import io.tidemark.broker.faults.control.FaultCommand.InjectDiskFault;
 import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.NodeReport;
 import io.tidemark.broker.faults.disk.DiskFault;
+import io.tidemark.broker.faults.disk.DiskOperation;
 import io.tidemark.broker.faults.request.AnswerAction;
 import io.tidemark.broker.faults.request.FetchAction;
 import io.tidemark.broker.faults.request.RequestAction;
@@ -104,20 +105,35 @@ record HeldWork(ClusterView view, ClusterControl control) {
     private boolean holdsReplica(PartitionState partition, int brokerId) {
         return !learnsOfLeader(partition, brokerId)
                 || (control.hasFailedDisk(brokerId) && logOn(partition, brokerId) == null)
-                || control.inEffectOn(brokerId).stream()
-                        .anyMatch(fault -> fault instanceof InjectDiskFault disk
-                                && disk.fault() instanceof DiskFault.SlowWrites slow
-                                && slow.delayMs() > SHORT_DELAY_MS);
+                || diskFaults(brokerId)
+                        .anyMatch(fault -> (fault instanceof DiskFault.SlowWrites slow
+                                        && slow.delayMs() > SHORT_DELAY_MS)
+                                || (fault instanceof DiskFault.SlowFolder one
+                                        && one.delayMs() > SHORT_DELAY_MS
+                                        && control.disk(brokerId).hasMet(DiskOperation.Kind.WRITE, partition.name())));
+    }
+
+    private Stream<DiskFault> diskFaults(int brokerId) {
+        return control.inEffectOn(brokerId).stream()
+                .flatMap(fault -> fault instanceof InjectDiskFault disk ? Stream.of(disk.fault()) : Stream.empty());
     }
 
     /** Returns true if a leader cannot give its followers intact records from an offset on. */
     private boolean cannotRead(PartitionState partition, int leader, long offset) {
         return control.isDamagedFrom(leader, partition.name(), offset)
-                || control.inEffectOn(leader).stream()
-                        .anyMatch(fault -> fault instanceof InjectDiskFault disk
-                                && disk.fault() instanceof DiskFault.FailingReads reads
-                                && List.of(DiskFault.ALL_BUT_METADATA, partition.name())
-                                        .contains(reads.folder()));
+                || diskFaults(leader)
+                        .anyMatch(fault -> (fault instanceof DiskFault.FailingReads reads
+                                        && List.of(DiskFault.ALL_BUT_METADATA, partition.name())
+                                                .contains(reads.folder()))
+                                || (fault instanceof DiskFault.SlowColdReads slow
+                                        && slow.delayMs() > SHORT_DELAY_MS
+                                        && hasReadColdData(leader)));
+    }
+
+    /** One request fetches all partitions of a leader, so each of them can hold up the others. */
+    private boolean hasReadColdData(int leader) {
+        return view.partitions().stream()
+                .anyMatch(any -> control.disk(leader).hasMet(DiskOperation.Kind.READ, any.name()));
     }
 
     private boolean learnsOfLeader(PartitionState partition, int brokerId) {

@@ -44,15 +44,25 @@ public final class NodeDiskFaults {
      * @throws IllegalArgumentException if the node has no log directory at this position
      */
     public void failLogDirectory(int position) {
+        inject(new DiskFault.FailingWrites(folderOf(position)), "writes to log directory " + position + " fail");
+    }
+
+    /** Delays the writes to one log directory. */
+    public void slowLogDirectory(int position, long delayMs) {
+        inject(
+                new DiskFault.SlowFolder(folderOf(position), delayMs),
+                "log directory " + position + " slower by " + delayMs + " ms");
+    }
+
+    private String folderOf(int position) {
         List<Path> all = node.logDirectories();
         if (position < 0 || position >= all.size()) {
             throw new IllegalArgumentException("The " + node + " has no log directory [" + position + "]: it has "
                     + all.size() + ", counted from 0. Declare more with the config log.dirs");
         }
-        String folder = all.size() == 1
+        return all.size() == 1
                 ? DiskFault.EVERY_FOLDER
                 : String.valueOf(all.get(position).getFileName());
-        inject(new DiskFault.FailingWrites(folder), "writes to log directory " + position + " fail");
     }
 
     /**

@@ -51,7 +51,6 @@ import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
@@ -450,14 +449,6 @@ class DocsFeaturesIT {
     @KafkaCluster(topics = @Topic(name = "orders"))
     void pageCache(Cluster cluster, Producer<String, String> producer) throws Exception {
         producer.send(new ProducerRecord<>("orders", "value")).get();
-        try {
-            lookAndDrop(cluster);
-        } catch (UnsupportedOperationException e) {
-            Assumptions.abort(e.getMessage());
-        }
-    }
-
-    private static void lookAndDrop(Cluster cluster) {
         ReplicaPageCache cache = cluster.partition("orders", 0).pageCache(1);
         cache.drop(); // the next fetch from broker 1 reads from the disk
         cache.warm();

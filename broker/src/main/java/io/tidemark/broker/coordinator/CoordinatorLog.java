@@ -67,8 +67,13 @@ public interface CoordinatorLog {
      *
      * @param firstOffset the offset of the first record
      * @param endOffset the offset after the last record
+     * @param diskDelayMs for how long a slow disk holds back the commit of the batch
      */
-    record Appended(long firstOffset, long endOffset) {}
+    record Appended(long firstOffset, long endOffset, long diskDelayMs) {
+        public Appended(long firstOffset, long endOffset) {
+            this(firstOffset, endOffset, 0);
+        }
+    }
 
     /** The offsets of a log. {@code logEndOffset} is exclusive; records below {@code highWatermark} are committed. */
     record Bounds(long logStartOffset, long highWatermark, long logEndOffset) {}

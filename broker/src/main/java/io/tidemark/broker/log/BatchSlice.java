@@ -1,5 +1,6 @@
 package io.tidemark.broker.log;
 
+import io.tidemark.broker.disk.DiskWait;
 import io.tidemark.broker.protocol.Records;
 import io.tidemark.broker.record.RecordBatch;
 import java.io.IOException;
@@ -10,6 +11,11 @@ public interface BatchSlice extends Records {
     /** Returns true if the read found no batch below its bound. */
     default boolean isEmpty() {
         return sizeInBytes() == 0;
+    }
+
+    /** Announces that the slice is to be sent, and returns what that has to wait for. */
+    default DiskWait beforeSend() {
+        return DiskWait.NONE;
     }
 
     /**

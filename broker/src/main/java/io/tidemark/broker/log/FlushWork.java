@@ -46,7 +46,7 @@ final class FlushWork implements Callable<Long> {
 
     @Override
     public Long call() throws IOException {
-        flushes.measure(this::force);
+        flushes.measure(this::force, () -> disk.beforeWrite(active.path()));
         return endOffset;
     }
 

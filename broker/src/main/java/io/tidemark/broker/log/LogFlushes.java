@@ -1,11 +1,13 @@
 package io.tidemark.broker.log;
 
+import io.tidemark.broker.disk.DiskWait;
 import io.tidemark.broker.metrics.Durations;
 import io.tidemark.broker.time.Clock;
 import io.tidemark.broker.time.Loop;
 import io.tidemark.broker.types.Metric;
 import java.io.IOException;
 import java.util.Collections;
+import java.util.function.Supplier;
 
 /** Measures the flushes of a node's logs, also of its metadata log. On the node's loop, except {@link #measure}. */
 public final class LogFlushes {
@@ -19,12 +21,13 @@ public final class LogFlushes {
     }
 
     /** Carries out a flush. It counts only if it succeeds. From any thread, because most flushes run beside the loop. */
-    void measure(Flush flush) throws IOException {
+    void measure(Flush flush, Supplier<DiskWait> waitOnLoop) throws IOException {
         long startMs = clock.elapsedMs();
         flush.run();
         long durationMs = clock.elapsedMs() - startMs;
         if (loop.inLoop()) {
-            durations.add(durationMs);
+            // Its append has waited for a slow disk beforehand.
+            durations.add(durationMs + waitOnLoop.get().delayMs());
         } else {
             loop.execute(() -> durations.add(durationMs));
         }

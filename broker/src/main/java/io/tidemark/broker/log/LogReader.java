@@ -2,6 +2,7 @@ package io.tidemark.broker.log;
 
 import io.tidemark.broker.log.index.AbortedTransaction;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,11 @@ public final class LogReader {
     LogReader(PartitionLog log, LogSegments segments) {
         this.log = log;
         this.segments = segments;
+    }
+
+    /** Returns the file at whose end the log grows. */
+    public Path activeFile() {
+        return segments.active().path();
     }
 
     /**

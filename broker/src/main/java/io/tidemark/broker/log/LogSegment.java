@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.tidemark.broker.disk.Disk;
 import io.tidemark.broker.disk.DiskFile;
+import io.tidemark.broker.disk.DiskWait;
 import io.tidemark.broker.log.index.BatchHeaders;
 import io.tidemark.broker.record.CorruptBatchException;
 import io.tidemark.broker.record.RecordBatch;
@@ -127,6 +128,14 @@ final class LogSegment {
 
     DiskFile file() {
         return file;
+    }
+
+    Path path() {
+        return path;
+    }
+
+    DiskWait beforeRead(int position, int bytes) {
+        return disk.beforeRead(path, position, bytes);
     }
 
     SegmentIndexes indexes() {

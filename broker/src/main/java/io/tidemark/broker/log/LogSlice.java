@@ -2,6 +2,7 @@ package io.tidemark.broker.log;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.tidemark.broker.disk.DiskWait;
 import io.tidemark.broker.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -70,6 +71,11 @@ public final class LogSlice implements BatchSlice {
     @Override
     public int sizeInBytes() {
         return size;
+    }
+
+    @Override
+    public DiskWait beforeSend() {
+        return segment == null || size == 0 ? DiskWait.NONE : segment.beforeRead(start, size);
     }
 
     @Override

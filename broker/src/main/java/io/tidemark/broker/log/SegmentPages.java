@@ -4,8 +4,11 @@ import io.tidemark.broker.disk.Disk;
 import io.tidemark.broker.disk.DiskFile;
 import io.tidemark.broker.disk.PageCache;
 import io.tidemark.broker.disk.PageResidency;
+import io.tidemark.broker.disk.Residencies;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -31,8 +34,12 @@ public final class SegmentPages {
      */
     public SortedMap<String, PageResidency> residency() throws IOException {
         SortedMap<String, PageResidency> byName = new TreeMap<>();
-        forEach((pages, file) -> byName.put(file.path().getFileName().toString(), pages.residency(file)));
-        return byName;
+        Set<Boolean> measured = new HashSet<>();
+        forEach((pages, file) -> {
+            byName.put(file.path().getFileName().toString(), pages.residency(file));
+            measured.add(pages.measures(file));
+        });
+        return Residencies.of(!measured.contains(false), byName);
     }
 
     /** Forces every segment and evicts it from the page cache. */

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class BackgroundLanes {
     private static final int THREADS = 2;
     private static final long IDLE_SECONDS = 5;
+    private static final long STUCK_MS = 500;
     private static final long END_SECONDS = 10;
 
     private final Loop loop;
@@ -33,6 +34,7 @@ final class BackgroundLanes {
     private volatile @Nullable ThreadPoolExecutor pool;
     private volatile boolean ended;
     private int threadCount;
+    private boolean isWatching;
 
     BackgroundLanes(Loop loop, String threadName, NodeJournal journal, LogLevels logLevels) {
         this.loop = loop;
@@ -90,6 +92,27 @@ final class BackgroundLanes {
             pool = executor;
         }
         executor.execute(piece);
+        if (lanes.size() > executor.getCorePoolSize() && !isWatching) {
+            watch(executor);
+        }
+    }
+
+    /** Gives each lane a thread if no work ends for a while, so that a disk that hangs holds up only its own lanes. */
+    private void watch(ThreadPoolExecutor executor) {
+        long completed = executor.getCompletedTaskCount();
+        isWatching = true;
+        loop.scheduleTimeout(STUCK_MS, () -> {
+            isWatching = false;
+            if (executor.getQueue().isEmpty()) {
+                return;
+            }
+            if (executor.getCompletedTaskCount() != completed) {
+                watch(executor);
+            } else if (lanes.size() > executor.getCorePoolSize()) {
+                executor.setMaximumPoolSize(lanes.size());
+                executor.setCorePoolSize(lanes.size());
+            }
+        });
     }
 
     private synchronized Thread newThread(Runnable task) {

@@ -5,11 +5,14 @@ import java.util.OptionalInt;
 
 /** The state of a fetcher for one of its partitions. */
 final class FollowedPartition {
+    private static final long OVERDUE_MS = 10;
+
     private final HostedPartition partition;
     private final int leaderEpoch;
     private final Backoff backoff;
     private long notBeforeMs = Long.MIN_VALUE;
     private boolean isOutOfRange;
+    private boolean awaitsDisk;
     private boolean isMovedToRemote;
     private boolean isBehind = true;
 
@@ -58,7 +61,20 @@ final class FollowedPartition {
     }
 
     void retryNow() {
-        backoff.reset();
+        if (!awaitsDisk) {
+            backoff.reset();
+            notBeforeMs = Long.MIN_VALUE;
+        }
+    }
+
+    /** Fetches nothing until {@link #onDiskReady}, which is expected at a time. */
+    void awaitDisk(long untilMs) {
+        awaitsDisk = true;
+        notBeforeMs = untilMs;
+    }
+
+    void onDiskReady() {
+        awaitsDisk = false;
         notBeforeMs = Long.MIN_VALUE;
     }
 
@@ -85,10 +101,11 @@ final class FollowedPartition {
     }
 
     boolean isReady(long nowMs) {
-        return notBeforeMs <= nowMs;
+        return !awaitsDisk && notBeforeMs <= nowMs;
     }
 
-    long notBeforeMs() {
-        return notBeforeMs;
+    /** Returns when it may be ready. A wait for the disk outlasts its time if a test advances the clock. */
+    long notBeforeMs(long nowMs) {
+        return notBeforeMs > nowMs ? notBeforeMs : nowMs + OVERDUE_MS;
     }
 }

@@ -3,6 +3,7 @@ package io.tidemark.broker.replication;
 import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.coordinator.CoordinatorLog;
 import io.tidemark.broker.coordinator.CoordinatorLogException;
+import io.tidemark.broker.disk.DiskWait;
 import io.tidemark.broker.log.OffsetOutOfRangeException;
 import io.tidemark.broker.partition.EpochFence;
 import io.tidemark.broker.partition.LeaderPartition;
@@ -12,10 +13,21 @@ import io.tidemark.broker.record.AppendTerms;
 import io.tidemark.broker.record.CorruptBatchException;
 import io.tidemark.broker.types.TopicPartition;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 
-/** Stores the records of coordinators in the replicas of this broker. */
+/**
+ * Stores the records of coordinators in the replicas of this broker. A coordinator decides and appends in one step, so a slow disk
+ * holds back the high watermark that it is told, and with that its answers.
+ */
 public final class HostedCoordinatorLog implements CoordinatorLog {
     private final HostedPartitions partitions;
+    private final Map<String, Listener> listeners = new HashMap<>();
+
+    /** The first offsets of the batches that wait for the disk, in the present leader epoch of each partition. */
+    private final Map<TopicPartition, NavigableSet<Long>> unwritten = new HashMap<>();
 
     public HostedCoordinatorLog(HostedPartitions partitions) {
         this.partitions = partitions;
@@ -23,20 +35,23 @@ public final class HostedCoordinatorLog implements CoordinatorLog {
 
     @Override
     public void listen(String topic, Listener listener) {
+        listeners.put(topic, listener);
         partitions.listen(topic, new PartitionListener() {
             @Override
             public void onLeader(HostedPartition partition, int leaderEpoch) {
+                unwritten.remove(partition.topicPartition());
                 listener.onLeader(partition.id().partition(), leaderEpoch);
             }
 
             @Override
             public void onNotLeader(HostedPartition partition) {
+                unwritten.remove(partition.topicPartition());
                 listener.onNotLeader(partition.id().partition());
             }
 
             @Override
             public void onHighWatermark(HostedPartition partition, long highWatermark) {
-                listener.onHighWatermark(partition.id().partition(), highWatermark);
+                listener.onHighWatermark(partition.id().partition(), written(partition, highWatermark));
             }
         });
     }
@@ -45,7 +60,8 @@ public final class HostedCoordinatorLog implements CoordinatorLog {
     public Appended append(TopicPartition partition, int leaderEpoch, ByteBuf batch, AppendTerms terms)
             throws CoordinatorLogException {
         // A small ISR does not prevent the append. The reply waits for the high watermark, which waits for the ISR.
-        LocalAppend outcome = led(partition, leaderEpoch).leaderLog().append(batch, leaderEpoch, terms, false);
+        HostedPartition led = led(partition, leaderEpoch);
+        LocalAppend outcome = led.leaderLog().append(batch, leaderEpoch, terms, false);
         if (outcome instanceof LocalAppend.Refused refused) {
             throw new CoordinatorLogException(
                     refused.error(),
@@ -53,7 +69,31 @@ public final class HostedCoordinatorLog implements CoordinatorLog {
                             + (refused.message() == null ? "" : ", " + refused.message()));
         }
         LocalAppend.Appended appended = (LocalAppend.Appended) outcome;
-        return new Appended(appended.firstOffset(), appended.endOffset());
+        DiskWait wait = led.appends().nextWait();
+        if (!wait.isNone()) {
+            holdBack(led, appended.firstOffset(), wait);
+        }
+        return new Appended(appended.firstOffset(), appended.endOffset(), wait.delayMs());
+    }
+
+    private void holdBack(HostedPartition led, long firstOffset, DiskWait wait) {
+        int leaderEpoch = led.leaderEpoch();
+        NavigableSet<Long> offsets = unwritten.computeIfAbsent(led.topicPartition(), name -> new TreeSet<>());
+        offsets.add(firstOffset);
+        partitions.after(wait, () -> {
+            offsets.remove(firstOffset);
+            Listener listener = listeners.get(led.id().topic());
+            if (listener != null
+                    && partitions.partition(led.topicPartition()) == led
+                    && led.checkLeader(leaderEpoch) == ErrorCode.NONE) {
+                listener.onHighWatermark(led.id().partition(), written(led, led.highWatermark()));
+            }
+        });
+    }
+
+    private long written(HostedPartition partition, long highWatermark) {
+        NavigableSet<Long> offsets = unwritten.get(partition.topicPartition());
+        return offsets == null || offsets.isEmpty() ? highWatermark : Math.min(highWatermark, offsets.first());
     }
 
     @Override

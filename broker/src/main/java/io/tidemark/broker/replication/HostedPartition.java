@@ -39,6 +39,7 @@ public final class HostedPartition {
     private final PartitionEvents events;
     private final PartitionReader reader;
     private final LeaderLog leaderLog;
+    private final AppendQueue appends;
     private final ReplicaMetrics metrics;
     private final TopicTraffic traffic;
     private PartitionLog log;
@@ -59,7 +60,8 @@ public final class HostedPartition {
             LeaderSettings settings) {
         this.brokerId = context.brokerId();
         this.id = id;
-        this.clock = context.clock();
+        this.clock = context.doors().clock();
+        this.appends = new AppendQueue(this, context.doors());
         this.brokers = new OnlineReplicaBrokers(context.brokers());
         this.events = context.events();
         this.reader = new PartitionReader(this, events);
@@ -136,6 +138,10 @@ public final class HostedPartition {
     /** Returns the log with the operations of a leader. They fail if this broker is not the leader. */
     public LeaderLog leaderLog() {
         return leaderLog;
+    }
+
+    public AppendQueue appends() {
+        return appends;
     }
 
     /** Returns the log with the operations of a follower, or null if this broker is not a follower. */

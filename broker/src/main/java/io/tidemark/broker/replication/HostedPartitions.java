@@ -4,6 +4,7 @@ import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.ConfigValues;
 import io.tidemark.broker.config.TopicConfigs;
 import io.tidemark.broker.controller.EffectiveConfigs;
+import io.tidemark.broker.disk.DiskWait;
 import io.tidemark.broker.doors.NodeDoors;
 import io.tidemark.broker.log.LogConfig;
 import io.tidemark.broker.log.LogDirectory;
@@ -95,8 +96,7 @@ public final class HostedPartitions implements MetadataListener {
                 new ReplicaFetchers(brokerId, brokerEpoch, settings, followerThrottle, doors, interBrokerListener);
         this.isrChanges = new IsrChangeSender(brokerId, brokerEpoch, controller, loop);
         this.dispatcher = new PartitionEventDispatcher(loop, partitions);
-        this.context =
-                new ReplicaContext(brokerId, doors.clock(), new ImageBrokers(this::image), new Events(), metrics);
+        this.context = new ReplicaContext(brokerId, doors, new ImageBrokers(this::image), new Events(), metrics);
         List<LogDirectory> opened = List.copyOf(directories);
         this.logs = new ReplicaLogs(brokerId, brokerEpoch, doors, opened, controller, brokerConfig);
         this.checkpoints = new OffsetCheckpoints(opened);
@@ -145,6 +145,7 @@ public final class HostedPartitions implements MetadataListener {
             return;
         }
         isClosed = true;
+        partitions.values().forEach(partition -> partition.appends().close());
         dispatcher.close();
         fetchers.close();
         isrChanges.close();
@@ -197,6 +198,15 @@ public final class HostedPartitions implements MetadataListener {
         return find(name).error() == ErrorCode.NOT_LEADER_OR_FOLLOWER
                 ? ErrorCode.NOT_LEADER_OR_FOLLOWER
                 : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+    }
+
+    /** Runs a task when a wait for the disk is over, unless the replicas are closed by then. */
+    public void after(DiskWait wait, Runnable task) {
+        wait.then(loop, () -> {
+            if (wait.isNone() || !isClosed) {
+                task.run();
+            }
+        });
     }
 
     /** Returns the limit for the replication from this broker. */

@@ -2,12 +2,14 @@ package io.tidemark.broker.replication;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.tidemark.broker.disk.DiskWait;
 import io.tidemark.broker.doors.NodeDoors;
 import io.tidemark.broker.fetch.ClientFetchSession;
 import io.tidemark.broker.fetch.FetchItem;
 import io.tidemark.broker.journal.NodeLog;
 import io.tidemark.broker.partition.LeaderEpochEnd;
 import io.tidemark.broker.protocol.ApiMessage;
+import io.tidemark.broker.protocol.BufferRecords;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.Records;
 import io.tidemark.broker.protocol.message.FetchRequest;
@@ -75,6 +77,10 @@ final class ReplicaFetcher {
     /** Adds a partition. Its first fetch is sent at once, in the next task of the loop. */
     void follow(HostedPartition partition, int leaderEpoch) {
         followed.put(Slot.of(partition.id()), new FollowedPartition(partition, leaderEpoch, settings.fetchBackoffMs()));
+        fetchAnew();
+    }
+
+    private void fetchAnew() {
         if (underWay != null) {
             // Abandons the current request. Its reply will be ignored.
             underWay = null;
@@ -124,7 +130,7 @@ final class ReplicaFetcher {
         Map<Slot, FetchItem> asked = new LinkedHashMap<>();
         for (FollowedPartition partition : followed.values()) {
             if (!partition.isReady(nowMs)) {
-                earliestMs = Math.min(earliestMs, partition.notBeforeMs());
+                earliestMs = Math.min(earliestMs, partition.notBeforeMs(nowMs));
             } else if (partition.isOutOfRange()) {
                 askBounds(partition);
                 return;
@@ -207,7 +213,7 @@ final class ReplicaFetcher {
             for (FetchResponse.PartitionData data : topic.partitions()) {
                 FollowedPartition partition = find(asked, topic, data);
                 if (partition != null) {
-                    onPartition(partition, data);
+                    whenWritable(partition, data);
                 }
             }
         }
@@ -236,6 +242,32 @@ final class ReplicaFetcher {
         boolean isAsAsked = partition.leaderEpoch() == item.currentLeaderEpoch()
                 && partition.partition().logEndOffset() == item.fetchOffset();
         return isAsAsked ? partition : null;
+    }
+
+    /** While the records of a partition wait for a slow disk, it is left out of the fetches, and the other partitions go on. */
+    private void whenWritable(FollowedPartition waiting, FetchResponse.PartitionData data) {
+        HostedPartition partition = waiting.partition();
+        BufferRecords records = data.records() instanceof BufferRecords inFrame ? inFrame : BufferRecords.EMPTY;
+        DiskWait wait =
+                records.sizeInBytes() == 0 ? DiskWait.NONE : partition.appends().nextWait();
+        if (wait.isNone()) {
+            onPartition(waiting, data);
+            return;
+        }
+        data.setRecords(new BufferRecords(Unpooled.copiedBuffer(records.toByteBuf())));
+        long fetchOffset = partition.logEndOffset();
+        waiting.awaitDisk(clock.monotonicMs() + wait.delayMs());
+        wait.then(loop, () -> {
+            waiting.onDiskReady();
+            if (followed.get(Slot.of(partition.id())) == waiting && partition.logEndOffset() == fetchOffset) {
+                onPartition(waiting, data);
+            }
+            if (wait.isCutShort().getAsBoolean()) {
+                fetchAnew();
+            } else {
+                schedule();
+            }
+        });
     }
 
     private void onPartition(FollowedPartition followedPartition, FetchResponse.PartitionData data) {

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
-import org.junit.jupiter.api.condition.OS;
 
 /** For each type of fault: a use of it, and what holds on the next line. A new type does not compile without its row. */
 final class FaultTable {
@@ -168,10 +167,7 @@ final class FaultTable {
     }
 
     private static void segmentsAreEvicted(FaultTrial trial) {
-        if (!OS.LINUX.isCurrentOs()) {
-            assertThatThrownBy(() -> trial.play("evict 2 orders 0")).isInstanceOf(UnsupportedOperationException.class);
-            return;
-        }
+
         trial.play("evict 2 orders 0");
         assertThat(trial.orders().pageCache(2).residency().total().isNone()).isTrue();
     }

@@ -107,6 +107,21 @@ public interface Disk {
         return DiskSpace.UNKNOWN;
     }
 
+    /** Returns false if {@link #beforeWrite} has no wait for any file. */
+    default boolean hasSlowWrites() {
+        return false;
+    }
+
+    /** Announces an append to a file, and returns what it has to wait for. A disk that is slow on purpose never blocks the loop. */
+    default DiskWait beforeWrite(Path file) {
+        return DiskWait.NONE;
+    }
+
+    /** Announces that a part of a file is to be sent, and returns what that has to wait for. */
+    default DiskWait beforeRead(Path file, long position, long bytes) {
+        return DiskWait.NONE;
+    }
+
     /**
      * Returns the control of the operating system's page cache for this disk's files.
      *

@@ -10,6 +10,11 @@ public interface PageCache {
     /** Returns how much of a file is in memory now. */
     PageResidency residency(DiskFile file) throws IOException;
 
+    /** Returns false if the residency of a file comes from a model, and not from the operating system. */
+    default boolean measures(DiskFile file) {
+        return true;
+    }
+
     /**
      * Forces a file and evicts it from the page cache, so that the next read comes from the disk. Pages that are
      * mapped, or written or sent to a socket at the same time, stay in memory; check the result with {@link

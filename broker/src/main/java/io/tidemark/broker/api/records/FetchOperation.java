@@ -3,6 +3,7 @@ package io.tidemark.broker.api.records;
 import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.api.LeaderHints;
 import io.tidemark.broker.api.RequestContext;
+import io.tidemark.broker.disk.DiskWait;
 import io.tidemark.broker.fetch.FetchContext;
 import io.tidemark.broker.fetch.FetchItem;
 import io.tidemark.broker.fetch.FetchSessions;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A fetch request in progress: reads records, waits until there are enough of them, and reads again. */
@@ -183,6 +185,7 @@ final class FetchOperation implements DelayedOperation {
         int bytesLeft = context.isConnectionOpen() ? params.maxBytes() : 0;
         // The first batch is sent whole, whatever its size, so that every reader makes progress (KIP-74).
         boolean minOneBatch = true;
+        DiskWait cold = DiskWait.NONE;
         for (FetchItem item : fetch.items()) {
             Found found = find(item);
             HostedPartition partition = found.partition();
@@ -208,6 +211,7 @@ final class FetchOperation implements DelayedOperation {
             if (error == ErrorCode.NONE && read != null && read.sizeInBytes() > 0) {
                 bytesLeft = Math.max(0, bytesLeft - read.sizeInBytes());
                 minOneBatch = false;
+                cold = cold.plus(Objects.requireNonNull(read.records()).beforeSend());
             }
         }
         FetchResponse response = fetch.respond(fetched, clock.monotonicMs());
@@ -219,7 +223,7 @@ final class FetchOperation implements DelayedOperation {
                             .setPort(node.port())
                             .setRack(node.rack()));
         }
-        context.respond(response);
+        partitions.after(cold, () -> context.respond(response));
     }
 
     /** Returns the broker that the consumer should read from, or {@link ReadReplicas#HERE}. */

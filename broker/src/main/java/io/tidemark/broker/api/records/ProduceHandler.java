@@ -20,6 +20,7 @@ import io.tidemark.broker.record.ProduceValidator;
 import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.record.RecordsRejectedException;
 import io.tidemark.broker.record.RecordsRejectedException.RecordError;
+import io.tidemark.broker.replication.AppendQueue;
 import io.tidemark.broker.replication.EarlyWrites;
 import io.tidemark.broker.replication.HostedPartition;
 import io.tidemark.broker.replication.HostedPartitions;
@@ -86,7 +87,26 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
             context.respond(errorResponse(request, context.apiVersion(), ErrorCode.INVALID_REQUIRED_ACKS));
             return;
         }
-        earlyWrites(context, request).run(() -> verifyAndProduce(context, request));
+        Runnable work = () -> earlyWrites(context, request).run(() -> verifyAndProduce(context, request));
+        List<AppendQueue> slow = slowQueues(context, request);
+        if (slow.isEmpty()) {
+            work.run();
+        } else {
+            new WaitingProduce(request, slow, loop, work).proceed();
+        }
+    }
+
+    private List<AppendQueue> slowQueues(RequestContext context, ProduceRequest request) {
+        List<AppendQueue> slow = new ArrayList<>(0);
+        for (ProduceRequest.TopicProduceData topic : request.topicData()) {
+            for (ProduceRequest.PartitionProduceData data : topic.partitionData()) {
+                HostedPartition partition = target(context, topic, data.index()).partition;
+                if (partition != null && partition.appends().mayWait()) {
+                    slow.add(partition.appends());
+                }
+            }
+        }
+        return slow;
     }
 
     /** Starts to write the large batches for partitions that this node leads. */

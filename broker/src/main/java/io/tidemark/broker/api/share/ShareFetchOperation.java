@@ -2,6 +2,7 @@ package io.tidemark.broker.api.share;
 
 import io.tidemark.broker.api.LeaderHints;
 import io.tidemark.broker.api.RequestContext;
+import io.tidemark.broker.disk.DiskWait;
 import io.tidemark.broker.protocol.BufferRecords;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.ShareFetchResponse;
@@ -144,6 +145,7 @@ final class ShareFetchOperation implements DelayedOperation {
         private final Map<Uuid, ShareFetchableTopicResponse> topics = new LinkedHashMap<>();
         private int bytesLeft = params.maxBytes();
         private int recordsLeft = params.maxRecords();
+        private DiskWait cold = DiskWait.NONE;
 
         void acquire(ShareSession.Item item, LedSharePartition share, SharePartition deliveries) {
             AcquireLimit limit = new AcquireLimit(recordsLeft, params.batchSize(), params.isStrict());
@@ -154,6 +156,7 @@ final class ShareFetchOperation implements DelayedOperation {
             recordsLeft = Math.max(0, recordsLeft - read.recordCount());
             if (read.records() != null) {
                 session.moveToEnd(item);
+                cold = cold.plus(read.records().beforeSend());
             }
             add(item, read);
         }
@@ -204,7 +207,7 @@ final class ShareFetchOperation implements DelayedOperation {
                                 .setRack(node.rack()));
             }
             int lockMs = with.configs().of(session.key().groupId()).deliveries().lockDurationMs();
-            context.respond(message.setAcquisitionLockTimeoutMs(lockMs));
+            with.partitions().after(cold, () -> context.respond(message.setAcquisitionLockTimeoutMs(lockMs)));
         }
     }
 

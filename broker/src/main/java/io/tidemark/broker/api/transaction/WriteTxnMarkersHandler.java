@@ -13,6 +13,7 @@ import io.tidemark.broker.protocol.message.WriteTxnMarkersResponse.WritableTxnMa
 import io.tidemark.broker.protocol.message.WriteTxnMarkersResponse.WritableTxnMarkerResult;
 import io.tidemark.broker.protocol.message.WriteTxnMarkersResponse.WritableTxnMarkerTopicResult;
 import io.tidemark.broker.record.TransactionMarker;
+import io.tidemark.broker.replication.HostedPartition;
 import io.tidemark.broker.replication.HostedPartitions;
 import io.tidemark.broker.time.Clock;
 import io.tidemark.broker.types.InternalTopics;
@@ -78,7 +79,14 @@ public final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersR
         if (part.name.topic().equals(InternalTopics.CONSUMER_OFFSETS)) {
             groups.complete(part.name.partition(), part.marker, timeoutMs, done);
         } else {
-            MarkerWrite.start(partitions, part.name, part.marker, clock.wallTimeMs(), timeoutMs, done);
+            Runnable write =
+                    () -> MarkerWrite.start(partitions, part.name, part.marker, clock.wallTimeMs(), timeoutMs, done);
+            HostedPartition partition = partitions.partition(part.name);
+            if (partition == null) {
+                write.run();
+            } else {
+                partition.appends().whenWritable(write);
+            }
         }
     }
 

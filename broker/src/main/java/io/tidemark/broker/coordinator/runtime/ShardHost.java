@@ -69,6 +69,10 @@ final class ShardHost<S extends CoordinatorShard> {
     private Phase phase = Phase.LOADING;
     private long highWatermark;
     private long writtenOffset;
+
+    /** Of the last append. As in Kafka, the time for a commit begins after the write. */
+    private long diskDelayMs;
+
     private Loop.@Nullable Timer deadlineTimer;
     private long deadlineTimerAtMs = CoordinatorShard.NEVER;
     /** The difference between the wall time and the running time; a change of it is a leap of the wall clock. */
@@ -254,6 +258,7 @@ final class ShardHost<S extends CoordinatorShard> {
         try {
             CoordinatorLog.Appended appended = with.log().append(partition, leaderEpoch, batch, marker.terms());
             writtenOffset = appended.endOffset();
+            diskDelayMs = appended.diskDelayMs();
             shard.endTransaction(appended.firstOffset(), marker.producerId(), marker.commit());
         } catch (CoordinatorLogException e) {
             outcome.on(refused(e, 1));
@@ -261,7 +266,7 @@ final class ShardHost<S extends CoordinatorShard> {
         } finally {
             batch.release();
         }
-        commits.await(writtenOffset, timeoutMs, error -> outcome.on(CoordinatorErrors.forClients(error)));
+        commits.await(writtenOffset, timeoutMs + diskDelayMs, error -> outcome.on(CoordinatorErrors.forClients(error)));
     }
 
     private void commit(
@@ -278,12 +283,13 @@ final class ShardHost<S extends CoordinatorShard> {
                 return;
             }
             writtenOffset = appended.endOffset();
+            diskDelayMs = appended.diskDelayMs();
             if (!replay(appended.firstOffset(), records, writer)) {
                 outcome.on(ErrorCode.NOT_COORDINATOR);
                 return;
             }
         }
-        commits.await(writtenOffset, timeoutMs, error -> outcome.on(CoordinatorErrors.forClients(error)));
+        commits.await(writtenOffset, timeoutMs + diskDelayMs, error -> outcome.on(CoordinatorErrors.forClients(error)));
     }
 
     /** Lets the shard undo what it has changed ahead of its records. Returns the error. */

@@ -48,7 +48,24 @@ public sealed interface DiskFault {
     record SlowWrites(long delayMs) implements DiskFault {
         @Override
         public void injectInto(DiskFaults faults) {
-            faults.slowWhere(DiskMatch.of(Kind.WRITE, Kind.FORCE, Kind.FORCE_FOLDER), delayMs);
+            new SlowFolder(EVERY_FOLDER, delayMs).injectInto(faults);
+        }
+    }
+
+    /** Delays every write and every force in a folder, which is named as for {@link FailingWrites}. */
+    record SlowFolder(String folder, long delayMs) implements DiskFault {
+        @Override
+        public void injectInto(DiskFaults faults) {
+            faults.slowWhere(
+                    DiskMatch.of(Kind.WRITE, Kind.FORCE, Kind.FORCE_FOLDER).on(path -> isIn(folder, path)), delayMs);
+        }
+    }
+
+    /** Delays every fetch of bytes that were dropped from the page cache. */
+    record SlowColdReads(long delayMs) implements DiskFault {
+        @Override
+        public void injectInto(DiskFaults faults) {
+            faults.slowColdReads(delayMs);
         }
     }
 

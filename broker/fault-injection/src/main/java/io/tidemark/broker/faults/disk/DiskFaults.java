@@ -1,5 +1,6 @@
 package io.tidemark.broker.faults.disk;
 
+import io.tidemark.broker.disk.DiskWait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -20,10 +22,16 @@ public final class DiskFaults {
     /** How the description of a triggered fault begins if the operation is only delayed. */
     public static final String DELAY = "slower by ";
 
+    /** A delay is at most a year, so that sums of delays do not overflow. */
+    private static final long LONGEST_DELAY_MS = 365 * 86_400_000L;
+
     private static final String FULL = "no space left on the disk (injected)";
 
     private final List<Predicate<DiskOperation>> failing = new CopyOnWriteArrayList<>();
     private final List<Slowness> slow = new CopyOnWriteArrayList<>();
+    private final List<Slowness> slowWhenCold = new CopyOnWriteArrayList<>();
+    private final AtomicLong heals = new AtomicLong();
+    private volatile BooleanSupplier isSpared = () -> false;
 
     /** The number of bytes by which all files together may still grow; null for no limit. */
     private volatile @Nullable AtomicLong freeBytes;
@@ -36,8 +44,13 @@ public final class DiskFaults {
 
     private volatile BiConsumer<String, String> triggerListener = (how, what) -> {};
 
-    /** Waits for a number of milliseconds on the calling thread. */
-    private final LongConsumer pause;
+    private final Pause pause;
+
+    /** Blocks a thread beside the loop for a time, or until the disk is healed. */
+    @FunctionalInterface
+    public interface Pause {
+        void block(long delayMs, BooleanSupplier isHealed);
+    }
 
     /** Creates faults for a disk that never needs to be slow. */
     public DiskFaults() {
@@ -51,7 +64,20 @@ public final class DiskFaults {
      *     virtual time can do something else
      */
     public DiskFaults(LongConsumer pause) {
+        this((delayMs, isHealed) -> pause.accept(delayMs));
+    }
+
+    private DiskFaults(Pause pause) {
         this.pause = pause;
+    }
+
+    public static DiskFaults pausingWith(Pause pause) {
+        return new DiskFaults(pause);
+    }
+
+    /** Names the threads that are not blocked: the loop, whose work asks for a {@link DiskWait}, and all threads of a node that ends. */
+    public void neverBlock(BooleanSupplier threads) {
+        isSpared = threads;
     }
 
     /** Operations that take longer by {@code delayMs}. */
@@ -93,23 +119,22 @@ public final class DiskFaults {
     }
 
     /**
-     * Removes all faults. Errors that already occurred stay, and operations that are already delayed finish their
-     * delay.
+     * Removes all faults. Errors that already occurred stay, and delays end at once.
      */
     public void heal() {
         injected.clear();
         failing.clear();
         slow.clear();
+        slowWhenCold.clear();
+        heals.incrementAndGet();
         freeBytes = null;
     }
 
     /** Lets an operation pass, delays it, or fails it. */
     void pass(DiskOperation operation) throws IOException {
-        for (Slowness slowness : slow) {
-            if (slowness.operations().test(operation)) {
-                recordTrigger(DELAY + slowness.delayMs() + " ms", operation);
-                pause.accept(slowness.delayMs());
-            }
+        DiskWait wait = slow.isEmpty() || isSpared.getAsBoolean() ? DiskWait.NONE : waitFor(operation);
+        if (!wait.isNone()) {
+            pause.block(wait.delayMs(), () -> wait.isCutShort().getAsBoolean() || isSpared.getAsBoolean());
         }
         for (Predicate<DiskOperation> operations : failing) {
             if (operations.test(operation)) {
@@ -121,6 +146,38 @@ public final class DiskFaults {
             recordTrigger("full", operation);
             throw new IOException(FULL);
         }
+    }
+
+    void slowColdReads(long delayMs) {
+        slowWhenCold.add(new Slowness(read -> true, delayMs));
+    }
+
+    boolean hasSlowWrites() {
+        return !slow.isEmpty();
+    }
+
+    DiskWait waitFor(DiskOperation operation) {
+        return waitOf(slow, operation, () -> {});
+    }
+
+    DiskWait waitForCold(DiskOperation read, Runnable onRead) {
+        return waitOf(slowWhenCold, read, onRead);
+    }
+
+    private DiskWait waitOf(List<Slowness> all, DiskOperation operation, Runnable onEnd) {
+        long healsBefore = heals.get();
+        long delayMs = 0;
+        for (Slowness slowness : all) {
+            if (slowness.operations().test(operation)) {
+                recordTrigger(DELAY + slowness.delayMs() + " ms", operation);
+                delayMs += Math.max(0, Math.min(slowness.delayMs(), LONGEST_DELAY_MS));
+            }
+        }
+        if (delayMs == 0) {
+            onEnd.run();
+            return DiskWait.NONE;
+        }
+        return new DiskWait(delayMs, () -> heals.get() != healsBefore, onEnd);
     }
 
     private void recordTrigger(String how, DiskOperation operation) {
@@ -160,7 +217,7 @@ public final class DiskFaults {
 
     /** Returns whether any fault is in force. */
     public boolean isActive() {
-        return !failing.isEmpty() || !slow.isEmpty() || isLimited();
+        return !failing.isEmpty() || !slow.isEmpty() || !slowWhenCold.isEmpty() || isLimited();
     }
 
     private boolean isFull() {

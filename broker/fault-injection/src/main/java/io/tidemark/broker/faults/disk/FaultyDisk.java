@@ -3,6 +3,7 @@ package io.tidemark.broker.faults.disk;
 import io.tidemark.broker.disk.Disk;
 import io.tidemark.broker.disk.DiskFile;
 import io.tidemark.broker.disk.DiskSpace;
+import io.tidemark.broker.disk.DiskWait;
 import io.tidemark.broker.disk.FileSystemDisk;
 import io.tidemark.broker.disk.MappedFile;
 import io.tidemark.broker.disk.PageCache;
@@ -30,10 +31,12 @@ public final class FaultyDisk implements Disk {
 
     private final Disk under;
     private final DiskFaults faults;
+    private final ColdPages cold;
 
     public FaultyDisk(Disk under, DiskFaults faults) {
         this.under = under;
         this.faults = faults;
+        this.cold = new ColdPages(under);
     }
 
     /** Returns the faults, to inject and heal them. */
@@ -75,13 +78,13 @@ public final class FaultyDisk implements Disk {
     @Override
     public DiskFile open(Path file) throws IOException {
         pass("open", under.exists(file) ? Kind.LOOK_UP : Kind.CREATE, file);
-        return new FaultyFile(under.open(file), file, faults);
+        return new FaultyFile(under.open(file), file, faults, cold);
     }
 
     @Override
     public DiskFile openReadOnly(Path file) throws IOException {
         pass("open for reading", Kind.LOOK_UP, file);
-        return new FaultyFile(under.openReadOnly(file), file, faults);
+        return new FaultyFile(under.openReadOnly(file), file, faults, cold);
     }
 
     @Override
@@ -169,6 +172,8 @@ public final class FaultyDisk implements Disk {
     public void rename(Path from, Path to) throws IOException {
         pass("rename to " + to + " what is", Kind.RENAME, to);
         under.rename(from, to);
+        cold.forget(from);
+        cold.forget(to);
     }
 
     @Override
@@ -176,6 +181,7 @@ public final class FaultyDisk implements Disk {
         pass("delete", Kind.DELETE, path);
         long size = faults.isLimited() && under.exists(path) && !under.isDirectory(path) ? under.size(path) : 0;
         under.delete(path);
+        cold.forget(path);
         faults.releaseSpace(size);
     }
 
@@ -199,6 +205,24 @@ public final class FaultyDisk implements Disk {
 
     @Override
     public PageCache pageCache() {
-        return under.pageCache();
+        return cold;
+    }
+
+    @Override
+    public boolean hasSlowWrites() {
+        return faults.hasSlowWrites();
+    }
+
+    @Override
+    public DiskWait beforeWrite(Path file) {
+        return faults.waitFor(DiskOperation.of(Kind.WRITE, file));
+    }
+
+    @Override
+    public DiskWait beforeRead(Path file, long position, long bytes) {
+        Runnable warming = cold.missOf(file, position, bytes);
+        return warming == null
+                ? DiskWait.NONE
+                : faults.waitForCold(new DiskOperation(Kind.READ, file, position, bytes), warming);
     }
 }

@@ -13,11 +13,13 @@ final class FaultyFile implements DiskFile {
     private final DiskFile under;
     private final Path path;
     private final DiskFaults faults;
+    private final ColdPages cold;
 
-    FaultyFile(DiskFile under, Path path, DiskFaults faults) {
+    FaultyFile(DiskFile under, Path path, DiskFaults faults, ColdPages cold) {
         this.under = under;
         this.path = path;
         this.faults = faults;
+        this.cold = cold;
     }
 
     @Override
@@ -48,6 +50,7 @@ final class FaultyFile implements DiskFile {
     @Override
     public void write(ByteBuffer source, long position) throws IOException {
         pass("write at byte " + position + " of", new DiskOperation(Kind.WRITE, path, position, source.remaining()));
+        cold.onWrite(path, position);
         if (!faults.isLimited()) {
             under.write(source, position);
             return;

@@ -11,6 +11,7 @@ import static io.tidemark.broker.faults.wire.Variants.variant;
 
 import io.tidemark.broker.disk.PageCacheAction;
 import io.tidemark.broker.disk.PageResidency;
+import io.tidemark.broker.disk.Residencies;
 import io.tidemark.broker.faults.control.BrokerCommand.AppendUnverified;
 import io.tidemark.broker.faults.control.BrokerCommand.CallApi;
 import io.tidemark.broker.faults.control.BrokerCommand.ControlPageCache;
@@ -42,6 +43,8 @@ import io.tidemark.broker.faults.disk.DiskFault;
 import io.tidemark.broker.faults.disk.DiskFault.FailingReads;
 import io.tidemark.broker.faults.disk.DiskFault.FailingWrites;
 import io.tidemark.broker.faults.disk.DiskFault.LimitedSpace;
+import io.tidemark.broker.faults.disk.DiskFault.SlowColdReads;
+import io.tidemark.broker.faults.disk.DiskFault.SlowFolder;
 import io.tidemark.broker.faults.disk.DiskFault.SlowWrites;
 import io.tidemark.broker.faults.network.LinkScope;
 import io.tidemark.broker.protocol.ApiKey;
@@ -51,6 +54,7 @@ import io.tidemark.broker.protocol.MessageReader;
 import io.tidemark.broker.protocol.MessageWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -85,6 +89,17 @@ public final class CommandEncoding {
                             SlowWrites.class,
                             (out, fault) -> out.writeLong(fault.delayMs()),
                             in -> new SlowWrites(LONG.read(in))),
+                    variant(
+                            SlowFolder.class,
+                            (out, fault) -> {
+                                TEXT.write(out, fault.folder());
+                                out.writeLong(fault.delayMs());
+                            },
+                            in -> new SlowFolder(TEXT.read(in), LONG.read(in))),
+                    variant(
+                            SlowColdReads.class,
+                            (out, fault) -> out.writeLong(fault.delayMs()),
+                            in -> new SlowColdReads(LONG.read(in))),
                     variant(
                             LimitedSpace.class,
                             (out, fault) -> out.writeLong(fault.freeBytes()),
@@ -227,6 +242,14 @@ public final class CommandEncoding {
             },
             in -> new PageResidency(LONG.read(in), LONG.read(in)));
 
+    private static final Encoding<SortedMap<String, PageResidency>> RESIDENCIES = Encoding.of(
+            (out, files) -> {
+                BOOLEAN.write(out, Residencies.areMeasured(files));
+                Encodings.sortedMapOf(TEXT, RESIDENCY).write(out, files);
+            },
+            in -> Residencies.of(
+                    BOOLEAN.read(in), Encodings.sortedMapOf(TEXT, RESIDENCY).read(in)));
+
     /** The replies of the commands that have one. The others are only confirmed. */
     static final Map<Class<?>, Encoding<?>> REPLIES = Map.of(
             TakeSnapshot.class,
@@ -238,7 +261,7 @@ public final class CommandEncoding {
             CallApi.class,
             Encoding.<ApiMessage>of(CommandEncoding::writeMessage, in -> readMessage(in, ApiKey::newResponse)),
             ControlPageCache.class,
-            Encodings.sortedMapOf(TEXT, RESIDENCY),
+            RESIDENCIES,
             AppendUnverified.class,
             LONG,
             InspectShareGroup.class,

@@ -104,6 +104,8 @@ class WireEncodingTest {
                 new DiskFault.FailingWrites("orders-0"),
                 new DiskFault.FailingReads(DiskFault.EVERY_FOLDER),
                 new DiskFault.SlowWrites(20),
+                new DiskFault.SlowFolder("a", 20),
+                new DiskFault.SlowColdReads(20),
                 new DiskFault.LimitedSpace(4_096));
     }
 
