@@ -3,13 +3,13 @@ package io.tidemark.dropin.hooks;
 import io.tidemark.dropin.fixtures.StandIns;
 import io.tidemark.junit5.frameworks.SpringBeans;
 import org.springframework.test.context.TestContext;
-import org.springframework.test.context.TestExecutionListener;
+import org.springframework.test.context.support.AbstractTestExecutionListener;
 
 /** Tells the clusters of a Spring test which listeners and databases its application has. */
-public final class EffectsHook implements TestExecutionListener {
+public final class EffectsHook extends AbstractTestExecutionListener {
     @Override
     public void beforeTestMethod(TestContext test) {
-        if (test.hasApplicationContext()) {
+        if (SpringHook.hasContext(test)) {
             SpringBeans beans = new SpringBeans(test.getApplicationContext(), test.getTestInstance());
             StandIns.ofTest(test.getTestClass()).forEach(standIn -> beans.registerWith(standIn.cluster()));
         }

@@ -5,13 +5,16 @@ import io.tidemark.dropin.fixtures.Mode;
 import io.tidemark.dropin.fixtures.Originals;
 import io.tidemark.dropin.fixtures.Outcomes;
 import io.tidemark.dropin.fixtures.Refusal;
+import io.tidemark.dropin.fixtures.Summary;
 import io.tidemark.dropin.patch.JUnitEdits;
 import io.tidemark.dropin.patch.Patch;
 import io.tidemark.dropin.patch.Patcher;
 import java.io.IOException;
 import java.lang.instrument.UnmodifiableClassException;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -21,8 +24,29 @@ final class Installation {
 
     private static final Patcher PATCHER = new Patcher(Installation.class.getClassLoader());
     private static final Set<String> PATCHED = new HashSet<>();
+    private static final Map<Library, Refusal> UNTOLD = new LinkedHashMap<>();
 
     private Installation() {}
+
+    static void ofPlatform() {
+        ofFixtures();
+        ofJupiter();
+        ofJUnit4();
+    }
+
+    /**
+     * Replaces the fixtures, and tells of the libraries that do not fit. Only when tests run are all settings known.
+     *
+     * @throws Refusal for such a library, if the run is strict
+     */
+    static synchronized void forTests() {
+        ofFixtures();
+        if (isOn()) {
+            Summary.onTests();
+            UNTOLD.forEach((library, why) -> Outcomes.left("each fixture of " + library.title(), why));
+            UNTOLD.clear();
+        }
+    }
 
     /** Replaces the fixtures on the class path. */
     static synchronized void ofFixtures() {
@@ -35,24 +59,27 @@ final class Installation {
     }
 
     /** Puts the drop-in around the tests of Jupiter. */
-    static synchronized void ofJupiter() {
+    private static synchronized void ofJupiter() {
         if (isOn()) {
-            apply(Patch.of(
-                    "org.junit.jupiter.engine.extension",
-                    "MutableExtensionRegistry",
-                    "ExtensionRegistry",
-                    JUnitEdits.defaultExtension(HOOKS + ".JupiterHook")));
+            ofRunner("Jupiter", () -> Patch.of(
+                            "org.junit.jupiter.engine.extension",
+                            "MutableExtensionRegistry",
+                            "ExtensionRegistry",
+                            JUnitEdits.defaultExtension(HOOKS + ".JupiterHook"))
+                    .using("registerExtension()"));
         }
     }
 
     /** Puts the drop-in around the tests of JUnit 4, unless that belongs to a parent loader, which cannot see this one. */
     static synchronized void ofJUnit4() {
         if (isOn() && PATCHER.defines("org.junit.runners.MethodSorters")) {
-            apply(Patch.of(
-                    "org.junit.runners",
-                    "ParentRunner",
-                    "MethodSorters",
-                    JUnitEdits.aroundEachTest(HOOKS + ".JUnit4Hook")));
+            ofRunner(
+                    "JUnit 4",
+                    () -> Patch.of(
+                            "org.junit.runners",
+                            "ParentRunner",
+                            "MethodSorters",
+                            JUnitEdits.aroundEachTest(HOOKS + ".JUnit4Hook")));
         }
     }
 
@@ -61,6 +88,7 @@ final class Installation {
         List<Patch> patches = List.of();
         try {
             patches = source.get();
+            patches.forEach(PATCHER::requireReachableFrom);
             PATCHER.apply(patches.toArray(Patch[]::new));
         } catch (IOException
                 | ClassNotFoundException
@@ -68,22 +96,29 @@ final class Installation {
                 | RuntimeException
                 | LinkageError e) {
             Originals.addClasses(patches.stream().map(Patch::className).toList());
-            Outcomes.left("each fixture of " + library.title(), new Refusal("change this version", e.toString(), e));
+            UNTOLD.put(library, new Refusal("change its classes", reasonOf(e), e));
         }
     }
 
-    private static void apply(Patch patch) {
+    /** Tests also run without this patch. */
+    private static void ofRunner(String runner, Supplier<Patch> patch) {
         try {
-            if (PATCHED.add(patch.className())) {
-                PATCHER.apply(patch);
+            if (PATCHED.add(runner)) {
+                PATCHER.apply(patch.get());
             }
         } catch (IOException
                 | ClassNotFoundException
                 | UnmodifiableClassException
                 | RuntimeException
                 | LinkageError e) {
-            throw new Refusal("change the class " + patch.className(), e.toString(), e);
+            System.err.println("Tidemark's drop-in adds no evidence to the tests of " + runner + ": " + reasonOf(e));
         }
+    }
+
+    private static String reasonOf(Throwable failure) {
+        return failure instanceof IllegalArgumentException && failure.getMessage() != null
+                ? failure.getMessage()
+                : failure.toString();
     }
 
     private static boolean isOn() {

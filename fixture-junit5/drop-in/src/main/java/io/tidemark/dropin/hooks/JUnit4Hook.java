@@ -31,6 +31,7 @@ public final class JUnit4Hook extends Statement {
 
     @Override
     public void evaluate() throws Throwable {
+        Installation.forTests();
         long startNanos = System.nanoTime();
         Class<?> before = StandIns.enter(testClass);
         try {

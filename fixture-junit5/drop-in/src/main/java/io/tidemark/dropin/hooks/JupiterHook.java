@@ -52,7 +52,7 @@ public final class JupiterHook
 
     /** A nested run has its own copies of this class and of the fixtures. */
     public JupiterHook() {
-        Installation.ofFixtures();
+        Installation.forTests();
     }
 
     /** The first call for a class: {@code @EmbeddedKafka} starts its broker in a condition too. */

@@ -11,15 +11,15 @@ import org.springframework.test.context.ContextConfigurationAttributes;
 import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.test.context.TestContext;
-import org.springframework.test.context.TestExecutionListener;
+import org.springframework.test.context.support.AbstractTestExecutionListener;
 
 /**
  * Tells which of the brokers in Spring's cache of contexts belong to a test. Under a runner without a hook, it also installs
  * the drop-in.
  */
-public final class SpringHook implements ContextCustomizerFactory, TestExecutionListener {
+public final class SpringHook extends AbstractTestExecutionListener implements ContextCustomizerFactory {
     public SpringHook() {
-        Installation.ofFixtures();
+        Installation.forTests();
         Installation.ofJUnit4();
     }
 
@@ -31,7 +31,7 @@ public final class SpringHook implements ContextCustomizerFactory, TestExecution
 
     @Override
     public void prepareTestInstance(TestContext test) {
-        ApplicationContext context = test.hasApplicationContext() ? test.getApplicationContext() : null;
+        ApplicationContext context = hasContext(test) ? test.getApplicationContext() : null;
         for (;
                 context instanceof ConfigurableApplicationContext open && open.isActive();
                 context = context.getParent()) {
@@ -47,10 +47,18 @@ public final class SpringHook implements ContextCustomizerFactory, TestExecution
         prepareTestInstance(test);
     }
 
+    static boolean hasContext(TestContext test) {
+        try {
+            return test.hasApplicationContext();
+        } catch (NoSuchMethodError beforeSpring52) {
+            return false;
+        }
+    }
+
     /** The next repetition needs a broker without the records and groups of this one. */
     @Override
     public void afterTestClass(TestContext test) {
-        if (StandIns.isRepetition() && test.hasApplicationContext()) {
+        if (StandIns.isRepetition() && hasContext(test)) {
             test.markApplicationContextDirty(DirtiesContext.HierarchyMode.EXHAUSTIVE);
         }
     }

@@ -16,6 +16,7 @@ final class SpringPatches {
         Patch.Edit ofAll = Diversion.to(SpringCalls.class, "afterPropertiesSet", "destroy");
         Patch.Edit[] withZooKeeper = {
             ofAll,
+            Diversion.ifPresent(SpringCalls.class, "getZooKeeperClient"),
             Diversion.to(
                     SpringCalls.class,
                     "bounce",
@@ -25,23 +26,37 @@ final class SpringPatches {
                     "getKafkaServers",
                     "getZkPort",
                     "getZookeeper",
-                    "getZooKeeperClient",
                     "getZookeeperConnectionString"),
             Diversion.ofField(SpringCalls.class, "addTopics", "zookeeper")
         };
+        String[] read = {
+            "count",
+            "topics",
+            "partitionsPerTopic",
+            "brokerProperties",
+            "brokerListProperty",
+            "kafkaPorts",
+            "getBrokersAsString()"
+        };
+        String[] readWithZooKeeper = {"zkPort", "controlledShutdown", "getBrokerAddresses()"};
         if (!patcher.has(SPRING + ".EmbeddedKafkaKraftBroker")) {
             // Up to 3.0, there is one class. Later, it is the interface of the two below.
             return List.of(
-                    Patch.of(SPRING, "EmbeddedKafkaBroker", "EmbeddedKafkaBroker$EmbeddedZookeeper", withZooKeeper));
+                    Patch.of(SPRING, "EmbeddedKafkaBroker", "EmbeddedKafkaBroker$EmbeddedZookeeper", withZooKeeper)
+                            .using(read)
+                            .using(readWithZooKeeper));
         }
         return List.of(
-                Patch.of(SPRING, "EmbeddedKafkaZKBroker", "EmbeddedKafkaBroker", withZooKeeper),
+                Patch.of(SPRING, "EmbeddedKafkaZKBroker", "EmbeddedKafkaBroker", withZooKeeper)
+                        .using(read)
+                        .using(readWithZooKeeper),
                 Patch.of(
-                        SPRING,
-                        "EmbeddedKafkaKraftBroker",
-                        "EmbeddedKafkaBroker",
-                        ofAll,
-                        Diversion.to(SpringCalls.class, "getBrokersAsString", "getCluster"),
-                        Diversion.ofField(SpringCalls.class, "addTopics", "cluster")));
+                                SPRING,
+                                "EmbeddedKafkaKraftBroker",
+                                "EmbeddedKafkaBroker",
+                                ofAll,
+                                Diversion.to(SpringCalls.class, "getBrokersAsString", "getCluster"),
+                                Diversion.ofField(SpringCalls.class, "addTopics", "cluster"))
+                        .using(read));
     }
 }

@@ -14,20 +14,27 @@ final class StrimziPatches {
     static List<Patch> of() {
         return List.of(
                 Patch.of(
-                        STRIMZI,
-                        "StrimziKafkaContainer",
-                        "WaitException",
-                        Diversion.ifPresent(
-                                StrimziCalls.class,
-                                "getInternalZooKeeperConnect",
-                                "getBootstrapControllers",
-                                "getNetworkBootstrapServers",
-                                "getNetworkBootstrapControllers")),
+                                STRIMZI,
+                                "StrimziKafkaContainer",
+                                "WaitException",
+                                Diversion.ifPresent(
+                                        StrimziCalls.class,
+                                        "getInternalZooKeeperConnect",
+                                        "getBootstrapControllers",
+                                        "getNetworkBootstrapServers",
+                                        "getNetworkBootstrapControllers"))
+                        .using(
+                                "imageNameProvider",
+                                "kafkaExposedPort",
+                                "kafkaConfigurationMap",
+                                "kafkaVersion",
+                                "nodeId|brokerId"),
                 Patch.of(
-                        STRIMZI,
-                        "StrimziKafkaCluster",
-                        "WaitException",
-                        Diversion.to(StrimziCalls.class, "start", "stop"),
-                        Diversion.ifPresent(StrimziCalls.class, "getZookeeper", "getInternalZooKeeperConnect")));
+                                STRIMZI,
+                                "StrimziKafkaCluster",
+                                "WaitException",
+                                Diversion.to(StrimziCalls.class, "start", "stop"),
+                                Diversion.ifPresent(StrimziCalls.class, "getZookeeper", "getInternalZooKeeperConnect"))
+                        .using("nodes|brokers"));
     }
 }

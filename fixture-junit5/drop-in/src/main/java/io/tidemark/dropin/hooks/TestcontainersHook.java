@@ -6,7 +6,7 @@ import org.testcontainers.core.CreateContainerCmdModifier;
 /** Installs the drop-in under a runner without a hook. The constructor of each container creates this service. */
 public final class TestcontainersHook implements CreateContainerCmdModifier {
     public TestcontainersHook() {
-        Installation.ofFixtures();
+        Installation.forTests();
         Installation.ofJUnit4();
     }
 

@@ -31,6 +31,18 @@ public record Patcher(ClassLoader loader) {
         }
     }
 
+    /** @throws IllegalArgumentException if the changed class could not call the drop-in */
+    public void requireReachableFrom(Patch patch) {
+        try {
+            ClassLoader owner = Class.forName(patch.neighbour(), false, loader).getClassLoader();
+            if (owner == null || !new Patcher(owner).has(Diversion.class.getName())) {
+                throw new IllegalArgumentException("the class loader of " + patch.className() + " lacks the drop-in");
+            }
+        } catch (ClassNotFoundException | NoClassDefFoundError ignored) {
+            // The user does not have this library.
+        }
+    }
+
     /**
      * Changes those of the classes that the class path has, in the given order.
      *
