@@ -41,14 +41,13 @@ final class ProducerCauses {
                         .stream());
     }
 
-    /** Leaves out the writes whose records were all sent again later. Nobody repeats one that has succeeded for good. */
+    /** Leaves out the writes whose records were all sent again later. An equal record does not make up for one that acks=1 lost. */
     static List<Write> lastAttempts(List<Write> writes) {
         Set<Object> sentLater = new HashSet<>();
         Deque<Write> last = new ArrayDeque<>();
         for (int i = writes.size() - 1; i >= 0; i--) {
             Write write = writes.get(i);
-            if (sentLater.addAll(contentsOf(write))
-                    || (write.isAcknowledged() && write.transactionalId().isEmpty())) {
+            if (sentLater.addAll(contentsOf(write)) || (write.isAcknowledged() && write.acks() == 1)) {
                 last.addFirst(write);
             }
         }
