@@ -24,4 +24,4 @@ tasks.register<Test>("testWithJUnit4") {
     exclude("**/EmbeddedRuleTest*")
 }
 
-tasks.withType<Test> { testLogging { events("passed", "failed", "standardError") } }
+tasks.withType<Test> { testLogging { events("passed", "failed") } }

@@ -15,11 +15,21 @@ class DropInRulesTest {
                 Map.of(
                         GeneralRules.NO_REFLECTION,
                         Map.of(
-                                "Patcher", "defines the classes of other libraries",
-                                "Members", "reads the settings of their fixtures",
-                                "ContainerCalls", "finds the containers of a test class",
-                                "ContainerChecks", "sees what a test would tell the engine"),
+                                "Patcher",
+                                "defines the classes of other libraries",
+                                "LaterCalls",
+                                "compares the annotations of test classes",
+                                "Members",
+                                "reads the settings of their fixtures",
+                                "ContainerCalls",
+                                "finds the containers of a test class",
+                                "ContainerChecks",
+                                "sees what a test would tell the engine"),
                         GeneralRules.NO_STATIC_STATE,
-                        Map.of("StandIns", "the changed classes have no field for their cluster")));
+                        Map.of(
+                                "Summary",
+                                "a JVM has one summary, and many hooks",
+                                "StandIns",
+                                "the changed classes have no field for their cluster")));
     }
 }

@@ -22,6 +22,7 @@ class EmbeddedBrokersIT {
 
     @AfterEach
     void destroy() {
+        System.clearProperty("tidemark.drop-in");
         broker.destroy();
     }
 
@@ -37,6 +38,7 @@ class EmbeddedBrokersIT {
         assertThat(kafka.brokers()).containsExactly("0@localhost", "1@localhost");
         assertThat(kafka.configOf(0))
                 .containsEntry("num.partitions", "3")
+                .containsEntry("log.message.timestamp.after.max.ms", String.valueOf(Long.MAX_VALUE))
                 .containsEntry("default.replication.factor", "1")
                 .containsEntry("offsets.topic.num.partitions", "50")
                 .containsEntry("group.share.assignment.interval.ms", "0")
@@ -45,6 +47,32 @@ class EmbeddedBrokersIT {
         assertThat(System.getProperty("billing.kafka"))
                 .isEqualTo(System.getProperty("spring.embedded.kafka.brokers"))
                 .isEqualTo(broker.getBrokersAsString());
+    }
+
+    @Test
+    void brokerOfKafka3KnowsOneLimitForTimestamps() throws Exception {
+        broker = new EmbeddedKafkaKraftBroker(1, 1)
+                .brokerProperties(Map.of(
+                        "log.message.timestamp.difference.max.ms",
+                        "7000",
+                        "log.message.timestamp.before.max.ms",
+                        "9000"));
+        broker.afterPropertiesSet();
+
+        assertThat(Kafka.at(broker.getBrokersAsString()).configOf(0))
+                .containsEntry("log.message.timestamp.after.max.ms", "7000")
+                .containsEntry("log.message.timestamp.before.max.ms", "9000");
+    }
+
+    @Test
+    void misspeltBackendIsNoReasonForTheOriginal() {
+        broker = new EmbeddedKafkaKraftBroker(1, 1);
+        String before = System.setProperty("tidemark.backend", "proceses");
+        try {
+            assertThatThrownBy(broker::afterPropertiesSet).hasMessageContaining("no backend [proceses]");
+        } finally {
+            System.getProperties().compute("tidemark.backend", (name, value) -> before);
+        }
     }
 
     @Test
@@ -115,14 +143,21 @@ class EmbeddedBrokersIT {
         EmbeddedKafkaZKBroker withZooKeeper = new EmbeddedKafkaZKBroker(1);
         broker = withZooKeeper;
 
+        assertThat(withZooKeeper.getKafkaServers()).isEmpty();
+        broker.afterPropertiesSet();
         assertThatThrownBy(withZooKeeper::getKafkaServers)
                 .hasMessageContainingAll("EmbeddedKafkaZKBroker.getKafkaServers()", "-Dtidemark.drop-in=false");
-        assertThatThrownBy(new EmbeddedKafkaKraftBroker(1, 1)::getCluster)
-                .hasMessageContainingAll("getCluster()", "-Dtidemark.drop-in=false");
+        broker.destroy();
+
+        EmbeddedKafkaKraftBroker kraft = new EmbeddedKafkaKraftBroker(1, 1);
+        broker = kraft;
+        broker.afterPropertiesSet();
+        assertThatThrownBy(kraft::getCluster).hasMessageContainingAll("getCluster()", "-Dtidemark.drop-in=false");
     }
 
     @Test
-    void refusedConfigNamesTheWayBack() {
+    void refusedConfigOfAStrictRunNamesTheWayBack() {
+        System.setProperty("tidemark.drop-in", "strict");
         broker = new EmbeddedKafkaKraftBroker(1, 1).brokerProperties(Map.of("config.providers", "file"));
 
         assertThatThrownBy(broker::afterPropertiesSet)

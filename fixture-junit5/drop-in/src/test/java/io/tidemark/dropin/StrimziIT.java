@@ -6,12 +6,25 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.strimzi.test.container.StrimziKafkaCluster;
 import io.strimzi.test.container.StrimziKafkaContainer;
 import io.tidemark.Cluster;
+import io.tidemark.dropin.fixtures.Originals;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
 class StrimziIT {
+    @BeforeEach
+    void beStrict() {
+        System.setProperty("tidemark.drop-in", "strict");
+    }
+
+    @AfterEach
+    void reset() {
+        System.clearProperty("tidemark.drop-in");
+    }
+
     @Test
     void containersOfAClusterAreItsNodes() throws Exception {
         StrimziKafkaCluster strimzi = new StrimziKafkaCluster.StrimziKafkaClusterBuilder()
@@ -25,6 +38,7 @@ class StrimziIT {
             assertThat(kafka.brokers()).containsExactly("0@localhost", "1@localhost", "2@localhost");
             assertThat(kafka.configOf(2))
                     .containsEntry("message.max.bytes", "5000")
+                    .containsEntry("log.message.timestamp.after.max.ms", "3600000")
                     .containsEntry("num.partitions", "3");
 
             var second = strimzi.getBrokers().stream().skip(1).findFirst().orElseThrow();
@@ -42,12 +56,15 @@ class StrimziIT {
     void singleContainerHasItsIdAndConfigs() throws Exception {
         try (StrimziKafkaContainer container = new StrimziKafkaContainer()
                 .withNodeId(4)
+                .withKafkaVersion("3.9.0")
                 .withKafkaConfigurationMap(Map.of("num.partitions", "6"))
                 .waitForRunning()) {
             container.start();
 
             assertThat(container.getBootstrapServers()).startsWith("PLAINTEXT://localhost:");
-            assertThat(Kafka.at(container.getBootstrapServers()).configOf(4)).containsEntry("num.partitions", "6");
+            assertThat(Kafka.at(container.getBootstrapServers()).configOf(4))
+                    .containsEntry("log.message.timestamp.after.max.ms", String.valueOf(Long.MAX_VALUE))
+                    .containsEntry("num.partitions", "6");
             assertThat(container.getClusterId()).isEqualTo(DropIn.cluster().clusterId());
             assertThatThrownBy(container::getNetworkBootstrapServers).hasMessageContaining("-Dtidemark.drop-in=false");
         }
@@ -81,6 +98,18 @@ class StrimziIT {
             assertThatThrownBy(container::start)
                     .hasMessageContainingAll("other containers", "-Dtidemark.drop-in=false");
         }
+    }
+
+    @Test
+    void clusterWithARefusedConfigIsLeftWithItsContainers() {
+        System.clearProperty("tidemark.drop-in");
+        StrimziKafkaCluster strimzi = new StrimziKafkaCluster.StrimziKafkaClusterBuilder()
+                .withNumberOfBrokers(1)
+                .withAdditionalKafkaConfiguration(Map.of("config.providers", "file"))
+                .build();
+
+        assertThatThrownBy(strimzi::start).hasStackTraceContaining("A test has asked for a container engine");
+        assertThat(strimzi.getBrokers()).singleElement().matches(Originals::has);
     }
 
     @Test

@@ -3,11 +3,14 @@ package io.tidemark.dropin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import io.tidemark.effects.Application;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,11 +20,13 @@ import org.junit.platform.testkit.engine.Events;
 import org.junit.runner.JUnitCore;
 import org.junit.runner.notification.Failure;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.kafka.test.EmbeddedKafkaBroker;
 import org.springframework.kafka.test.context.EmbeddedKafka;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.testcontainers.junit.jupiter.Container;
 import org.testcontainers.junit.jupiter.Testcontainers;
 import org.testcontainers.kafka.KafkaContainer;
@@ -85,6 +90,38 @@ class UnchangedTestsIT {
                 failures(run(Map.of("tidemark.manners", "small-batches,offset-gaps"), CountsOffsets.class));
 
         assertThat(failures).singleElement().asString().contains("fails only with tidemark.manners=offset-gaps,");
+    }
+
+    @SpringJUnitConfig(WithDatabase.Beans.class)
+    @EmbeddedKafka
+    @DirtiesContext
+    static class WithDatabase {
+        static class Beans {
+            @Bean
+            DataSource bills() {
+                return (DataSource) Proxy.newProxyInstance(
+                        getClass().getClassLoader(),
+                        new Class<?>[] {DataSource.class},
+                        (proxy, method, arguments) -> method.invoke(this, arguments));
+            }
+        }
+
+        @Test
+        void isKnown() throws Exception {
+            Object judged = ReflectionTestUtils.invokeMethod(
+                    Class.forName("io.tidemark.effects.JudgedCluster"), "of", DropIn.cluster());
+            Application application = (Application) ReflectionTestUtils.getField(judged, "application");
+
+            assertThat(application.databases()).containsOnlyKeys("bills");
+        }
+    }
+
+    @Test
+    void clusterKnowsTheDatabasesOfItsSpringContext() {
+        Events tests = run(Map.of(), WithDatabase.class);
+
+        assertThat(failures(tests)).isEmpty();
+        assertThat(tests.succeeded().count()).isOne();
     }
 
     static class StartsItsOwn {

@@ -52,12 +52,14 @@ public final class JupiterHook
 
     /** A nested run has its own copies of this class and of the fixtures. */
     public JupiterHook() {
-        Installation.forTests();
+        Installation.ofFixtures();
     }
 
     /** The first call for a class: {@code @EmbeddedKafka} starts its broker in a condition too. */
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+        RunParameters.exportFrom(context.getRoot());
+        Installation.forTests();
         context.getTestClass().ifPresent(StandIns::enter);
         if (context.getConfigurationParameter(Repetitions.IS_REPETITION).isPresent()) {
             StandIns.onRepetition();

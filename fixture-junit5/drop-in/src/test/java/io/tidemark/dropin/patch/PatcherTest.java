@@ -1,6 +1,7 @@
 package io.tidemark.dropin.patch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 
@@ -15,6 +16,33 @@ public class PatcherTest {
 
     public static Object on(Object target, String method, Object[] arguments) {
         return arguments[0].equals(0) ? method.length() : Diversion.ORIGINAL;
+    }
+
+    static class Spared {
+        int factor = 2;
+
+        int twice(int number) {
+            return factor * number;
+        }
+    }
+
+    @Test
+    void patchThatDoesNotFitNamesWhatIsMissingAndChangesNoClass() {
+        Patch fitting = ofSpared(Diversion.to(PatcherTest.class, "twice"));
+        Patch other = ofSpared(
+                        Diversion.to(PatcherTest.class, "twice", "thrice"),
+                        Diversion.ifPresent(PatcherTest.class, "optional"),
+                        Diversion.ofField(PatcherTest.class, "twice", "base"),
+                        JUnitEdits.aroundEachTest("Wrapper"))
+                .using("scale|factor", "twice()", "count");
+
+        assertThatThrownBy(() -> patcher.apply(fitting, other))
+                .hasMessageEndingWith("Spared lacks [thrice(), base in twice(), runLeaf(), count]");
+        assertThat(new Spared().twice(0)).isZero();
+    }
+
+    private Patch ofSpared(Patch.Edit... edits) {
+        return Patch.of(getClass().getPackageName(), "PatcherTest$Spared", "PatcherTest", edits);
     }
 
     @Test
