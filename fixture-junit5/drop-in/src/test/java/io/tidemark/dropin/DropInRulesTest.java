@@ -23,8 +23,8 @@ class DropInRulesTest {
                                 "reads the settings of their fixtures",
                                 "ContainerCalls",
                                 "finds the containers of a test class",
-                                "ContainerChecks",
-                                "sees what a test would tell the engine"),
+                                "DockerCalls",
+                                "answers what a test would tell the engine"),
                         GeneralRules.NO_STATIC_STATE,
                         Map.of(
                                 "Summary",

@@ -4,13 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.model.Bind;
 import io.tidemark.Cluster;
+import io.tidemark.ClusterNode;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
 import org.testcontainers.images.builder.Transferable;
@@ -22,6 +30,92 @@ import org.testcontainers.utility.DockerImageName;
 class KafkaContainersIT {
     private static final String IMAGE = "apache/kafka:4.1.0";
     private static final String WAY_BACK = "-Dtidemark.drop-in=false";
+
+    @BeforeEach
+    void failInPlaceOfTheOriginal() {
+        System.setProperty("tidemark.drop-in", "strict");
+    }
+
+    @AfterEach
+    void restoreTheSetting() {
+        System.clearProperty("tidemark.drop-in");
+    }
+
+    @Test
+    void variablesFollowTheRulesOfTheImage() throws Exception {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                KafkaContainer container = new KafkaContainer(IMAGE)
+                        .withEnv(Map.of(
+                                "KAFKA_num_partitions", "3",
+                                "KAFKA_MESSAGE.MAX.BYTES", "50\\\n  00 ",
+                                "KAFKA_CFG_AUTO_CREATE_TOPICS_ENABLE", "false",
+                                "KAFKA_CREATE_TOPICS", "orders:1:1",
+                                "KAFKA_PORT", String.valueOf(taken.getLocalPort())))) {
+            container.start();
+
+            assertThat(Kafka.at(container.getBootstrapServers()).configOf(1))
+                    .containsEntry("num.partitions", "3")
+                    .containsEntry("message.max.bytes", "5000")
+                    .containsEntry("auto.create.topics.enable", "true");
+            assertThat(DropIn.clusterOf(container).topics()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "apache/kafka:3.9.1, true",
+        "apache/kafka:latest, false",
+        "confluentinc/cp-kafka:7.8.0, true",
+        "confluentinc/cp-kafka:8.0.3, false"
+    })
+    void versionOfTheImageSelectsTheDefaults(String image, boolean acceptsAnyTime) throws Exception {
+        try (GenericContainer<?> container =
+                image.startsWith("apache") ? new KafkaContainer(image) : new ConfluentKafkaContainer(image)) {
+            container.start();
+
+            assertThat(Kafka.at("localhost:" + container.getFirstMappedPort()).configOf(1))
+                    .containsEntry(
+                            "log.message.timestamp.after.max.ms",
+                            String.valueOf(acceptsAnyTime ? Long.MAX_VALUE : 3_600_000));
+        }
+    }
+
+    @Test
+    void clientsLogInAsTheJaasFileSays() throws Exception {
+        String module = "org.apache.kafka.common.security.plain.PlainLoginModule required";
+        String jaas = "KafkaServer {\n" + module + "\n// user_bob=\"old\"\nuser_ann=\"a};//b\";\n};\nClient {};";
+        try (KafkaContainer container = new KafkaContainer(IMAGE)
+                .withNetwork(Network.newNetwork())
+                .withEnv("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP", "PLAINTEXT:SASL_PLAINTEXT,BROKER:SASL_PLAINTEXT")
+                .withEnv("KAFKA_SASL_ENABLED_MECHANISMS", "PLAIN")
+                .withEnv("KAFKA_OPTS", "-Xmx1g -Djava.security.auth.login.config=/jaas.conf")
+                .withCreateContainerCmdModifier(command -> command.withHostName("kafka"))
+                .withCopyToContainer(Transferable.of(jaas), "/jaas.conf")) {
+            container.start();
+
+            Kafka kafka = Kafka.at(container.getBootstrapServers())
+                    .with("security.protocol", "SASL_PLAINTEXT")
+                    .with("sasl.mechanism", "PLAIN");
+            assertThat(kafka.with("sasl.jaas.config", module + " username=ann password=\"a};//b\";")
+                            .brokers())
+                    .hasSize(1);
+            assertThatThrownBy(kafka.with("sasl.jaas.config", module + " username=bob password=old;")::brokers)
+                    .hasMessageContaining("Authentication");
+        }
+    }
+
+    @Test
+    void originalGetsTheContainerAsItWas() {
+        restoreTheSetting();
+        try (KafkaContainer container =
+                new KafkaContainer(IMAGE).withListener("kafka:19092").withCommand("sleep 1")) {
+            Map<String, String> before = Map.copyOf(container.getEnvMap());
+
+            assertThatThrownBy(container::start).rootCause().hasMessageContaining("asked for a container engine");
+            assertThat(container.getEnvMap()).isEqualTo(before);
+            assertThat(container.getContainerInfo()).isNull();
+        }
+    }
 
     @Test
     void variablesBecomeConfigs() throws Exception {
@@ -140,11 +234,11 @@ class KafkaContainersIT {
             @Override
             protected void containerIsStarted(InspectContainerResponse info) {
                 started.add(DropIn.clusterOf(this));
-                getLogs();
+                getMappedPort(2181);
             }
         }) {
-            assertThatThrownBy(container::start).hasMessageContaining("getLogs");
-            assertThatThrownBy(container::start).hasMessageContaining("getLogs");
+            assertThatThrownBy(container::start).hasMessageContaining("2181");
+            assertThatThrownBy(container::start).hasMessageContaining("2181");
 
             assertThat(started).hasSize(2).allMatch(Cluster::isClosed);
         }
@@ -182,12 +276,26 @@ class KafkaContainersIT {
     @Test
     void settingsThatNeedAnEngineAreRefused() {
         Map<String, Consumer<KafkaContainer>> settings = Map.of(
-                "a command", container -> container.withCommand("sleep 1"),
-                "files", container -> container.withCopyToContainer(Transferable.of(""), "/jaas.conf"),
-                "a listener", container -> container.withListener("kafka:19092"),
-                "KAFKA_OPTS", container -> container.withEnv("KAFKA_OPTS", "-Djava.security.auth.login.config=/j"),
-                "other containers", container -> container.withEnv("KAFKA_CONTROLLER_QUORUM_VOTERS", "1@a:1,2@b:1"),
-                "getHostConfig", container -> container.withCreateContainerCmdModifier(cmd -> cmd.getHostConfig()));
+                "a command",
+                container -> container.withCommand("sleep 1"),
+                "files",
+                container -> container.withCopyToContainer(Transferable.of(""), "/jaas.conf"),
+                "a listener",
+                container ->
+                        container.withListener("0.0.0.0:19092", () -> "localhost:" + container.getMappedPort(19092)),
+                "host.docker.internal",
+                container -> container.withListener("host.docker.internal:19092"),
+                "-javaagent",
+                container -> container.withEnv("KAFKA_OPTS", "-javaagent:/exporter.jar"),
+                "JMX",
+                container -> container.withEnv("KAFKA_JMX_PORT", "9101").setPortBindings(List.of("9101:9101")),
+                "KAFKA_OPTS",
+                container -> container.withEnv("KAFKA_OPTS", "-Djava.security.auth.login.config=/j"),
+                "other containers",
+                container -> container.withEnv("KAFKA_CONTROLLER_QUORUM_VOTERS", "1@a:1,2@b:1"),
+                "/data",
+                container -> container.withCreateContainerCmdModifier(
+                        cmd -> cmd.getHostConfig().withBinds(Bind.parse("kafka:/data"))));
         settings.forEach((reason, setting) -> {
             try (KafkaContainer container = new KafkaContainer(IMAGE)) {
                 setting.accept(container);
@@ -202,23 +310,22 @@ class KafkaContainersIT {
         try (KafkaContainer container = new KafkaContainer(IMAGE)) {
             assertThatThrownBy(() -> container.execInContainer("ls"))
                     .hasMessageContainingAll("execInContainer", WAY_BACK);
-            assertThatThrownBy(container::getLogs).hasMessageContainingAll("getLogs", WAY_BACK);
-            assertThatThrownBy(container::getDockerClient).hasMessageContainingAll("getDockerClient", WAY_BACK);
-            assertThatThrownBy(() -> container.followOutput(frame -> {})).hasMessageContaining("followOutput");
         }
     }
 
     @Test
-    void otherContainerIsRefusedOnlyIfItNeedsKafkaInItsNetwork() {
+    void listenersForOtherContainersNeedNoEngineUntilOneStarts() {
         Network network = Network.newNetwork();
         try (KafkaContainer container =
-                        new KafkaContainer(IMAGE).withNetwork(network).withNetworkAliases("kafka");
+                        new KafkaContainer(IMAGE).withNetwork(network).withListener("kafka:19092");
                 GenericContainer<?> other = new GenericContainer<>("registry").withNetwork(network)) {
             container.start();
 
+            ClusterNode broker = DropIn.clusterOf(container).broker(1);
+            assertThat(broker.address("TC-0")).isEqualTo("kafka:19092");
+            assertThat(broker.address("BROKER"))
+                    .isEqualTo(container.getContainerInfo().getConfig().getHostName() + ":9093");
             assertThatThrownBy(other::start).rootCause().hasMessageContaining("asked for a container engine");
-            assertThatThrownBy(other.withEnv("BOOTSTRAP", "PLAINTEXT://kafka:9093")::start)
-                    .hasMessageContainingAll("[kafka]", WAY_BACK);
         }
     }
 }

@@ -66,7 +66,8 @@ class StrimziIT {
                     .containsEntry("log.message.timestamp.after.max.ms", String.valueOf(Long.MAX_VALUE))
                     .containsEntry("num.partitions", "6");
             assertThat(container.getClusterId()).isEqualTo(DropIn.cluster().clusterId());
-            assertThatThrownBy(container::getNetworkBootstrapServers).hasMessageContaining("-Dtidemark.drop-in=false");
+            assertThat(container.getNetworkBootstrapServers())
+                    .endsWith(DropIn.cluster().bootstrapServers("BROKER1"));
         }
     }
 

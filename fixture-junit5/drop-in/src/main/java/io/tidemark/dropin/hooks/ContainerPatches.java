@@ -1,6 +1,7 @@
 package io.tidemark.dropin.hooks;
 
 import io.tidemark.dropin.fixtures.ContainerCalls;
+import io.tidemark.dropin.fixtures.DockerCalls;
 import io.tidemark.dropin.patch.Diversion;
 import io.tidemark.dropin.patch.Patch;
 import io.tidemark.dropin.patch.Patcher;
@@ -16,6 +17,7 @@ final class ContainerPatches {
     static List<Patch> of(Patcher patcher) {
         if (!patcher.has(CONTAINERS + ".KafkaContainer")
                 && !patcher.has("org.testcontainers.kafka.KafkaContainer")
+                && !patcher.has("org.testcontainers.redpanda.RedpandaContainer")
                 && !patcher.has("io.strimzi.test.container.StrimziKafkaContainer")) {
             return List.of();
         }
@@ -28,7 +30,6 @@ final class ContainerPatches {
                 "getHost",
                 "getDockerImageName",
                 "getDockerClient",
-                "getContainerInfo",
                 "getCurrentContainerInfo",
                 "getLogs",
                 "followOutput",
@@ -49,15 +50,36 @@ final class ContainerPatches {
                                 "GenericContainer",
                                 "BindMode",
                                 ofContainer,
-                                Diversion.to(ContainerCalls.class, "start", "stop"))
+                                Diversion.to(ContainerCalls.class, "start", "stop", ContainerCalls.BEFORE_REAL_START))
                         .using(
                                 "containerId",
+                                "containerInfo",
                                 "createContainerCmdModifiers",
                                 "copyToFileContainerPathMap",
                                 "configure()",
                                 "containerIsStarted()",
                                 "containerIsStopping()",
                                 "containerIsStopped()"),
+                Patch.of(
+                        CONTAINERS,
+                        "KafkaContainer",
+                        "BindMode",
+                        Diversion.ifPresent(ContainerCalls.class, "containerIsStarted")),
+                Patch.of(
+                        "org.testcontainers.shaded.com.github.dockerjava.core",
+                        "DockerClientImpl",
+                        "SSLConfig",
+                        Diversion.ifPresent(
+                                DockerCalls.class,
+                                "pauseContainerCmd",
+                                "unpauseContainerCmd",
+                                "killContainerCmd",
+                                "stopContainerCmd",
+                                "startContainerCmd",
+                                "restartContainerCmd",
+                                "inspectContainerCmd",
+                                "logContainerCmd",
+                                "execCreateCmd")),
                 Patch.of(
                         "org.testcontainers.junit.jupiter",
                         "TestcontainersExtension",

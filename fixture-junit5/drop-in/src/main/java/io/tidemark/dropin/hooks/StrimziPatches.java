@@ -21,7 +21,6 @@ final class StrimziPatches {
                                         StrimziCalls.class,
                                         "getInternalZooKeeperConnect",
                                         "getBootstrapControllers",
-                                        "getNetworkBootstrapServers",
                                         "getNetworkBootstrapControllers"))
                         .using(
                                 "imageNameProvider",

@@ -1,0 +1,178 @@
+package io.tidemark.dropin.relay;
+
+import com.github.dockerjava.api.async.ResultCallback;
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.model.Frame;
+import com.github.dockerjava.api.model.LogConfig;
+import com.github.dockerjava.api.model.StreamType;
+import io.tidemark.layout.DeclaredListener;
+import io.tidemark.waiting.Wait;
+import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.images.builder.Transferable;
+import org.testcontainers.utility.DockerImageName;
+
+/** The container that has the names of a replaced one in its network, and leads to ports of this machine. */
+public final class Relay extends GenericContainer<Relay> {
+    /** The setting for the image, which the backend with containers has too. */
+    public static final String IMAGE_PROPERTY = "tidemark.containers.image";
+
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+
+    private final Pipe input = Pipe.open();
+    private final Pipe output = Pipe.open();
+    private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
+    private final Attachment attachment = new Attachment();
+    private final Tunnel tunnel = new Tunnel(
+            Channels.newInputStream(output.source()),
+            Channels.newOutputStream(input.sink()),
+            InetAddress.getByName(DeclaredListener.LOOPBACK));
+
+    private Relay(DockerImageName image) throws IOException {
+        super(image);
+    }
+
+    /**
+     * Returns a relay that listens. If that fails, nothing of it is left.
+     *
+     * @param network its id or name
+     * @param routes the port of this machine for each port of the container
+     */
+    public static Relay open(String network, List<String> names, Map<Integer, Integer> routes) throws IOException {
+        DockerImageName image = DockerImageName.parse(
+                System.getProperty(IMAGE_PROPERTY, "eclipse-temurin:17-jre").strip());
+        image.assertValid();
+        Relay relay = new Relay(image);
+        Tunnel.inThread(relay.tunnel);
+        try {
+            relay.withNetworkMode(network)
+                    .withLabel("io.tidemark.relay", String.join(",", names))
+                    .withCreateContainerCmdModifier(command -> describe(command, names))
+                    .start();
+            relay.route(routes);
+            Wait.upTo(LIMIT, "the start of a relay").until(() -> relay.tunnel.isRouted() || relay.hasEnded());
+            if (!relay.tunnel.isRouted()) {
+                throw new IOException("Its program does not answer. " + relay.getLogs());
+            }
+            return relay;
+        } catch (IOException | RuntimeException | Error e) {
+            relay.stop();
+            throw e;
+        }
+    }
+
+    private static void describe(CreateContainerCmd command, List<String> names) {
+        // Nothing but the tunnel may write to the standard output.
+        command.withEntrypoint("java", "-Xlog:disable", "-XX:+DisplayVMOutputToStderr", "-XX:+UseSerialGC", "-Xms8m")
+                .withCmd("-XX:TieredStopAtLevel=1", "-cp", "/relay", Tunnel.class.getName())
+                .withAliases(names)
+                .withAttachStdin(true)
+                .withStdinOpen(true)
+                .withStdInOnce(true);
+        // The log of the engine would keep all traffic.
+        Objects.requireNonNull(command.getHostConfig())
+                .withAutoRemove(true)
+                .withLogConfig(new LogConfig(LogConfig.LoggingType.NONE));
+    }
+
+    /** Replaces the routes. A port without a route refuses connections. */
+    public void route(Map<Integer, Integer> routes) {
+        tunnel.route(routes);
+    }
+
+    public boolean hasEnded() {
+        return tunnel.hasEnded();
+    }
+
+    @Override
+    protected void containerIsCreated(String id) {
+        for (Class<?> type : Tunnel.class.getNestMembers()) {
+            String file = "/" + type.getName().replace('.', '/') + ".class";
+            try (InputStream code = Objects.requireNonNull(type.getResourceAsStream(file))) {
+                copyFileToContainer(Transferable.of(code.readAllBytes()), "/relay" + file);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        dockerClient
+                .attachContainerCmd(id)
+                .withStdIn(Channels.newInputStream(input.source()))
+                .withStdOut(true)
+                .withStdErr(true)
+                .withFollowStream(true)
+                .exec(attachment);
+        Wait.upTo(LIMIT, "the streams of a relay").until(() -> attachment.isOpen || hasEnded());
+    }
+
+    @Override
+    public String getLogs() {
+        return errors.toString(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public void stop() {
+        String id = getContainerId();
+        try {
+            super.stop();
+        } finally {
+            Stream.<Closeable>of(input.sink(), input.source(), attachment).forEach(Tunnel::close);
+        }
+        if (id != null) {
+            // The engine removes it in the background, and its network cannot be closed before that.
+            Wait.upTo(LIMIT, "the removal of a relay")
+                    .every(Duration.ofMillis(50))
+                    .until(() -> dockerClient
+                            .listContainersCmd()
+                            .withShowAll(true)
+                            .withIdFilter(List.of(id))
+                            .exec()
+                            .isEmpty());
+        }
+    }
+
+    private final class Attachment extends ResultCallback.Adapter<Frame> {
+        volatile boolean isOpen;
+
+        @Override
+        public void onStart(Closeable stream) {
+            super.onStart(stream);
+            isOpen = true;
+        }
+
+        @Override
+        public void onNext(Frame frame) {
+            try {
+                (frame.getStreamType() == StreamType.STDERR ? errors : Channels.newOutputStream(output.sink()))
+                        .write(frame.getPayload());
+            } catch (IOException e) {
+                onError(e);
+            }
+        }
+
+        @Override
+        public void onError(Throwable error) {
+            errors.writeBytes(error.toString().getBytes(StandardCharsets.UTF_8));
+            Tunnel.close(this);
+        }
+
+        @Override
+        public void close() throws IOException {
+            output.sink().close();
+            input.sink().close();
+            super.close();
+        }
+    }
+}
