@@ -51,6 +51,7 @@ final class InternalKeys {
             "tidemark.fetch.early.response.enable",
             "tidemark.group.disconnect.timeout.ms",
             "tidemark.kafka.release",
+            "tidemark.kafka3.topic.configs.enable",
             "tidemark.log.eager.files.max.partitions",
             "tidemark.log.segment.bytes",
             "tidemark.max.pipelined.produce.requests",

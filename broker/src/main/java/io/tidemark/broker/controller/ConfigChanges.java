@@ -133,8 +133,8 @@ final class ConfigChanges {
         return new CommandResult<>(request.validateOnly() ? List.of() : withElections(records, image), response);
     }
 
-    static void requireValidTopicConfigs(String topic, Map<String, String> values) {
-        requireValid(ConfigResource.topic(topic), TopicConfigs.DEFINITION, values);
+    static void requireValidTopicConfigs(String topic, ConfigDefinition definition, Map<String, String> values) {
+        requireValid(ConfigResource.topic(topic), definition, values);
     }
 
     /** Returns the resources that a request names more than once. None of their changes is made. */
@@ -371,9 +371,9 @@ final class ConfigChanges {
                 .setValue(value);
     }
 
-    private static ConfigDefinition definition(ConfigResource resource) {
+    private ConfigDefinition definition(ConfigResource resource) {
         return switch (resource.type()) {
-            case ConfigResource.TOPIC -> TopicConfigs.DEFINITION;
+            case ConfigResource.TOPIC -> configs.topicDefinition();
             case ConfigResource.GROUP -> GroupConfigs.DEFINITION;
             case ConfigResource.CLIENT_METRICS -> ClientMetricsConfigs.DEFINITION;
             default -> BrokerConfigs.DEFINITION;

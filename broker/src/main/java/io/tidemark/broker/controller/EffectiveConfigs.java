@@ -2,10 +2,12 @@ package io.tidemark.broker.controller;
 
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.ClientMetricsConfigs;
+import io.tidemark.broker.config.ConfigDefinition;
 import io.tidemark.broker.config.ConfigKey;
 import io.tidemark.broker.config.ConfigValues;
 import io.tidemark.broker.config.GroupConfigs;
 import io.tidemark.broker.config.InvalidConfigException;
+import io.tidemark.broker.config.Kafka3TopicConfigs;
 import io.tidemark.broker.config.RelatedConfigs;
 import io.tidemark.broker.config.TieringConfigs;
 import io.tidemark.broker.config.TopicConfigs;
@@ -48,6 +50,13 @@ public final class EffectiveConfigs {
         }
     }
 
+    /** Returns the configs that a topic can have. */
+    ConfigDefinition topicDefinition() {
+        return nodeValues.booleanValue(Kafka3TopicConfigs.ENABLE)
+                ? Kafka3TopicConfigs.DEFINITION
+                : TopicConfigs.DEFINITION;
+    }
+
     public int minInsyncReplicas(MetadataImage image, String topic) {
         Object value = topicValue(image, topic, TopicConfigs.MIN_INSYNC_REPLICAS);
         return ((Number) value).intValue();
@@ -84,22 +93,24 @@ public final class EffectiveConfigs {
         Map<String, String> given = new TreeMap<>(node.given());
         // A node takes any negative time for "no limit", and a topic only -1.
         given.computeIfPresent("log.retention.ms", (name, text) -> node.longValue(name) < 0 ? "-1" : text);
-        return topicValues(List.of(new Layer(Source.STATIC_BROKER, given)), Collections.emptyMap());
+        return topicValues(
+                TopicConfigs.DEFINITION, List.of(new Layer(Source.STATIC_BROKER, given)), Collections.emptyMap());
     }
 
     private ConfigValues topicValues(MetadataImage image, Map<String, String> overrides) {
-        return topicValues(layers(image), overrides);
+        return topicValues(topicDefinition(), layers(image), overrides);
     }
 
-    private static ConfigValues topicValues(List<Layer> layers, Map<String, String> overrides) {
+    private static ConfigValues topicValues(
+            ConfigDefinition definition, List<Layer> layers, Map<String, String> overrides) {
         Map<String, String> merged = new TreeMap<>();
-        for (ConfigKey key : TopicConfigs.DEFINITION.keys()) {
+        for (ConfigKey key : definition.keys()) {
             String text = setText(key, overrides, layers);
             if (text != null && isValid(key, text)) {
                 merged.put(key.name(), text);
             }
         }
-        return TopicConfigs.DEFINITION.parse(merged);
+        return definition.parse(merged);
     }
 
     /** Returns all configs that are in effect for the node. Invalid stored values are ignored. */
@@ -140,7 +151,7 @@ public final class EffectiveConfigs {
     public List<ConfigEntry> topic(Map<String, String> overrides, MetadataImage image) {
         List<ConfigEntry> entries = new ArrayList<>();
         List<Layer> layers = layers(image);
-        for (ConfigKey key : TopicConfigs.DEFINITION.keys()) {
+        for (ConfigKey key : topicDefinition().keys()) {
             ConfigEntry entry = topicEntry(key, overrides, layers);
             if (!key.isInternal() || entry.source() != Source.DEFAULT) {
                 entries.add(entry);
@@ -172,6 +183,11 @@ public final class EffectiveConfigs {
      */
     private static @Nullable String setText(ConfigKey key, Map<String, String> overrides, List<Layer> layers) {
         String override = overrides.get(key.name());
+        if (override == null
+                && (key.name().equals(TopicConfigs.MESSAGE_TIMESTAMP_BEFORE_MAX_MS)
+                        || key.name().equals(TopicConfigs.MESSAGE_TIMESTAMP_AFTER_MAX_MS))) {
+            override = overrides.get(Kafka3TopicConfigs.TIMESTAMP_DIFFERENCE_MAX_MS);
+        }
         if (override != null) {
             return override;
         }

@@ -172,7 +172,7 @@ final class TopicCreation {
         return placer.place(image.cluster(), partitions, replicationFactor);
     }
 
-    private static SortedMap<String, String> overrides(CreatableTopic topic) {
+    private SortedMap<String, String> overrides(CreatableTopic topic) {
         SortedMap<String, String> overrides = new TreeMap<>();
         for (CreatableTopicConfig config : topic.configs()) {
             String value = config.value();
@@ -183,7 +183,7 @@ final class TopicCreation {
             }
             overrides.put(config.name(), value);
         }
-        ConfigChanges.requireValidTopicConfigs(topic.name(), overrides);
+        ConfigChanges.requireValidTopicConfigs(topic.name(), configs.topicDefinition(), overrides);
         return overrides;
     }
 

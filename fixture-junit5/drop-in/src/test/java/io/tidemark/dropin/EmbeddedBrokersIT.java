@@ -9,6 +9,11 @@ import io.tidemark.chaos.Chaos;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.InvalidTimestampException;
+import org.apache.kafka.common.errors.RecordBatchTooLargeException;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -62,6 +67,29 @@ class EmbeddedBrokersIT {
         assertThat(Kafka.at(broker.getBrokersAsString()).configOf(0))
                 .containsEntry("log.message.timestamp.after.max.ms", "7000")
                 .containsEntry("log.message.timestamp.before.max.ms", "9000");
+    }
+
+    @Test
+    void topicOfKafka3HasItsBoundsAndNames() throws Exception {
+        broker = new EmbeddedKafkaKraftBroker(1, 1);
+        broker.afterPropertiesSet();
+        broker.addTopics(new NewTopic("small", 1, (short) 1)
+                .configs(Map.of(
+                        "segment.bytes",
+                        "200",
+                        "message.format.version",
+                        "2.8",
+                        "message.timestamp.difference.max.ms",
+                        "600000")));
+        Kafka kafka = Kafka.at(broker.getBrokersAsString());
+
+        assertThat(kafka.send("small", "fits")).isZero();
+        assertThatThrownBy(() -> kafka.send("small", "x".repeat(300)))
+                .hasCauseInstanceOf(RecordBatchTooLargeException.class);
+        try (var producer = new KafkaProducer<>(kafka.settings(), new StringSerializer(), new StringSerializer())) {
+            assertThatThrownBy(producer.send(new ProducerRecord<>("small", 0, 1L, "key", "of 1970"))::get)
+                    .hasCauseInstanceOf(InvalidTimestampException.class);
+        }
     }
 
     @Test
