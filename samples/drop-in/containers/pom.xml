@@ -49,6 +49,13 @@
       <artifactId>strimzi-test-container</artifactId>
       <version>0.115.0</version>
       <scope>test</scope>
+      <!-- Testcontainers needs a newer one. -->
+      <exclusions>
+        <exclusion>
+          <groupId>com.github.docker-java</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- The only change to the project. -->
     <dependency>

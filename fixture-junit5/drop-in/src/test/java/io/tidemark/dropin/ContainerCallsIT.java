@@ -8,11 +8,17 @@ import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
+import io.tidemark.Cluster;
 import io.tidemark.broker.network.PortReservation;
 import io.tidemark.state.NodeState;
 import java.net.ConnectException;
 import java.net.Socket;
+import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -62,9 +68,19 @@ class ContainerCallsIT {
         container.withLogConsumer(early).start();
         container.followOutput(late);
 
-        Kafka.at(container.getBootstrapServers()).send("orders", "paid");
+        Cluster cluster = DropIn.clusterOf(container);
+        Map<String, Object> settings = Kafka.at(container.getBootstrapServers())
+                .with("transactional.id", "orders")
+                .settings();
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("bills", "open")).get();
+            cluster.clock().advance(Duration.ofHours(1));
 
-        late.waitUntil(frame -> frame.getUtf8String().contains("orders"), 60, TimeUnit.SECONDS);
+            late.waitUntil(frame -> frame.getUtf8String().contains("orders"), 30, TimeUnit.SECONDS);
+            producer.close(Duration.ZERO);
+        }
         String log = container.getLogs();
         assertThat(log).contains("Kafka Server started", "orders");
         assertThat(container.getLogs(OutputType.STDERR)).isEmpty();

@@ -31,6 +31,7 @@ public final class Relay extends GenericContainer<Relay> {
     public static final String IMAGE_PROPERTY = "tidemark.containers.image";
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration PING_INTERVAL = Duration.ofSeconds(10);
 
     private final Pipe input = Pipe.open();
     private final Pipe output = Pipe.open();
@@ -40,6 +41,7 @@ public final class Relay extends GenericContainer<Relay> {
             Channels.newInputStream(output.source()),
             Channels.newOutputStream(input.sink()),
             InetAddress.getByName(DeclaredListener.LOOPBACK));
+    private long lastPingNanos = System.nanoTime();
 
     private Relay(DockerImageName image) throws IOException {
         super(image);
@@ -91,6 +93,14 @@ public final class Relay extends GenericContainer<Relay> {
     /** Replaces the routes. A port without a route refuses connections. */
     public void route(Map<Integer, Integer> routes) {
         tunnel.route(routes);
+    }
+
+    /** Must be called often. A proxy before a remote engine may close a connection that is idle. */
+    public synchronized void keepAlive() {
+        if (System.nanoTime() - lastPingNanos > PING_INTERVAL.toNanos()) {
+            lastPingNanos = System.nanoTime();
+            tunnel.ping();
+        }
     }
 
     public boolean hasEnded() {

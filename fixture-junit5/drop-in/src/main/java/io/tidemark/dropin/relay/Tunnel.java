@@ -72,6 +72,11 @@ final class Tunnel implements Runnable {
         wanted.keySet().stream().filter(port -> !before.containsKey(port)).forEach(port -> ask(Message.LISTEN, port));
     }
 
+    /** Sends a message without effect, which the other end answers. */
+    void ping() {
+        ask(Message.REFUSE, 0);
+    }
+
     /** Returns true if the other end has done all that {@link #route} has asked for. */
     boolean isRouted() {
         return unconfirmed.get() == 0;
