@@ -2,6 +2,7 @@ package io.tidemark.http;
 
 import com.sun.net.httpserver.HttpServer;
 import io.tidemark.broker.network.BusyPorts;
+import io.tidemark.broker.network.PortReservation;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 
@@ -12,6 +13,7 @@ public final class HttpPorts {
     /** Binds a new server and returns it, or stops it if the port stays in use. */
     public static <S extends HttpServer> S bind(S server, InetSocketAddress address) throws IOException {
         try {
+            PortReservation.requireNoOtherListener(address);
             return BusyPorts.retry(() -> {
                 server.bind(address, 0);
                 return server;

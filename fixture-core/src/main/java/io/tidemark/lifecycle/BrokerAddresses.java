@@ -58,6 +58,11 @@ final class BrokerAddresses {
         }
     }
 
+    /** Checks the fixed ports of a broker that is about to start. Any thread may call this. */
+    void checkFixedPorts(int id) {
+        declared.values().forEach(listener -> ClusterPorts.requireNoOtherListener(listener.port(id - firstId)));
+    }
+
     /** Reserves all ports of a broker. */
     ClusterListeners reserve(int id) {
         reserveFixedPorts(id);

@@ -123,7 +123,10 @@ final class ClusterLayout implements AutoCloseable {
         usedIds.add(id);
         return new Node(
                 control,
-                () -> specOf(id),
+                () -> {
+                    addresses.checkFixedPorts(id);
+                    return specOf(id);
+                },
                 true,
                 reserveBroker(id),
                 files.ofNode(ClusterFolder.BROKER + id),

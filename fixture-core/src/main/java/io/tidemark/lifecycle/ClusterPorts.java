@@ -5,6 +5,7 @@ import io.tidemark.errors.Closing;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.node.ClusterListeners;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,6 +30,18 @@ final class ClusterPorts implements AutoCloseable {
                                     + "; are all ports or file descriptors in use?"
                             : e.getMessage() + " Two clusters cannot have a fixed port at the same time: close the"
                                     + " other one, or set the port to 0 for any free one",
+                    e);
+        }
+    }
+
+    /** Fails if another program has begun to listen on all addresses at a reserved port. */
+    static void requireNoOtherListener(int port) {
+        try {
+            PortReservation.requireNoOtherListener(new InetSocketAddress(ClusterListeners.HOST, port));
+        } catch (IOException e) {
+            throw new ClusterException(
+                    "Port [" + ClusterListeners.HOST + ":" + port + "] is not available: " + e.getMessage()
+                            + ". Clients reach that program while the broker is down: stop it, or choose another port",
                     e);
         }
     }

@@ -5,6 +5,10 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SocketChannel;
@@ -29,6 +33,8 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class PortReservation implements Closeable {
     static final int FIRST_PORT = 20_000;
     static final int PORT_COUNT = 10_000;
+
+    private static final int PROBE_TIMEOUT_MS = 500;
 
     /**
      * Fixed ports of services that a test may start later: RabbitMQ, CockroachDB, Redis Sentinel, MongoDB, and Kafka in
@@ -58,7 +64,15 @@ public final class PortReservation implements Closeable {
             return reserveFrom(address, ThreadLocalRandom.current().nextInt(PORT_COUNT));
         }
         try {
-            return BusyPorts.retry(() -> take(new InetSocketAddress(address, port), true));
+            InetSocketAddress fixed = new InetSocketAddress(address, port);
+            PortReservation reservation = BusyPorts.retry(() -> take(fixed, true));
+            try {
+                requireNoOtherListener(fixed);
+            } catch (IOException e) {
+                reservation.close();
+                throw e;
+            }
+            return reservation;
         } catch (IOException e) {
             throw new IOException(
                     "Port [" + host + ":" + port + "] is not available: " + e.getMessage()
@@ -93,6 +107,10 @@ public final class PortReservation implements Closeable {
             // Connected to itself, the socket receives nothing.
             lock.connect(address);
             probe(address, allowsOldConnections);
+            if (!allowsOldConnections) {
+                // Windows lets a socket bind beside a listener on all addresses.
+                probe(new InetSocketAddress(address.getPort()), false);
+            }
             return new PortReservation(lock, address.getPort());
         } catch (IOException | RuntimeException e) {
             lock.close();
@@ -113,6 +131,50 @@ public final class PortReservation implements Closeable {
             // A process that this JVM starts just now has a copy of the socket for a moment, beyond the close.
             socket.setOption(StandardSocketOptions.SO_REUSEADDR, true);
         }
+    }
+
+    /**
+     * Fails if a fixed port on loopback can be bound although a program answers there. macOS and Windows allow that beside a
+     * listener on all addresses, which gets the clients whenever the more specific one is closed.
+     */
+    public static void requireNoOtherListener(InetSocketAddress address) throws IOException {
+        if (address.getPort() == 0
+                || address.isUnresolved()
+                || !address.getAddress().isLoopbackAddress()) {
+            return;
+        }
+        try {
+            probe(address, true);
+        } catch (BindException e) {
+            // The bind of the listener waits for the port, or reports it.
+            return;
+        }
+        if (answers(address, true)) {
+            throw new BindException("Address already in use by a listener on all addresses");
+        }
+    }
+
+    /** @param mayBeClosed whether the listener may be a closed one, which a new process holds for a moment ({@link BusyPorts}) */
+    private static boolean answers(InetSocketAddress address, boolean mayBeClosed) throws IOException {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.setSoLinger(true, 0);
+            socket.setSoTimeout(PROBE_TIMEOUT_MS);
+            try {
+                socket.connect(address, PROBE_TIMEOUT_MS);
+                if (socket.getLocalPort() == address.getPort()) {
+                    // A socket that is given this very port connects to itself.
+                    return false;
+                }
+                socket.getInputStream().read();
+            } catch (SocketTimeoutException e) {
+                return socket.isConnected();
+            } catch (SocketException e) {
+                if (!socket.isConnected()) {
+                    return false;
+                }
+            }
+        }
+        return !mayBeClosed || answers(address, false);
     }
 
     public int port() {

@@ -97,6 +97,21 @@ class PortReservationTest {
     }
 
     @Test
+    void refusesAFixedPortAtWhichAnotherProgramListensOnAllAddresses() throws IOException {
+        ServerSocket other;
+        try (PortReservation free = PortReservation.reserve(HOST, 0)) {
+            other = closedLater(new ServerSocket(free.port()));
+        }
+        int port = other.getLocalPort();
+
+        assertThatThrownBy(() -> closedLater(PortReservation.reserve(HOST, port)))
+                .hasMessageStartingWith("Port [" + HOST + ":" + port + "] is not available");
+
+        other.close();
+        assertThat(closedLater(PortReservation.reserve(HOST, port)).port()).isEqualTo(port);
+    }
+
+    @Test
     void skipsTheFixedPortOfMongoDb() throws IOException {
         assertThat(reserveFrom(27_017)).isNotEqualTo(27_017);
     }
