@@ -1,7 +1,9 @@
 package io.tidemark.junit5;
 
 import io.tidemark.junit5.frameworks.SpringContexts;
+import io.tidemark.junit5.manners.ExportedParameters;
 import io.tidemark.junit5.report.FailureEvidence;
+import io.tidemark.names.RunProperties;
 import io.tidemark.settings.BackendType;
 import io.tidemark.spi.InjectionPoint;
 import java.lang.reflect.Method;
@@ -362,10 +364,22 @@ final class KafkaClusterExtension extends UnsupportedTestExtension
     }
 
     static TestRunState runOf(ExtensionContext context) {
+        context.getRoot().getStore(NAMESPACE).getOrComputeIfAbsent(ExportedParameters.class, key -> export(context));
         return context.getRoot()
                 .getStore(NAMESPACE)
                 .getOrComputeIfAbsent(
                         TestRunState.class, key -> new TestRunState(backendOf(context)), TestRunState.class);
+    }
+
+    /** No listener sees the parameters of a suite. Those that are left out here are read from the context. */
+    private static StoredResource export(ExtensionContext context) {
+        ExportedParameters exported = new ExportedParameters();
+        exported.export(
+                RunProperties.NAMES.stream()
+                        .filter(name -> !name.matches("tidemark\\.(backend|clients|drop-in|evidence|manners|near).*"))
+                        .toList(),
+                context::getConfigurationParameter);
+        return exported::close;
     }
 
     private static BackendType backendOf(ExtensionContext context) {
