@@ -4,9 +4,11 @@ import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.broker.network.BusyPorts;
 import io.tidemark.broker.network.PortReservation;
 import io.tidemark.errors.ClusterException;
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -59,6 +61,71 @@ class OwnLayoutIT {
         }
         try (Cluster second = builder.start()) {
             assertThat(second.bootstrapServers()).isEqualTo("127.0.0.1:" + port);
+        }
+    }
+
+    @Test
+    void aRestartNoticesAListenerOnAllAddresses() throws Exception {
+        int port = firstOfTwoFreePorts();
+        try (Cluster cluster = Cluster.builder()
+                .config("port", Integer.toString(port))
+                .topic("orders")
+                .start()) {
+            cluster.broker(1).kill();
+
+            try (ServerSocket other = BusyPorts.retry(() -> new ServerSocket(port))) {
+                assertThatThrownBy(cluster.broker(1)::restart)
+                        .isInstanceOf(ClusterException.class)
+                        .hasMessageContaining("127.0.0.1:" + other.getLocalPort());
+            }
+
+            cluster.broker(1).restart();
+            send(cluster, "orders", 1);
+        }
+    }
+
+    @Test
+    void aContainerWithThreeVotersGivesAClusterThatSurvivesAKill() throws Exception {
+        try (Cluster cluster = Cluster.builder()
+                .config("KAFKA_PROCESS_ROLES", "broker,controller")
+                .config("KAFKA_CONTROLLER_QUORUM_VOTERS", "1@a.invalid:1,2@b.invalid:1,3@c.invalid:1")
+                .config("KAFKA_LISTENERS", "PLAINTEXT://:1,HOST://:2")
+                .config("KAFKA_ADVERTISED_LISTENERS", "PLAINTEXT://a.invalid:1,HOST://localhost:0")
+                .config("KAFKA_CREATE_TOPICS", "orders:1:3")
+                .start()) {
+            cluster.broker(1).kill();
+
+            cluster.clients()
+                    .producer(String.class, String.class, Map.of("bootstrap.servers", cluster.bootstrapServers("HOST")))
+                    .send(new ProducerRecord<>("orders", "book"))
+                    .get();
+            assertThat(cluster.partition("orders", 0)).eventually().hasIsr(2, 3).hasHighWatermark(1);
+        }
+    }
+
+    @Test
+    void theUsersOfBitnamisImageCanLogIn() throws Exception {
+        try (Cluster cluster = Cluster.builder()
+                .config("KAFKA_CFG_LISTENERS", "CLIENT://:0")
+                .config("KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP", "CLIENT:SASL_PLAINTEXT")
+                .config("KAFKA_CLIENT_USERS", "ann,bob")
+                .config("KAFKA_CLIENT_PASSWORDS", "one,two")
+                .topic("orders")
+                .start()) {
+            Map<String, String> settings = Map.of(
+                    "bootstrap.servers",
+                    cluster.bootstrapServers("CLIENT"),
+                    "security.protocol",
+                    "SASL_PLAINTEXT",
+                    "sasl.mechanism",
+                    "SCRAM-SHA-256",
+                    "sasl.jaas.config",
+                    "org.apache.kafka.common.security.scram.ScramLoginModule required username=bob password=two;");
+
+            assertThat(cluster.clients()
+                            .producer(String.class, String.class, settings)
+                            .partitionsFor("orders"))
+                    .hasSize(1);
         }
     }
 

@@ -50,7 +50,7 @@ public record DeclaredLayout(
     public static final Set<String> FOLDERS = Set.of(BrokerConfigs.LOG_DIRS, BrokerConfigs.LOG_DIR);
 
     /** Higher ids belong to separate controllers. */
-    private static final int MAX_BROKER_ID = 1000;
+    public static final int MAX_BROKER_ID = 1000;
 
     /**
      * Reads the layout of a cluster.
@@ -65,6 +65,16 @@ public record DeclaredLayout(
                 clusterId.isEmpty() ? null : clusterId,
                 new ListenerReader(config, protocol).read(brokers),
                 LogDirectories.of(config));
+    }
+
+    /** Returns true if {@link #of} accepts these configs. */
+    public static boolean isValid(Map<String, String> config, int brokers, String protocol) {
+        try {
+            of(config, brokers, protocol);
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
     }
 
     /** Returns true if the configs name the port of a listener. */

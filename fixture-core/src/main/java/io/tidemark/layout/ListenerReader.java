@@ -33,7 +33,11 @@ final class ListenerReader {
     /** The listeners between nodes, whose addresses the fixture chooses. */
     private final Set<String> ofNodes = new HashSet<>(Set.of("CONTROLLER", "REPLICATION"));
 
-    private record Address(String host, int port) {}
+    record Address(String host, int port) {
+        boolean isAnyHost() {
+            return ANY_HOST.contains(host);
+        }
+    }
 
     ListenerReader(Map<String, String> config, String main) {
         this.config = config;
@@ -56,14 +60,14 @@ final class ListenerReader {
     }
 
     private DeclaredListener listener(String name, @Nullable Address bound, @Nullable Address advertised, int brokers) {
-        boolean isOnAnyHost = bound != null && ANY_HOST.contains(bound.host());
+        boolean isOnAnyHost = bound != null && bound.isAnyHost();
         if (bound != null && !isOnAnyHost && !DeclaredListener.isLoopback(bound.host())) {
             throw new IllegalArgumentException("Config listeners has the host [" + bound.host() + "] for listener ["
                     + name + "]; expected localhost, 127.0.0.1, 0.0.0.0 or no host. Put other hosts into"
                     + " advertised.listeners");
         }
         Address told = advertised != null ? advertised : bound;
-        String host = told == null || ANY_HOST.contains(told.host()) ? DeclaredListener.LOOPBACK : told.host();
+        String host = told == null || told.isAnyHost() ? DeclaredListener.LOOPBACK : told.host();
         boolean isLocal = DeclaredListener.isLoopback(host);
         if (name.equals(main) && !isLocal) {
             // Pasted from production, this would send the clients of a test there.
@@ -136,7 +140,7 @@ final class ListenerReader {
         });
     }
 
-    private Map<String, Address> addresses(String name) {
+    Map<String, Address> addresses(String name) {
         Map<String, Address> addresses = new HashMap<>();
         for (String item : items(name)) {
             Matcher listener = LISTENER.matcher(item);

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.StringJoiner;
@@ -56,8 +57,9 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
     private BackendType backend = BackendType.DEFAULT.resolved();
     private String bootstrapServers = "";
     private @Nullable Map<String, String> clientConfig;
-    private int brokers = 1;
-    private int controllers = 1;
+    // 0 leaves a number to the configs.
+    private int brokers;
+    private int controllers;
     private boolean combined;
     private @Nullable Long seed;
     private @Nullable Path directory;
@@ -125,7 +127,10 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
                 : new ExistingClusterBackend(bootstrapServers, clientConfig);
     }
 
-    /** Sets the number of brokers, from 1 to 100; the default is 1. Their ids count up from 1, or from {@code node.id}. */
+    /**
+     * Sets the number of brokers, from 1 to 100; the default is 1, or what the configs of a larger cluster need. Their ids
+     * count up from 1, or from {@code node.id}.
+     */
     public B brokers(int brokers) {
         if (brokers < 1 || brokers > ClusterSpec.MOST_BROKERS) {
             throw new IllegalArgumentException(
@@ -136,7 +141,8 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
     }
 
     /**
-     * Sets the number of controllers, from 1 to 9; the default is 1. Their ids are 1001, 1002 and so on. A majority of
+     * Sets the number of controllers, from 1 to 9; the default is 1, or the number in {@code controller.quorum.voters}.
+     * Their ids are 1001, 1002 and so on. A majority of
      * them must run for the cluster to accept changes: three controllers tolerate the failure of one, five the failure
      * of two.
      */
@@ -320,7 +326,7 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
      * <p>{@code node.id}, {@code port}, {@code listeners} and {@code advertised.listeners} describe the first broker; the
      * ids and ports of the others count up from it. Names that Kafka has dropped are ignored with a warning. Other unknown
      * names are refused, unless {@code tidemark.unknown.configs} was set to {@code warn} before.
-     * {@code tidemark.config.file} sets all configs in a properties file.
+     * {@code tidemark.config.file} sets all configs in a properties file, or in the {@code environment} of a compose file.
      *
      * @param name the name of the config as in Kafka, for example {@code num.partitions}, or as a variable of its container
      *     images, for example {@code KAFKA_NUM_PARTITIONS}
@@ -393,10 +399,11 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
     /** Returns all settings except the seed: two builders with the same text describe equal clusters. */
     @Override
     public String toString() {
-        return "Cluster of " + brokers + " brokers" + (racks.isEmpty() ? "" : " in racks " + racks)
+        return "Cluster of " + Math.max(1, brokers) + " brokers" + (racks.isEmpty() ? "" : " in racks " + racks)
                 + (listeners.isEmpty() ? "" : " with listeners " + listeners)
                 + (advertisedListeners.isEmpty() ? "" : " with advertised listeners " + advertisedListeners) + ", "
-                + controllers + (combined ? " of them controllers" : " controllers apart") + ", config " + config
+                + Math.max(1, controllers) + (combined ? " of them controllers" : " controllers apart") + ", config "
+                + config + given.beyondValues(brokers, controllers)
                 + (security == Security.NONE
                         ? ""
                         : ", security " + security + " for " + users.keySet() + " with passwords #" + users.hashCode())
@@ -444,9 +451,15 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
                     "A running cluster has its own settings, which a test cannot change, but this test sets "
                             + settingsOfNodes() + ": run it on another backend");
         }
-        SortedMap<String, String> all = FixtureDefaults.forBrokers(brokers);
+        SecuritySpec logins = security == Security.NONE && users.isEmpty()
+                ? given.image().security(config)
+                : new SecuritySpec(security, users);
+        String protocol = logins.security().protocol();
+        NodeCounts nodes = new NodeCounts(brokers, controllers, combined).completedBy(given, protocol, source);
+        Map<String, String> onHost = given.image().onHost(config, nodes.brokers(), protocol);
+        SortedMap<String, String> all = FixtureDefaults.forBrokers(nodes.brokers());
         if (Boolean.parseBoolean(config.get(TieringConfigs.ENABLE))) {
-            all.putAll(FixtureDefaults.forTieredStorage(brokers));
+            all.putAll(FixtureDefaults.forTieredStorage(nodes.brokers()));
         }
         all.putAll(backend.defaults());
         Departures.apply(config, all);
@@ -454,7 +467,7 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
             // Kafka 4.0 has begun to refuse records whose time is more than an hour ahead.
             all.put("log.message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE));
         }
-        all.putAll(config);
+        all.putAll(onHost);
         all.remove(Departures.SETTING);
         if (!features.isEmpty()) {
             all.put(BrokerConfigs.CLUSTER_FEATURES, allFeatures());
@@ -463,23 +476,47 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
         for (String listener : listeners) {
             allListeners.put(ListenerNames.checked(listener, advertisedListeners.keySet()), (id, own) -> own);
         }
-        given.newWarning().ifPresent(LOG::warn);
+        given.newWarning(remarks(nodes, onHost)).ifPresent(LOG::warn);
         long actualSeed = seed == null ? new SplittableRandom().nextLong() : seed;
         return new ClusterSpec(
-                brokers,
-                controllers,
-                combined || given.isCombined(),
-                topics,
+                nodes.brokers(),
+                nodes.controllers(),
+                nodes.combined(),
+                allTopics(),
                 acls,
                 all,
                 allListeners,
-                new SecuritySpec(security, users),
+                logins,
                 racks,
                 actualSeed,
                 directory,
                 source,
                 keepFiles,
                 backend.startTimeout(startTimeout));
+    }
+
+    /** A declared topic replaces one of the same name in the variables of an image. */
+    private List<TopicSpec> allTopics() {
+        List<TopicSpec> all = new ArrayList<>(topics);
+        for (TopicSpec ofImage : given.image().topics()) {
+            if (all.stream().noneMatch(topic -> Objects.equals(topic.name(), ofImage.name()))) {
+                all.add(ofImage);
+            }
+        }
+        return all;
+    }
+
+    private String[] remarks(NodeCounts nodes, Map<String, String> onHost) {
+        List<String> remarks = new ArrayList<>();
+        String moved = onHost.get(BrokerConfigs.LISTENERS);
+        if (moved != null && !onHost.equals(config)) {
+            remarks.add("In place of the listeners of a container, the first broker has [" + moved + "].");
+        }
+        if (given.voters() > 1 || given.image().leastBrokers() > 1) {
+            remarks.add("The numbers of brokers and controllers are " + nodes.brokers() + " and " + nodes.controllers()
+                    + ".");
+        }
+        return remarks.toArray(String[]::new);
     }
 
     /** Returns this builder. */

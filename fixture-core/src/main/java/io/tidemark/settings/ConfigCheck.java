@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Rejects unknown names and invalid values of configs before any node starts, so that a typo does not go unnoticed. */
 final class ConfigCheck {
@@ -32,6 +33,11 @@ final class ConfigCheck {
 
     static IllegalArgumentException unknownBrokerName(String name) {
         return unknown(BrokerConfigs.DEFINITION, BROKER_CONFIG, "", withoutListener(name));
+    }
+
+    /** Returns the broker config of which an unknown name may be a typo, or null. */
+    static @Nullable String nearestBrokerName(String name) {
+        return nearest(BrokerConfigs.DEFINITION, withoutListener(name));
     }
 
     static void broker(String name, String value) {
@@ -68,12 +74,15 @@ final class ConfigCheck {
     }
 
     private static IllegalArgumentException unknown(ConfigDefinition known, String kind, String where, String name) {
-        String nearest =
-                KnownNames.nearest(known.keys().stream().map(ConfigKey::name).toList(), name);
+        String nearest = nearest(known, name);
         return new IllegalArgumentException("Config [" + name + "]" + where + " is not " + kind
                 + (nearest == null
                         ? "; look its name up in Kafka's documentation"
                         : "; did you mean [" + nearest + "]?"));
+    }
+
+    private static @Nullable String nearest(ConfigDefinition known, String name) {
+        return KnownNames.nearest(known.keys().stream().map(ConfigKey::name).toList(), name);
     }
 
     private static void check(ConfigDefinition known, String kind, String where, String name, String value) {

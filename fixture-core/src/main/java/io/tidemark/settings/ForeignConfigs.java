@@ -38,13 +38,19 @@ final class ForeignConfigs {
             BrokerConfigs.CONTROLLER_QUORUM_BOOTSTRAP_SERVERS,
             BrokerConfigs.METADATA_LOG_DIR);
 
-    private static final Pattern VARIABLE = Pattern.compile("KAFKA_[A-Z0-9_]+");
+    private static final Pattern VARIABLE = Pattern.compile("KAFKA_[A-Z0-9_.-]+");
+    private static final Pattern ANY_VARIABLE = Pattern.compile("[A-Z][A-Z0-9_][\\w.-]*");
 
     /** The variables for the JVM and the start script in Kafka's images. */
     private static final Pattern OF_IMAGE =
             Pattern.compile("KAFKA_((\\w+_)?OPTS|(JMX|LOG4J2?|TOOLS_LOG4J)_\\w+|ENABLE_KRAFT|VERSION)");
 
     private ForeignConfigs() {}
+
+    /** Returns true if a name is written like a variable of a container. */
+    static boolean isVariable(String name) {
+        return ANY_VARIABLE.matcher(name).matches();
+    }
 
     /** Returns the config that a variable of Kafka's container images sets, and any other name unchanged. */
     static String nameOf(String name) {

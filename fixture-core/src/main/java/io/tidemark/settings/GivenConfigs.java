@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -38,29 +39,71 @@ final class GivenConfigs {
     private final SortedSet<String> dropped = new TreeSet<>();
     private final SortedSet<String> replaced = new TreeSet<>();
     private final SortedSet<String> unknown = new TreeSet<>();
+    private final ImageVariables image = new ImageVariables();
+    private int voters = 1;
     private boolean refusesUnknown = true;
     private String lastWarning = "";
 
     /** @throws IllegalArgumentException if the name or the value is refused */
-    void put(String givenName, String value) {
+    void put(String givenName, String givenValue) {
         String name = ForeignConfigs.nameOf(givenName);
+        boolean isVariable = ForeignConfigs.isVariable(givenName);
+        String value =
+                isVariable && name.endsWith(BrokerConfigs.LISTENERS) ? ComposeFile.substituted(givenValue) : givenValue;
+        if (!value.equals(givenValue) || value.strip().equals(ACL_AUTHORIZER)) {
+            image.needImage();
+        }
         if (name.equals(UNKNOWN)) {
             refusesUnknown = refuses(value);
         } else if (name.equals(FILE)) {
             putFile(value);
         } else if (ForeignConfigs.isOfFixture(name)) {
             replaced.add(name);
+            countVoters(name, value);
+        } else if (isVariable && isUnusableId(name, value.strip())) {
+            replaced.add(name);
+            image.needImage();
+        } else if (isVariable && refusesUnknown && ImageVariables.HONOURED.contains(name)) {
+            image.needImage();
         } else if (ConfigCheck.isBrokerName(name)) {
             putKnown(name, value);
         } else if (ForeignConfigs.isDropped(name)) {
             dropped.add(name);
         } else if (refusesUnknown) {
-            throw ConfigCheck.unknownBrokerName(name);
+            putUnknown(givenName, name);
         } else {
             unknown.add(name);
             // As in Kafka, a plugin may read it.
             values.put(PluginConfigs.SETTING_PREFIX + name, value);
+            return;
         }
+        image.put(givenName, name, value);
+    }
+
+    private void countVoters(String name, String value) {
+        if (name.equals(BrokerConfigs.CONTROLLER_QUORUM_VOTERS)
+                || name.equals(BrokerConfigs.CONTROLLER_QUORUM_BOOTSTRAP_SERVERS)) {
+            voters = Math.max(1, (int) Arrays.stream(value.split(",", -1))
+                    .filter(voter -> !voter.isBlank())
+                    .count());
+        }
+    }
+
+    /** ZooKeeper gives ids from 1001, which belong to controllers here. */
+    private static boolean isUnusableId(String name, String value) {
+        return (name.equals(BrokerConfigs.BROKER_ID) || name.equals(BrokerConfigs.NODE_ID))
+                && value.matches("[0-9]{4,9}")
+                && Integer.parseInt(value) > DeclaredLayout.MAX_BROKER_ID;
+    }
+
+    /** Images have variables of their own, and a container also runs with a typo in one. */
+    private void putUnknown(String givenName, String name) {
+        String nearest = ConfigCheck.nearestBrokerName(name);
+        if (!ForeignConfigs.isVariable(givenName) || (nearest != null && !image.isContainer())) {
+            throw ConfigCheck.unknownBrokerName(name);
+        }
+        dropped.add(givenName + (nearest == null ? "" : " (did you mean " + nearest + "?)"));
+        image.needImage();
     }
 
     private void putKnown(String name, String value) {
@@ -94,17 +137,25 @@ final class GivenConfigs {
     private void putFile(String file) {
         Map<String, String> all;
         try (InputStream in = Files.newInputStream(Path.of(UserText.strip(file)))) {
-            all = UserText.properties(in);
+            byte[] bytes = in.readNBytes(UserText.MAX_BYTES + 1);
+            all = ComposeFile.read(bytes);
+            all.replaceAll((name, value) -> UserText.strip(value));
+            Map<String, String> asProperties = UserText.properties(bytes);
+            asProperties.replaceAll((name, value) -> UserText.strip(value));
+            if (!all.equals(asProperties)) {
+                image.needImage();
+            }
         } catch (IOException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "Cannot read the configs in [" + file + "]: " + e + "; set " + FILE + " to a properties file", e);
         }
+        all.keySet().forEach(image::expect);
         try {
             for (String name : all.keySet()) {
                 if (ForeignConfigs.nameOf(name).equals(FILE)) {
                     throw new IllegalArgumentException("A file cannot name another one; set " + FILE + " for each");
                 }
-                put(name, UserText.strip(all.getOrDefault(name, "")));
+                put(name, all.getOrDefault(name, ""));
             }
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(e.getMessage() + " (in [" + file + "])", e);
@@ -116,13 +167,30 @@ final class GivenConfigs {
         return Collections.unmodifiableMap(values);
     }
 
+    /** Returns a text of what else determines the cluster, with the numbers of nodes that were set; usually empty. */
+    String beyondValues(int brokers, int controllers) {
+        String variables = image.toString();
+        return voters == 1 && variables.isEmpty()
+                ? ""
+                : " #" + List.of(voters, brokers, controllers, variables).hashCode();
+    }
+
+    ImageVariables image() {
+        return image;
+    }
+
+    /** Returns the number of controllers that the configs name; at least 1. */
+    int voters() {
+        return voters;
+    }
+
     /** Returns true if {@code process.roles} gives a broker the role of a controller too. */
     boolean isCombined() {
         return values.getOrDefault(BrokerConfigs.PROCESS_ROLES, "").contains("controller");
     }
 
     /** Returns one warning about all configs that do not act as they are written, unless it was returned before. */
-    Optional<String> newWarning() {
+    Optional<String> newWarning(String... remarks) {
         SortedSet<String> own = new TreeSet<>(replaced);
         DeclaredLayout.FOLDERS.stream().filter(values::containsKey).forEach(own::add);
         List<String> parts = new ArrayList<>();
@@ -138,6 +206,7 @@ final class GivenConfigs {
         if (values.containsKey(TopicConfigs.SMALL_LOG_SEGMENT_BYTES)) {
             parts.add("Apache Kafka 4.4 would refuse a log.segment.bytes below " + MIN_SEGMENT_BYTES + ".");
         }
+        parts.addAll(List.of(remarks));
         String warning = String.join(" ", parts);
         boolean isNew = !warning.equals(lastWarning);
         lastWarning = warning;

@@ -39,6 +39,30 @@ class GivenConfigsTest {
     }
 
     @Test
+    void takesKafkasOwnClassesOfOlderFixtures() {
+        String login = "listener.name.outside.oauthbearer.sasl.login.callback.handler.class";
+        given.put("authorizer.class.name", "kafka.security.authorizer.AclAuthorizer");
+        given.put(login, "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler");
+
+        assertThat(given.values())
+                .containsKey(login)
+                .containsEntry("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+        assertThatIllegalArgumentException().isThrownBy(() -> given.put(login, "org.example.Login"));
+    }
+
+    @Test
+    void refusesATypoInASingleVariableAndWarnsOfOneInAContainer() {
+        assertThatIllegalArgumentException().isThrownBy(() -> given.put("KAFKA_NUM_PARTITION", "2"));
+
+        given.put("KAFKA_LISTENERS", "PLAINTEXT://:0");
+        given.put("KAFKA_NUM_PARTITION", "2");
+        given.put("TZ", "UTC");
+
+        assertThat(given.newWarning().orElseThrow())
+                .contains("[KAFKA_NUM_PARTITION (did you mean num.partitions?), TZ]");
+    }
+
+    @Test
     void refusesATypoInADroppedName() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> given.put("inter.broker.protocol.verson", "3.6"))
