@@ -1,12 +1,14 @@
 package io.tidemark.registry.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.DoubleNode;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.avro.Schema;
-import org.apache.avro.util.internal.Accessor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,12 +21,55 @@ final class AvroDefaults {
     /** By value and record. A default that needs itself does not fit. */
     private final Map<JsonNode, Map<Schema, Boolean>> fitsRecord = new IdentityHashMap<>();
 
+    /** By full name of the record and name of the field. */
+    private final Map<List<String>, JsonNode> defaults = new HashMap<>();
+
     private int steps;
 
     private AvroDefaults() {}
 
     static void require(Schema schema) {
-        new AvroDefaults().visit(schema);
+        AvroDefaults check = new AvroDefaults();
+        check.collect(schema, Json.parse(schema.toString()));
+        check.visit(schema);
+    }
+
+    /** Reads the defaults from text: Avro keeps them as nodes of the user's Jackson, and ours is relocated. */
+    private void collect(Schema schema, JsonNode definition) {
+        if (definition.isTextual()) {
+            return;
+        }
+        switch (schema.getType()) {
+            case ARRAY -> collect(schema.getElementType(), definition.path("items"));
+            case MAP -> collect(schema.getValueType(), definition.path("values"));
+            case UNION -> {
+                for (int i = 0; i < definition.size(); i++) {
+                    collect(schema.getTypes().get(i), definition.path(i));
+                }
+            }
+            case RECORD ->
+                schema.getFields()
+                        .forEach(field ->
+                                collect(schema, field, definition.path("fields").path(field.pos())));
+            default -> {}
+        }
+    }
+
+    private void collect(Schema record, Schema.Field field, JsonNode definition) {
+        JsonNode value = definition.get("default");
+        if (value != null) {
+            Schema.Type type = field.schema().getType();
+            // Avro writes NaN and the infinities as text.
+            boolean isNumber = value.isTextual() && (type == Schema.Type.FLOAT || type == Schema.Type.DOUBLE);
+            defaults.put(
+                    List.of(record.getFullName(), field.name()),
+                    isNumber ? DoubleNode.valueOf(value.asDouble()) : value);
+        }
+        collect(field.schema(), definition.path("type"));
+    }
+
+    private @Nullable JsonNode defaultOf(Schema record, Schema.Field field) {
+        return defaults.get(List.of(record.getFullName(), field.name()));
     }
 
     private void visit(Schema schema) {
@@ -41,7 +86,7 @@ final class AvroDefaults {
     }
 
     private void visit(Schema record, Schema.Field field) {
-        JsonNode value = Accessor.defaultValue(field);
+        JsonNode value = defaultOf(record, field);
         if (value != null && !fits(field.schema(), value)) {
             String type = field.schema().getFullName();
             throw new IllegalArgumentException("field [" + field.name() + "] of record [" + record.getFullName()
@@ -81,7 +126,7 @@ final class AvroDefaults {
             fits = record.getFields().stream()
                     .allMatch(field -> fits(
                             field.schema(),
-                            value.has(field.name()) ? value.get(field.name()) : Accessor.defaultValue(field)));
+                            value.has(field.name()) ? value.get(field.name()) : defaultOf(record, field)));
             byRecord.put(record, fits);
         }
         return fits;
