@@ -23,6 +23,7 @@ public final class NettyHost implements NodeHost {
      */
     public NettyHost(
             String threadName, Clock clock, SocketSettings sockets, Consumer<Throwable> onFault, NodeJournal journal) {
+        NettyJar.requireAllFit();
         loop = new NettyLoop(threadName, clock, onFault, journal);
         network = new NettyNetwork(loop, sockets);
     }
