@@ -33,6 +33,7 @@
   <modules>
     <module>broker/code-rules</module>
     <module>broker/protocol-generator</module>
+    <module>fixture-core/libraries</module>
     <module>broker/common</module>
     <module>broker/fault-injection</module>
     <module>broker</module>
@@ -53,6 +54,8 @@
   <properties>
     <!-- False in the modules that are published; see the profiles release and api. -->
     <release.skip>true</release.skip>
+    <!-- Only jars that leave the build get their private libraries, which keeps "mvn verify" quick. -->
+    <relocation.phase>install</relocation.phase>
     <maven.compiler.release>17</maven.compiler.release>
     <!-- Tests with these tags run with ".ci/soak backends", -Plint and -Pslow. -->
     <excludedGroups>backends,lint,slow</excludedGroups>
@@ -69,10 +72,16 @@
     <old.kafka.clients.version>3.9.2</old.kafka.clients.version>
     <!-- Netty 4.1 works too, but on Java 25 its use of sun.misc.Unsafe prints warnings. -->
     <netty.version>4.2.18.Final</netty.version>
+    <!-- The transport of 4.1 runs on netty-buffer and netty-common of 4.1 and 4.2. That of 4.2 fails where a project has only these two, in 4.1. -->
+    <netty.transport.version>4.1.137.Final</netty.transport.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <!-- That of kafka-clients. -->
+    <slf4j.published.version>1.7.36</slf4j.published.version>
     <junit.version>5.14.4</junit.version>
     <asm.version>9.9.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
+    <!-- That of AssertJ. -->
+    <bytebuddy.version>1.18.3</bytebuddy.version>
     <awaitility.version>4.3.0</awaitility.version>
     <hash4j.version>0.22.0</hash4j.version>
     <jspecify.version>1.0.0</jspecify.version>
@@ -104,13 +113,6 @@
 
   <dependencyManagement>
     <dependencies>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-bom</artifactId>
-        <version>${netty.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
       <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
@@ -396,6 +398,62 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Moves libraries that no signature shows into the jar, and out of the pom. A module names them, and sets the phase. -->
+            <id>private-libraries</id>
+            <phase>none</phase>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <filters>
+                <filter>
+                  <artifact>*:*</artifact>
+                  <excludes>
+                    <exclude>module-info.class</exclude>
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/versions/**</exclude>
+                    <exclude>META-INF/services/com.fasterxml.*</exclude>
+                    <!-- Apache-2.0 in all of them, and added once below. -->
+                    <exclude>META-INF/LICENSE</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer" />
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/LICENSE</resource>
+                  <file>${maven.multiModuleProjectDirectory}/LICENSE</file>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/NOTICE</resource>
+                </transformer>
+              </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- It would be the first of its phase. -->
+            <id>default-install</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
+            <id>after-relocation</id>
+            <goals>
+              <goal>install</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
@@ -601,6 +659,7 @@
       <id>release</id>
       <properties>
         <release.repository>file://${maven.multiModuleProjectDirectory}/target/release</release.repository>
+        <relocation.phase>package</relocation.phase>
         <!-- The time of every entry of a jar, so that two builds give the same bytes. -->
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
       </properties>

@@ -15,6 +15,7 @@ from zipfile import ZipFile
 POM = {"": "http://maven.apache.org/POM/4.0.0"}
 REQUIRED = """groupId artifactId version name description url licenses/license/name licenses/license/url
     developers/developer/name developers/developer/email scm/connection scm/developerConnection scm/url""".split()
+WITHOUT_CODE = "tidemark-libraries-"
 group = Path(sys.argv[1], "io", "tidemark")
 version = sys.argv[2]
 problems = []
@@ -47,14 +48,23 @@ def check_pom(file):
         require(text not in file.read_text().replace("${project.version}", version), file, f"contains {text}")
     for name in pom.iterfind(".//dependency[groupId='io.tidemark']/artifactId", POM):
         require(file_of(name.text, ".jar").exists(), file, f"needs {name.text}, which is not published")
+    if file.with_suffix(".module").exists():
+        require("published-with-gradle-metadata" in file.read_text(), file, "does not point Gradle to its module metadata")
+        variant = json.loads(file.with_suffix(".module").read_bytes())["variants"][0]
+        for_gradle = {each["module"]: each["version"]["prefers"] for each in variant["dependencies"]}
+        for_maven = {each.find("artifactId", POM).text: each.find("version", POM).text for each in pom.iterfind(".//dependency", POM)}
+        require(for_gradle == for_maven, file, f"has {for_maven}, but its module metadata has {for_gradle}")
 
 
 def check_jars(artifact):
     for suffix, content in ((".jar", ".class"), ("-sources.jar", ".java"), ("-javadoc.jar", "package-summary.html")):
         jar = file_of(artifact, suffix)
         if require(jar.exists(), jar, "is missing"):
-            require(any(name.endswith(content) for name in ZipFile(jar).namelist()), jar, f"contains no {content}")
+            expected = "README.md" if artifact.startswith(WITHOUT_CODE) else content
+            require(any(name.endswith(expected) for name in ZipFile(jar).namelist()), jar, f"contains no {expected}")
     jar = file_of(artifact, ".jar")
+    foreign = [name for name in ZipFile(jar).namelist() if name.endswith(".class") and not name.startswith("io/tidemark/")]
+    require(not foreign, jar, f"has classes that are not relocated, such as {foreign[:3]}")
     require("META-INF/LICENSE" in ZipFile(jar).namelist(), jar, "contains no license")
     require(b"Automatic-Module-Name: io.tidemark" in ZipFile(jar).read("META-INF/MANIFEST.MF"), jar, "has no module name")
     sbom = file_of(artifact, "-cyclonedx.json")
@@ -76,14 +86,14 @@ def check_module_path(libraries):
 
 artifacts = sorted(folder.name for folder in group.iterdir())
 libraries = [artifact for artifact in artifacts if artifact != "tidemark-bom"]
-files = [file for file in group.glob(f"*/{version}/*") if file.suffix in (".pom", ".jar", ".json")]
+files = [file for file in group.glob(f"*/{version}/*") if file.suffix in (".pom", ".jar", ".json", ".module")]
 for file in files:
     check_signature_and_checksums(file)
 for artifact in artifacts:
     check_pom(file_of(artifact, ".pom"))
 for artifact in libraries:
     check_jars(artifact)
-check_bom(libraries)
+check_bom([artifact for artifact in libraries if not artifact.startswith(WITHOUT_CODE)])
 check_module_path(libraries)
 if problems:
     sys.exit("\n".join(problems))

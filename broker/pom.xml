@@ -14,20 +14,14 @@
   <properties>
     <module.name>io.tidemark.broker</module.name>
     <release.skip>false</release.skip>
+    <!-- The jar of an earlier build may have the private libraries already. -->
+    <maven.jar.forceCreation>true</maven.jar.forceCreation>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>io.tidemark</groupId>
       <artifactId>tidemark-broker-common</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-buffer</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport</artifactId>
     </dependency>
     <!-- The syntax of the regular expressions with which consumers subscribe to topics. -->
     <dependency>
@@ -40,19 +34,6 @@
       <groupId>com.dynatrace.hash4j</groupId>
       <artifactId>hash4j</artifactId>
       <version>${hash4j.version}</version>
-    </dependency>
-    <!-- Also brings the base classes of codecs, whose artifact differs between Netty 4.1 and 4.2. -->
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-handler</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
     </dependency>
 
     <dependency>
@@ -164,6 +145,34 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>private-libraries</id>
+            <phase>${relocation.phase}</phase>
+            <configuration>
+              <artifactSet>
+                <includes>
+                  <include>com.google.re2j:re2j</include>
+                  <include>com.dynatrace.hash4j:hash4j</include>
+                </includes>
+              </artifactSet>
+              <relocations>
+                <relocation>
+                  <pattern>com.google.re2j</pattern>
+                  <shadedPattern>${module.name}.shaded.re2j</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.dynatrace.hash4j</pattern>
+                  <shadedPattern>${module.name}.shaded.hash4j</shadedPattern>
+                </relocation>
+              </relocations>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>

@@ -14,6 +14,8 @@
   <properties>
     <module.name>io.tidemark.junit5</module.name>
     <release.skip>false</release.skip>
+    <!-- The jar of an earlier build may have the private libraries already. -->
+    <maven.jar.forceCreation>true</maven.jar.forceCreation>
     <!-- That of the oldest Spring Boot that is tested. -->
     <spring.version>6.2.19</spring.version>
   </properties>
@@ -24,22 +26,15 @@
       <artifactId>tidemark-fixture-core</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter-api</artifactId>
+      <groupId>io.tidemark</groupId>
+      <artifactId>tidemark-libraries-jupiter-1</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <!-- Runs a test with other clients; part of every JUnit run, in the version that belongs to its engine. -->
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
       <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
     </dependency>
     <!-- Lets Kafka's clients read another clock, in tests with @ClientClock. -->
     <dependency>
@@ -109,6 +104,29 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>private-libraries</id>
+            <phase>${relocation.phase}</phase>
+            <configuration>
+              <artifactSet>
+                <includes>
+                  <include>org.ow2.asm:asm</include>
+                </includes>
+              </artifactSet>
+              <relocations>
+                <relocation>
+                  <pattern>org.objectweb.asm</pattern>
+                  <shadedPattern>${module.name}.shaded.asm</shadedPattern>
+                </relocation>
+              </relocations>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

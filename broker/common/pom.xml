@@ -21,16 +21,9 @@
 
   <dependencies>
     <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-buffer</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
+      <groupId>io.tidemark</groupId>
+      <artifactId>tidemark-libraries-broker-1</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <!-- The way to the page cache before Java 22, where the user has it. -->
     <dependency>

@@ -22,10 +22,6 @@
       <groupId>io.tidemark</groupId>
       <artifactId>tidemark-broker-common</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
-    </dependency>
     <!-- The arbiter for the answers and the record batches that faults create. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>

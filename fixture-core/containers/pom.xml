@@ -22,14 +22,6 @@
       <groupId>io.tidemark</groupId>
       <artifactId>tidemark-fixture-core</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
-    </dependency>
     <!-- The user's version. -->
     <dependency>
       <groupId>org.testcontainers</groupId>

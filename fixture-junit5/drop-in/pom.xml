@@ -15,6 +15,8 @@
   <properties>
     <module.name>io.tidemark.dropin</module.name>
     <release.skip>false</release.skip>
+    <!-- The jar of an earlier build may have the private libraries already. -->
+    <maven.jar.forceCreation>true</maven.jar.forceCreation>
     <!-- The last Spring Kafka with both kinds of broker, and its Kafka. samples/drop-in has the newer versions. -->
     <spring.kafka.version>3.3.16</spring.kafka.version>
     <kafka.clients.version>3.8.1</kafka.clients.version>
@@ -39,14 +41,6 @@
     <dependency>
       <groupId>io.tidemark</groupId>
       <artifactId>tidemark-schema-registry</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
     </dependency>
     <dependency>
       <groupId>org.ow2.asm</groupId>
@@ -142,6 +136,34 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>private-libraries</id>
+            <phase>${relocation.phase}</phase>
+            <configuration>
+              <artifactSet>
+                <includes>
+                  <include>org.ow2.asm:asm</include>
+                  <include>net.bytebuddy:byte-buddy-agent</include>
+                </includes>
+              </artifactSet>
+              <relocations>
+                <relocation>
+                  <pattern>org.objectweb.asm</pattern>
+                  <shadedPattern>${module.name}.shaded.asm</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>net.bytebuddy.agent</pattern>
+                  <shadedPattern>${module.name}.shaded.agent</shadedPattern>
+                </relocation>
+              </relocations>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>

@@ -43,10 +43,6 @@
       <groupId>io.tidemark</groupId>
       <artifactId>tidemark-fixture-junit5</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
-    </dependency>
     <!-- The user's version. -->
     <dependency>
       <groupId>org.springframework</groupId>

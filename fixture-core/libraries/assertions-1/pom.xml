@@ -1,0 +1,26 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.tidemark</groupId>
+    <artifactId>tidemark-libraries</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+
+  <artifactId>tidemark-libraries-assertions-1</artifactId>
+  <name>Tidemark libraries: assertions 1</name>
+  <description>Has no code. Brings AssertJ and Awaitility unless the project has other versions.</description>
+
+  <properties>
+    <module.name>io.tidemark.libraries.assertions1</module.name>
+    <release.skip>false</release.skip>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.tidemark</groupId>
+      <artifactId>tidemark-libraries-assertions-2</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,30 @@
+import static org.awaitility.Awaitility.await;
+
+import io.netty.buffer.Unpooled;
+import io.tidemark.Cluster;
+import io.tidemark.assertions.TidemarkAssertions;
+import io.tidemark.security.Security;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Test;
+
+class ClusterTest {
+    @Test
+    void storesARecordOverTls() throws Exception {
+        try (Cluster cluster =
+                Cluster.builder().security(Security.PLAIN_TLS).topic("orders").start()) {
+            cluster.clients()
+                    .producer(String.class, String.class)
+                    .send(new ProducerRecord<>("orders", "1", "placed"))
+                    .get();
+
+            TidemarkAssertions.assertThat(cluster.topic("orders")).hasValuesOfKey("1", "placed");
+        }
+    }
+
+    @Test
+    void sharedLibrariesComeWithTidemark() {
+        await().untilAsserted(() -> SoftAssertions.assertSoftly(
+                softly -> softly.assertThat(Unpooled.copyInt(7).readInt()).isEqualTo(7)));
+    }
+}
