@@ -1,26 +1,17 @@
 package io.tidemark.dropin.relay;
 
-import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.command.CreateContainerCmd;
-import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.LogConfig;
-import com.github.dockerjava.api.model.StreamType;
 import io.tidemark.layout.DeclaredListener;
 import io.tidemark.waiting.Wait;
-import java.io.ByteArrayOutputStream;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.nio.channels.Channels;
-import java.nio.channels.Pipe;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
@@ -33,14 +24,9 @@ public final class Relay extends GenericContainer<Relay> {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Duration PING_INTERVAL = Duration.ofSeconds(10);
 
-    private final Pipe input = Pipe.open();
-    private final Pipe output = Pipe.open();
-    private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
-    private final Attachment attachment = new Attachment();
-    private final Tunnel tunnel = new Tunnel(
-            Channels.newInputStream(output.source()),
-            Channels.newOutputStream(input.sink()),
-            InetAddress.getByName(DeclaredListener.LOOPBACK));
+    private final ContainerStreams streams = new ContainerStreams();
+    private final Tunnel tunnel =
+            new Tunnel(streams.output(), streams.input(), InetAddress.getByName(DeclaredListener.LOOPBACK));
     private long lastPingNanos = System.nanoTime();
 
     private Relay(DockerImageName image) throws IOException {
@@ -117,19 +103,13 @@ public final class Relay extends GenericContainer<Relay> {
                 throw new UncheckedIOException(e);
             }
         }
-        dockerClient
-                .attachContainerCmd(id)
-                .withStdIn(Channels.newInputStream(input.source()))
-                .withStdOut(true)
-                .withStdErr(true)
-                .withFollowStream(true)
-                .exec(attachment);
-        Wait.upTo(LIMIT, "the streams of a relay").until(() -> attachment.isOpen || hasEnded());
+        streams.attach(dockerClient, id);
+        Wait.upTo(LIMIT, "the streams of a relay").until(() -> streams.isAttached() || hasEnded());
     }
 
     @Override
     public String getLogs() {
-        return errors.toString(StandardCharsets.UTF_8);
+        return streams.errors();
     }
 
     @Override
@@ -138,7 +118,7 @@ public final class Relay extends GenericContainer<Relay> {
         try {
             super.stop();
         } finally {
-            Stream.<Closeable>of(input.sink(), input.source(), attachment).forEach(Tunnel::close);
+            streams.close();
         }
         if (id != null) {
             // The engine removes it in the background, and its network cannot be closed before that.
@@ -150,39 +130,6 @@ public final class Relay extends GenericContainer<Relay> {
                             .withIdFilter(List.of(id))
                             .exec()
                             .isEmpty());
-        }
-    }
-
-    private final class Attachment extends ResultCallback.Adapter<Frame> {
-        volatile boolean isOpen;
-
-        @Override
-        public void onStart(Closeable stream) {
-            super.onStart(stream);
-            isOpen = true;
-        }
-
-        @Override
-        public void onNext(Frame frame) {
-            try {
-                (frame.getStreamType() == StreamType.STDERR ? errors : Channels.newOutputStream(output.sink()))
-                        .write(frame.getPayload());
-            } catch (IOException e) {
-                onError(e);
-            }
-        }
-
-        @Override
-        public void onError(Throwable error) {
-            errors.writeBytes(error.toString().getBytes(StandardCharsets.UTF_8));
-            Tunnel.close(this);
-        }
-
-        @Override
-        public void close() throws IOException {
-            output.sink().close();
-            input.sink().close();
-            super.close();
         }
     }
 }
