@@ -58,6 +58,8 @@ public final class JupiterHook
     /** The first call for a class: {@code @EmbeddedKafka} starts its broker in a condition too. */
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+        RunParameters.exportFrom(context.getRoot());
+        Installation.forTests();
         context.getTestClass().ifPresent(StandIns::enter);
         if (context.getConfigurationParameter(Repetitions.IS_REPETITION).isPresent()) {
             StandIns.onRepetition();
