@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Crash policy: written before an epoch's first record is appended, so that after a process crash the file has the
  * epoch of every batch. Not forced: after a power loss the file may be outdated or unreadable, but recovery reads the
- * batches that survived and restores their epochs. At most an epoch without records is lost, which does no harm.
+ * batches that survived and restores their epochs. At most an epoch without records is lost, which does no harm. A
+ * clean shutdown forces the file.
  */
 final class LeaderEpochs {
     private static final NodeLog LOG = NodeLog.of(LeaderEpochs.class);
@@ -34,6 +35,9 @@ final class LeaderEpochs {
     private boolean isWritten = true;
 
     private boolean isDurable;
+    private boolean wasRewritten;
+
+    private @Nullable IOException damage;
 
     private LeaderEpochs(Disk disk, @Nullable Path path) {
         this.disk = disk;
@@ -58,21 +62,41 @@ final class LeaderEpochs {
                 long start = CheckpointFile.number(path, 0, fields[1]);
                 Map.Entry<Integer, Long> last = epochs.startOffsets.lastEntry();
                 if (last != null && (epoch <= last.getKey() || start <= last.getValue())) {
-                    throw new IOException("Checkpoint " + path + " has epoch " + epoch + " at " + start
-                            + " after epoch " + last.getKey() + " at " + last.getValue() + "; expected both to rise");
+                    LOG.warn("Rebuilding the leader epochs from the log: those in {} do not rise", path);
+                    return new LeaderEpochs(disk, path);
                 }
                 epochs.startOffsets.put(epoch, start);
             }
         } catch (IOException e) {
-            LOG.warn("Rebuilding the leader epochs from the log: {}", e.getMessage());
+            epochs.damage = e;
+            epochs.isWritten = false;
             epochs.startOffsets.clear();
         }
         return epochs;
     }
 
+    /**
+     * Reports a file that was unreadable.
+     *
+     * @throws IOException if it was forced, so that no power loss explains the damage. Kafka fails then too
+     */
+    void checkDamage(boolean wasForced) throws IOException {
+        if (damage != null && wasForced) {
+            throw new IOException(damage.getMessage() + ". Delete the file to rebuild it from the log", damage);
+        }
+        if (damage != null) {
+            LOG.warn("Rebuilding the leader epochs from the log: {}", damage.getMessage());
+        }
+    }
+
     /** Sets whether writes are forced. A tiered log needs that: recovery cannot read the epochs of its remote batches. */
     void writeDurably(boolean durably) {
         isDurable = durably;
+    }
+
+    /** Returns whether the file was ever written without a force. */
+    boolean wasRewritten() {
+        return wasRewritten;
     }
 
     boolean isEmpty() {
@@ -226,6 +250,7 @@ final class LeaderEpochs {
         if (isDurable) {
             disk.replace(path, CheckpointFile.format(lines));
         } else {
+            wasRewritten = true;
             disk.rewrite(path, CheckpointFile.format(lines));
         }
         isWritten = true;

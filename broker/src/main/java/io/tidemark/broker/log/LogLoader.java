@@ -53,6 +53,9 @@ final class LogLoader {
         try {
             SwapRecovery.finish(disk, directory);
             openSegments();
+            // In stored data, a log without records may have kept a torn file since an earlier power loss.
+            epochs.checkDamage(
+                    lastStop.clean() && segments.values().stream().anyMatch(segment -> segment.sizeInBytes() > 0));
             List<LogSegment> madeAnew = recoverSegments(lastStop);
             cutEmptyEnd(lastStop);
             for (LogSegment recovered : madeAnew) {

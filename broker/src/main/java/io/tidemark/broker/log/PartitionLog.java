@@ -460,6 +460,9 @@ public final class PartitionLog {
     /** Flushes the log, completes the indexes and closes all files. */
     void close() throws IOException {
         compaction.end();
+        if (epochs.wasRewritten()) {
+            durability.onFolderChanged();
+        }
         flush();
         if (logEndOffset > 0) {
             producers.writeSnapshot(logEndOffset);

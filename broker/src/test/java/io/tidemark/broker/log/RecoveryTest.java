@@ -3,6 +3,7 @@ package io.tidemark.broker.log;
 import static io.tidemark.broker.log.LogBench.NOW;
 import static io.tidemark.broker.log.LogBench.batch;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.broker.log.directory.CleanShutdownFile;
 import io.tidemark.broker.record.AppendOrigin;
@@ -268,6 +269,17 @@ class RecoveryTest {
                 bench.restart();
                 assertThat(bench.log.epochStarts()).as("after %s", old).isEqualTo(Map.of(3, 0L, 4, 3L));
             }
+        }
+    }
+
+    @Test
+    void zeroedLeaderEpochsAreAnErrorAfterACleanShutdown() throws IOException {
+        try (LogBench bench = LogBench.in(folder)) {
+            bench.append("a");
+            bench.directory.close(1);
+            Files.write(bench.file(LogFiles.LEADER_EPOCHS), new byte[8]);
+
+            assertThatThrownBy(bench::open).hasMessageContaining(LogFiles.LEADER_EPOCHS);
         }
     }
 
