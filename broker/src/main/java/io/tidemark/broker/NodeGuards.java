@@ -100,7 +100,10 @@ final class NodeGuards {
         return plugins.hasPrincipalBuilder() ? new PrincipalHandler<>(handler, this::builderFor, forwards) : handler;
     }
 
-    /** The nodes keep their principals, so that a builder for the clients of an application cannot lock them out. */
+    /**
+     * Nodes that have all rights keep their principals, so that a builder for the clients of an application cannot lock
+     * them out. Others need the name that the builder gives them.
+     */
     private @Nullable PrincipalPlugin builderFor(RequestContext request) {
         String listener = request.listenerName();
         KafkaPrincipal principal = request.principal();
@@ -110,7 +113,8 @@ final class NodeGuards {
         boolean isNode = principal.equals(IN_PROCESS)
                 || listener.equals(nodesListener)
                 || (config.controllerListenerNames().contains(listener)
-                        && (principal.equals(KafkaPrincipal.ANONYMOUS) || superUsers.contains(principal)));
+                        && ((ofController == null && principal.equals(KafkaPrincipal.ANONYMOUS))
+                                || superUsers.contains(principal)));
         boolean isBeforeLogin = config.securityProtocol(listener).hasLogin()
                 && request.authentication().mechanism() == null;
         return isNode || isBeforeLogin ? null : plugins.principalBuilder(listener);

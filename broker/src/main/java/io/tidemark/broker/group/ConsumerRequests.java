@@ -64,8 +64,7 @@ final class ConsumerRequests {
             answer(
                     callback,
                     part -> consumerGroups.join(request, caller, part),
-                    (error, message) ->
-                            new JoinGroupResponse().setErrorCode(error.code()).setMemberId(request.memberId()),
+                    (error, message) -> new JoinGroupResponse().setErrorCode(error.code()),
                     builder);
             return;
         }

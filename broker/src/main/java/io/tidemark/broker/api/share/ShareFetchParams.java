@@ -20,7 +20,8 @@ record ShareFetchParams(int minBytes, int maxBytes, int maxRecords, int batchSiz
         return new ShareFetchParams(
                 Math.min(request.minBytes(), maxBytes),
                 maxBytes,
-                request.maxRecords(),
+                // Unlike a Fetch, a request for no bytes does not get the first batch.
+                maxBytes == 0 ? 0 : request.maxRecords(),
                 Math.max(1, request.batchSize()),
                 version >= FIRST_VERSION_WITH_ACQUIRE_MODE && request.shareAcquireMode() == RECORD_LIMIT);
     }
