@@ -1,7 +1,7 @@
 package io.tidemark;
 
 import io.tidemark.backend.Capability;
-import io.tidemark.broker.config.BrokerConfigs;
+import io.tidemark.broker.config.ReleaseConfigs;
 import io.tidemark.broker.config.TieringConfigs;
 import io.tidemark.broker.disk.RemoteAccess.Operation;
 import io.tidemark.broker.faults.disk.RemoteFault;
@@ -86,7 +86,9 @@ public final class TieredStorage implements FaultyService<TieredStorage.Faults> 
             return;
         }
         var topic = TieringSettings.metadataTopic(
-                BrokerConfigs.DEFINITION.parse(cluster.running().spec().config()));
+                ReleaseConfigs.of(cluster.running().spec().config())
+                        .broker()
+                        .parse(cluster.running().spec().config()));
         String task = "create " + topic.name();
         var result = nodes.callController(
                         new CreateTopicsRequest().setTopics(List.of(topic)), CreateTopicsResponse.class, task)

@@ -1,11 +1,13 @@
 package io.tidemark.broker;
 
 import io.tidemark.broker.config.BrokerConfigs;
+import io.tidemark.broker.config.ConfigDefinition;
 import io.tidemark.broker.config.ConfigValues;
 import io.tidemark.broker.config.InvalidConfigException;
 import io.tidemark.broker.config.ListenerSecurity;
 import io.tidemark.broker.config.PluginConfigs;
 import io.tidemark.broker.config.RelatedConfigs;
+import io.tidemark.broker.config.ReleaseConfigs;
 import io.tidemark.broker.controller.FeatureLevels;
 import io.tidemark.broker.disk.Disk;
 import io.tidemark.broker.network.SocketSettings;
@@ -97,12 +99,13 @@ public record BrokerConfig(
      * @throws InvalidConfigException if something is missing, wrong, or not supported
      */
     public static BrokerConfig of(Map<String, String> properties, UnknownNames policy) {
-        List<String> unknown = unknownNames(properties);
+        ConfigDefinition definition = ReleaseConfigs.of(properties).broker();
+        List<String> unknown = unknownNames(definition, properties);
         if (policy == UnknownNames.REJECT && !unknown.isEmpty()) {
             throw new InvalidConfigException(
                     "No broker config is named " + unknown + "; use Apache Kafka's names, as in server.properties");
         }
-        ConfigValues values = BrokerConfigs.DEFINITION.parse(properties);
+        ConfigValues values = definition.parse(properties);
         RelatedConfigs.check(values);
         Roles roles = Roles.of(values);
         // Both are parsed again later. Parsing them here reports a mistake before any file or port is opened.
@@ -138,8 +141,8 @@ public record BrokerConfig(
     }
 
     /** Returns the unknown names. Names with the prefix of a listener, a config provider or a plugin are valid. */
-    private static List<String> unknownNames(Map<String, String> properties) {
-        List<String> unknown = new ArrayList<>(BrokerConfigs.DEFINITION.unknownNames(properties));
+    private static List<String> unknownNames(ConfigDefinition definition, Map<String, String> properties) {
+        List<String> unknown = new ArrayList<>(definition.unknownNames(properties));
         unknown.removeIf(name -> name.startsWith("listener.name.")
                 || name.startsWith("config.providers.")
                 || PluginConfigs.isSetting(name));

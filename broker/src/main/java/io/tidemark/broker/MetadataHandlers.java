@@ -113,7 +113,7 @@ final class MetadataHandlers {
                 .filter(entry -> !entry.isEmpty())
                 .toList();
         String problem = CordonedDirectories.problem(cordoned, context.values());
-        if (problem == null) {
+        if (problem == null || !context.values().definition().has(BrokerConfigs.CORDONED_LOG_DIRS)) {
             certificates.check(configs, onChecked);
         } else {
             context.loop().execute(() -> onChecked.accept(problem));

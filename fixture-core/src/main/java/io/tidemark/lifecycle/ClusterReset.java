@@ -1,5 +1,6 @@
 package io.tidemark.lifecycle;
 
+import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.MetadataReport.Resource;
 import io.tidemark.broker.faults.control.NodeReport;
@@ -118,8 +119,13 @@ final class ClusterReset {
         if (request.resources().isEmpty()) {
             return;
         }
-        IncrementalAlterConfigsResponse response =
-                nodes.callController(request, IncrementalAlterConfigsResponse.class, TASK + "restore its configs");
+        // A controller cordons a log directory only for a broker.
+        boolean cordons =
+                first.values().stream().anyMatch(configs -> configs.containsKey(BrokerConfigs.CORDONED_LOG_DIRS));
+        String task = TASK + "restore its configs";
+        IncrementalAlterConfigsResponse response = cordons
+                ? nodes.runningBroker().call(request, IncrementalAlterConfigsResponse.class, task)
+                : nodes.callController(request, IncrementalAlterConfigsResponse.class, task);
         for (AlterConfigsResourceResponse result : response.responses()) {
             require(result.errorCode(), "the configs of [" + result.resourceName() + "]", result.errorMessage());
         }

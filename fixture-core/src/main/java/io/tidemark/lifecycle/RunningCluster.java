@@ -336,7 +336,7 @@ public final class RunningCluster {
     /** Creates a topic and returns its name. */
     public String createTopic(TopicSpec topic) {
         requireOpen();
-        ClusterSpec.check(topic, nodes.brokerIds());
+        ClusterSpec.check(topic, nodes.brokerIds(), spec().config());
         return topics.create(List.of(topic), timeoutMs()).get(0);
     }
 

@@ -463,10 +463,6 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
         }
         all.putAll(backend.defaults());
         Departures.apply(config, all);
-        if (config.getOrDefault(BrokerConfigs.KAFKA_RELEASE, "").strip().startsWith("3.")) {
-            // Kafka 4.0 has begun to refuse records whose time is more than an hour ahead.
-            all.put("log.message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE));
-        }
         all.putAll(onHost);
         all.remove(Departures.SETTING);
         if (!features.isEmpty()) {

@@ -1,6 +1,7 @@
 package io.tidemark.settings;
 
 import io.tidemark.broker.config.BrokerConfigs;
+import io.tidemark.broker.config.ReleaseConfigs;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.layout.DeclaredLayout;
 import io.tidemark.security.SecuritySpec;
@@ -10,6 +11,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -78,7 +80,7 @@ public record ClusterSpec(
                 .firstBrokerId();
         Set<String> names = new HashSet<>();
         for (TopicSpec topic : topics) {
-            check(topic, IntStream.range(firstId, firstId + brokers).boxed().toList());
+            check(topic, IntStream.range(firstId, firstId + brokers).boxed().toList(), config);
             if (topic.name() != null && !names.add(topic.name())) {
                 throw new IllegalArgumentException(
                         "Topic [" + topic.name() + "] is declared twice: drop one, or give it another name");
@@ -98,7 +100,15 @@ public record ClusterSpec(
     }
 
     public static void check(TopicSpec topic, Collection<Integer> brokerIds) {
+        check(topic, brokerIds, Map.of());
+    }
+
+    /** @param config the configs of the brokers, which may name an older release */
+    public static void check(TopicSpec topic, Collection<Integer> brokerIds, Map<String, String> config) {
         topic.checkAmong(brokerIds);
-        ConfigCheck.topic(topic);
+        ReleaseConfigs release = ReleaseConfigs.of(config);
+        boolean isOfKafka3 = Boolean.parseBoolean(config.getOrDefault(BrokerConfigs.KAFKA3_TOPIC_CONFIGS_ENABLE, "")
+                .strip());
+        ConfigCheck.topic(topic, isOfKafka3 ? release.withTopicsOfKafka3() : release);
     }
 }

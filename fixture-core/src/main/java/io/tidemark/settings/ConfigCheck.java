@@ -5,7 +5,7 @@ import io.tidemark.broker.config.ConfigDefinition;
 import io.tidemark.broker.config.ConfigKey;
 import io.tidemark.broker.config.InvalidConfigException;
 import io.tidemark.broker.config.PluginConfigs;
-import io.tidemark.broker.config.TopicConfigs;
+import io.tidemark.broker.config.ReleaseConfigs;
 import io.tidemark.layout.DeclaredLayout;
 import io.tidemark.names.KnownNames;
 import java.util.Map;
@@ -40,7 +40,7 @@ final class ConfigCheck {
         return nearest(BrokerConfigs.DEFINITION, withoutListener(name));
     }
 
-    static void broker(String name, String value) {
+    static void broker(ReleaseConfigs release, String name, String value) {
         if (name.equals(Departures.SETTING)) {
             Departures.parse(value);
         }
@@ -48,7 +48,7 @@ final class ConfigCheck {
             throw new IllegalArgumentException(name + " cannot be [" + value + "]: set it to PKCS12, JKS or PEM");
         }
         if (!isOwn(name)) {
-            check(BrokerConfigs.DEFINITION, BROKER_CONFIG, "", withoutListener(name), value);
+            check(release.broker(), BROKER_CONFIG, "", withoutListener(name), value);
         }
         if (name.equals(BrokerConfigs.PROCESS_ROLES) && !value.contains("broker")) {
             throw new IllegalArgumentException("Config process.roles is [" + value
@@ -66,10 +66,15 @@ final class ConfigCheck {
         return ofListener.matches() ? ofListener.group(1) : name;
     }
 
-    static void topic(TopicSpec topic) {
+    static void topic(TopicSpec topic, ReleaseConfigs release) {
         String where = topic.name() == null ? "" : " of topic [" + topic.name() + "]";
         for (Map.Entry<String, String> entry : topic.config().entrySet()) {
-            check(TopicConfigs.DEFINITION, "a topic config of Apache Kafka", where, entry.getKey(), entry.getValue());
+            if (release.topic().key(entry.getKey()) != null && !release.topic().has(entry.getKey())) {
+                throw new IllegalArgumentException(
+                        "Config [" + entry.getKey() + "]" + where
+                                + " is newer than the release of Kafka that this cluster stands for; remove it, or choose a later release");
+            }
+            check(release.topic(), "a topic config of Apache Kafka", where, entry.getKey(), entry.getValue());
         }
     }
 

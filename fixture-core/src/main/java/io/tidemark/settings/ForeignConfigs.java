@@ -26,6 +26,10 @@ final class ForeignConfigs {
             "inter\\.broker\\.protocol\\.version",
             "leader\\.imbalance\\.per\\.broker\\.percentage",
             "log\\.message\\.(downconversion\\.enable|format\\.version|timestamp\\.difference\\.max\\.ms)",
+            "alter\\.config\\.policy\\.kraft\\.compatibility\\.enable",
+            "internal\\.metadata\\.max\\.fetch\\.size\\.in\\.bytes",
+            "metadata\\.log\\.segment\\.min\\.bytes",
+            "share\\.fetch\\.max\\.fetch\\.records",
             "offsets\\.commit\\.required\\.acks",
             "quota\\.(consumer|producer)\\.default",
             "unstable\\.metadata\\.versions\\.enable"));

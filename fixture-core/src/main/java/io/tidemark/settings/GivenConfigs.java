@@ -3,6 +3,7 @@ package io.tidemark.settings;
 import io.tidemark.broker.acl.StandardAuthorizer;
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.PluginConfigs;
+import io.tidemark.broker.config.ReleaseConfigs;
 import io.tidemark.broker.config.TopicConfigs;
 import io.tidemark.broker.text.UserText;
 import io.tidemark.layout.DeclaredLayout;
@@ -36,6 +37,10 @@ final class GivenConfigs {
     private static final int MIN_SEGMENT_BYTES = 1024 * 1024;
 
     private final SortedMap<String, String> values = new TreeMap<>();
+
+    /** The defaults for topics that only Kafka 3 takes as they are written. */
+    private final SortedMap<String, String> ofKafka3 = new TreeMap<>();
+
     private final SortedSet<String> dropped = new TreeSet<>();
     private final SortedSet<String> replaced = new TreeSet<>();
     private final SortedSet<String> unknown = new TreeSet<>();
@@ -68,7 +73,7 @@ final class GivenConfigs {
         } else if (ConfigCheck.isBrokerName(name)) {
             putKnown(name, value);
         } else if (ForeignConfigs.isDropped(name)) {
-            dropped.add(name);
+            putDropped(name, value);
         } else if (refusesUnknown) {
             putUnknown(givenName, name);
         } else {
@@ -109,14 +114,47 @@ final class GivenConfigs {
     private void putKnown(String name, String value) {
         boolean isSegmentSize = name.equals(BrokerConfigs.LOG_SEGMENT_BYTES);
         String known = isSegmentSize && isSmallSegment(value.strip()) ? TopicConfigs.SMALL_LOG_SEGMENT_BYTES : name;
-        ConfigCheck.broker(known, value);
+        ConfigCheck.broker(ReleaseConfigs.of(values), known, value);
         if (isSegmentSize) {
             values.remove(name);
             values.remove(TopicConfigs.SMALL_LOG_SEGMENT_BYTES);
+            ofKafka3.compute(name, (same, before) -> known.equals(name) ? null : value);
         }
         boolean isAclAuthorizer = name.equals(BrokerConfigs.AUTHORIZER_CLASS_NAME)
                 && value.strip().equals(ACL_AUTHORIZER);
         values.put(known, isAclAuthorizer ? StandardAuthorizer.CLASS_NAME : value);
+        if (isSegmentSize || name.equals(BrokerConfigs.KAFKA_RELEASE)) {
+            followRelease();
+        }
+    }
+
+    private void putDropped(String name, String value) {
+        dropped.add(name);
+        if (name.startsWith("log.message.")) {
+            ofKafka3.put(name, value);
+            followRelease();
+        }
+    }
+
+    /** The release may be set before or after the configs that depend on it. */
+    private void followRelease() {
+        ReleaseConfigs release = ReleaseConfigs.of(values);
+        ofKafka3.forEach((name, value) -> {
+            boolean isSegmentSize = name.equals(BrokerConfigs.LOG_SEGMENT_BYTES);
+            values.remove(name);
+            if (release.isBefore("4.0")) {
+                ConfigCheck.broker(release, name, value);
+                values.put(name, value);
+                dropped.remove(name);
+                if (isSegmentSize) {
+                    values.remove(TopicConfigs.SMALL_LOG_SEGMENT_BYTES);
+                }
+            } else if (isSegmentSize) {
+                values.put(TopicConfigs.SMALL_LOG_SEGMENT_BYTES, value);
+            } else {
+                dropped.add(name);
+            }
+        });
     }
 
     private static boolean isSmallSegment(String bytes) {

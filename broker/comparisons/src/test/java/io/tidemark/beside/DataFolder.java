@@ -107,6 +107,20 @@ public final class DataFolder implements AutoCloseable {
         return ServerProcess.start("kafka.Kafka", properties, bootstrapServers());
     }
 
+    /** Formats the empty folder, and serves it, with the jars of another release. */
+    ServerProcess serveByRelease(String classPath) throws Exception {
+        ServerProcess.run(
+                classPath,
+                properties.getParent(),
+                "kafka.tools.StorageTool",
+                "format",
+                "-t",
+                CLUSTER_ID,
+                "-c",
+                properties.toString());
+        return ServerProcess.start(classPath, "kafka.Kafka", properties, bootstrapServers());
+    }
+
     ServerProcess serveByOurs() throws Exception {
         return ServerProcess.start("io.tidemark.broker.Main", properties, bootstrapServers());
     }

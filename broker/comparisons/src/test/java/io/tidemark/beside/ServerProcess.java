@@ -14,6 +14,7 @@ import org.apache.kafka.clients.admin.Admin;
 
 /** A broker of Tidemark or Apache Kafka in a separate JVM, which is killed when this object is closed. */
 public final class ServerProcess implements AutoCloseable {
+    private static final String CLASS_PATH = System.getProperty("java.class.path");
     private static final int START_SECONDS = 180;
     private static final int STOP_SECONDS = 60;
 
@@ -32,7 +33,12 @@ public final class ServerProcess implements AutoCloseable {
 
     /** Starts a main class and waits until the broker's metadata contains its own address. */
     static ServerProcess start(String mainClass, Path properties, String bootstrapServers) throws Exception {
-        ServerProcess server = begin(mainClass, properties);
+        return start(CLASS_PATH, mainClass, properties, bootstrapServers);
+    }
+
+    static ServerProcess start(String classPath, String mainClass, Path properties, String bootstrapServers)
+            throws Exception {
+        ServerProcess server = begin(classPath, mainClass, properties);
         String limitMs = String.valueOf(TimeUnit.SECONDS.toMillis(START_SECONDS));
         try (Admin admin =
                 Admin.create(Map.of("bootstrap.servers", bootstrapServers, "default.api.timeout.ms", limitMs))) {
@@ -57,14 +63,22 @@ public final class ServerProcess implements AutoCloseable {
 
     /** Starts a main class without waiting. */
     public static ServerProcess begin(String mainClass, Path properties) throws IOException {
+        return begin(CLASS_PATH, mainClass, properties);
+    }
+
+    private static ServerProcess begin(String classPath, String mainClass, Path properties) throws IOException {
         Path output = Files.createTempFile(properties.getParent(), mainClass, ".out");
-        return new ServerProcess(fork(output, mainClass, properties.toString()), output);
+        return new ServerProcess(fork(classPath, output, mainClass, properties.toString()), output);
     }
 
     /** Runs a main class and waits until it has ended. */
     public static void run(Path folder, String mainClass, String... arguments) throws Exception {
+        run(CLASS_PATH, folder, mainClass, arguments);
+    }
+
+    static void run(String classPath, Path folder, String mainClass, String... arguments) throws Exception {
         Path output = Files.createTempFile(folder, mainClass, ".out");
-        ServerProcess run = new ServerProcess(fork(output, mainClass, arguments), output);
+        ServerProcess run = new ServerProcess(fork(classPath, output, mainClass, arguments), output);
         try (run) {
             if (!run.process.waitFor(STOP_SECONDS, TimeUnit.SECONDS) || run.process.exitValue() != 0) {
                 throw new IllegalStateException(mainClass + " " + List.of(arguments) + " failed:\n" + run.output());
@@ -72,16 +86,13 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
-    private static Process fork(Path output, String mainClass, String... arguments) throws IOException {
+    private static Process fork(String classPath, Path output, String mainClass, String... arguments)
+            throws IOException {
         List<String> command = new ArrayList<>(
                 List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(OPTIONS);
         command.addAll(List.of(
-                "-XX:+UseSerialGC",
-                "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
-                "-cp",
-                System.getProperty("java.class.path"),
-                mainClass));
+                "-XX:+UseSerialGC", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn", "-cp", classPath, mainClass));
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command)
                 .redirectErrorStream(true)

@@ -178,11 +178,14 @@ public final class BrokerConfigs {
     public static final String SUPER_USERS = "super.users";
     public static final String ALLOW_EVERYONE_IF_NO_ACL_FOUND = "allow.everyone.if.no.acl.found";
 
-    /** The release of Apache Kafka whose features and API versions a node offers. */
+    /** The release of Apache Kafka whose features, API versions and configs a node has. */
     public static final String KAFKA_RELEASE = "tidemark.kafka.release";
 
     /** The release of Apache Kafka that this broker implements. */
     public static final String OWN_RELEASE = "4.4";
+
+    /** Whether topics have the configs of Kafka 3.9 in a later release. */
+    public static final String KAFKA3_TOPIC_CONFIGS_ENABLE = "tidemark.kafka3.topic.configs.enable";
 
     /** All keys. */
     public static final ConfigDefinition DEFINITION = define();

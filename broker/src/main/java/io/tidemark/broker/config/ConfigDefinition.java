@@ -6,14 +6,27 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A fixed set of config keys. */
 public final class ConfigDefinition {
     private final Map<String, ConfigKey> keys;
+    private final Set<String> absent;
+    private final Set<String> internal;
 
     ConfigDefinition(List<ConfigKey> keys) {
+        this(keys, Collections.emptySet(), Collections.emptySet());
+    }
+
+    /**
+     * @param absent the keys that an older release does not have
+     * @param internal the keys that are internal in that release
+     */
+    ConfigDefinition(List<ConfigKey> keys, Set<String> absent, Set<String> internal) {
+        this.absent = absent;
+        this.internal = internal;
         Map<String, ConfigKey> byName = new LinkedHashMap<>(keys.size() * 2);
         for (ConfigKey key : keys) {
             if (byName.put(key.name(), key) != null) {
@@ -30,6 +43,16 @@ public final class ConfigDefinition {
 
     public @Nullable ConfigKey key(String name) {
         return keys.get(name);
+    }
+
+    /** Returns whether the release of this definition has a config. {@link #key} also finds those of later releases. */
+    public boolean has(String name) {
+        return keys.containsKey(name) && !absent.contains(name);
+    }
+
+    /** Returns whether a config is described even if it is not set. */
+    public boolean isListed(ConfigKey key) {
+        return has(key.name()) && !key.isInternal() && !internal.contains(key.name());
     }
 
     /** Returns the given names that are not keys of this definition, sorted. */

@@ -3,6 +3,7 @@ package io.tidemark.broker.config;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -147,6 +148,18 @@ public sealed interface ConfigRule {
             } catch (DateTimeParseException e) {
                 return false;
             }
+        }
+    }
+
+    /** Accepts the name of a release up to one of Kafka 3, as in {@code 0.10.2}, {@code 2.8.1} or {@code 3.0-IV1}. */
+    record Version(String latest) implements ConfigRule {
+        private static final Pattern NAME = Pattern.compile(
+                "(0\\.(8\\.[0-2]|9\\.0|10\\.[0-2]|11\\.0)|1\\.[01]|2\\.[0-8]|3\\.\\d)(-IV[0-4])?(\\..*)?");
+
+        @Override
+        public @Nullable String broken(Object value) {
+            Matcher name = NAME.matcher(value.toString());
+            return name.matches() && name.group(1).compareTo(latest) <= 0 ? null : "a release from 0.8.0 to " + latest;
         }
     }
 

@@ -95,7 +95,7 @@ public record ListenerSecurity(
     private ConfigValues parse(SortedMap<String, String> overriding) {
         SortedMap<String, String> all = new TreeMap<>(nodeWide);
         all.putAll(overriding);
-        return BrokerConfigs.DEFINITION.parse(all);
+        return ReleaseConfigs.of(nodeWide).broker().parse(all);
     }
 
     @Override

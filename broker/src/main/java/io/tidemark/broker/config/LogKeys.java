@@ -84,7 +84,7 @@ final class LogKeys {
         keys.add("min.insync.replicas", INT, "1", atLeast(1));
         keys.add("num.partitions", INT, "1", atLeast(1));
         keys.add("num.recovery.threads.per.data.dir", INT, "2", atLeast(1)).with(MissingFeatures.THREAD_POOLS);
-        keys.add(Kafka3TopicConfigs.ENABLE, BOOLEAN, "false");
+        keys.add(BrokerConfigs.KAFKA3_TOPIC_CONFIGS_ENABLE, BOOLEAN, "false");
         keys.add(TopicConfigs.SMALL_LOG_SEGMENT_BYTES, INT, null, atLeast(TopicConfigs.MIN_SMALL_SEGMENT_BYTES));
         keys.add("tidemark.log.eager.files.max.partitions", INT, "2147483647", atLeast(0));
     }

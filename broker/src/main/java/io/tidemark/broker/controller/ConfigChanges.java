@@ -6,9 +6,9 @@ import io.tidemark.broker.config.ConfigDefinition;
 import io.tidemark.broker.config.ConfigKey;
 import io.tidemark.broker.config.ConfigType;
 import io.tidemark.broker.config.ConfigValues;
-import io.tidemark.broker.config.GroupConfigs;
 import io.tidemark.broker.config.InvalidConfigException;
 import io.tidemark.broker.config.RelatedConfigs;
+import io.tidemark.broker.config.ReleaseConfigs;
 import io.tidemark.broker.config.TieringConfigs;
 import io.tidemark.broker.config.TopicConfigs;
 import io.tidemark.broker.coordinator.CommandResult;
@@ -47,14 +47,16 @@ final class ConfigChanges {
 
     private final EffectiveConfigs configs;
     private final Policies policies;
+    private final DynamicBrokerConfigs dynamicConfigs;
 
     ConfigChanges(EffectiveConfigs configs, Policies policies) {
         this.configs = configs;
         this.policies = policies;
+        this.dynamicConfigs = new DynamicBrokerConfigs(configs.release().broker());
     }
 
     CommandResult<ApiMessage, IncrementalAlterConfigsResponse> alter(
-            IncrementalAlterConfigsRequest request, MetadataImage image) {
+            IncrementalAlterConfigsRequest request, boolean isForwarded, MetadataImage image) {
         IncrementalAlterConfigsResponse response = new IncrementalAlterConfigsResponse();
         List<ApiMessage> records = new ArrayList<>();
         Set<ConfigResource> repeated = repeated(request.resources().stream()
@@ -68,7 +70,7 @@ final class ConfigChanges {
                             .setResourceName(resource.name());
             response.responses().add(result);
             try {
-                ConfigResources.requireChangeable(resource, image);
+                requireChangeable(resource, image);
                 requireOnce(repeated, resource);
                 Set<String> names = new LinkedHashSet<>();
                 SortedMap<String, String> wanted = new TreeMap<>(image.configsOf(resource));
@@ -79,6 +81,9 @@ final class ConfigChanges {
                     }
                 });
                 asked.configs().forEach(config -> apply(config, resource, wanted, image));
+                if (!isForwarded) {
+                    requireNoNewCordon(resource, wanted, image);
+                }
                 records.addAll(change(resource, wanted, names, image));
                 asked.configs().stream()
                         .filter(config -> isReload(config, resource, image))
@@ -103,7 +108,8 @@ final class ConfigChanges {
     }
 
     /** Decides on AlterConfigs, the older request, which replaces all configs of a resource. */
-    CommandResult<ApiMessage, AlterConfigsResponse> replace(AlterConfigsRequest request, MetadataImage image) {
+    CommandResult<ApiMessage, AlterConfigsResponse> replace(
+            AlterConfigsRequest request, boolean isForwarded, MetadataImage image) {
         AlterConfigsResponse response = new AlterConfigsResponse();
         List<ApiMessage> records = new ArrayList<>();
         Set<ConfigResource> repeated = repeated(request.resources().stream()
@@ -117,7 +123,7 @@ final class ConfigChanges {
                             .setResourceName(resource.name());
             response.responses().add(result);
             try {
-                ConfigResources.requireChangeable(resource, image);
+                requireChangeable(resource, image);
                 requireOnce(repeated, resource);
                 Set<String> names = new LinkedHashSet<>();
                 SortedMap<String, String> wanted = new TreeMap<>();
@@ -125,6 +131,9 @@ final class ConfigChanges {
                     requireFirst(names, config.name(), resource);
                     wanted.put(config.name(), requireValue(resource, config.name(), config.value()));
                 });
+                if (!isForwarded) {
+                    requireNoNewCordon(resource, wanted, image);
+                }
                 records.addAll(change(resource, wanted, names, image));
             } catch (Rejection rejection) {
                 result.setErrorCode(rejection.error().code()).setErrorMessage(rejection.reason());
@@ -133,8 +142,8 @@ final class ConfigChanges {
         return new CommandResult<>(request.validateOnly() ? List.of() : withElections(records, image), response);
     }
 
-    static void requireValidTopicConfigs(String topic, ConfigDefinition definition, Map<String, String> values) {
-        requireValid(ConfigResource.topic(topic), definition, values);
+    static void requireValidTopicConfigs(ReleaseConfigs release, String topic, Map<String, String> values) {
+        requireValid(ConfigResource.topic(topic), release.topic(), values);
     }
 
     /** Returns the resources that a request names more than once. None of their changes is made. */
@@ -143,6 +152,29 @@ final class ConfigChanges {
         return asked.stream()
                 .filter(resource -> !seen.add(resource))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    private void requireChangeable(ConfigResource resource, MetadataImage image) {
+        if (!configs.hasResources(resource.type())) {
+            throw new Rejection(
+                    ErrorCode.INVALID_REQUEST,
+                    "Kafka " + configs.release().release() + " has no configs for " + resource);
+        }
+        ConfigResources.requireChangeable(resource, image);
+    }
+
+    /** Only a broker can check its directories, so a request that no broker has forwarded can only uncordon (KIP-1066). */
+    private void requireNoNewCordon(ConfigResource resource, Map<String, String> wanted, MetadataImage image) {
+        String name = BrokerConfigs.CORDONED_LOG_DIRS;
+        List<String> before = split(image.configsOf(resource).getOrDefault(name, ""));
+        if (resource.type() == ConfigResource.BROKER
+                && dynamicConfigs.contains(name)
+                && !before.containsAll(split(wanted.getOrDefault(name, "")))) {
+            throw new Rejection(
+                    ErrorCode.INVALID_CONFIG,
+                    "Config " + name + " of " + resource + " is " + before
+                            + ", and a controller only removes entries; send the change to the broker");
+        }
     }
 
     private static void requireOnce(Set<ConfigResource> repeated, ConfigResource resource) {
@@ -237,7 +269,11 @@ final class ConfigChanges {
     private List<ApiMessage> change(
             ConfigResource resource, SortedMap<String, String> wanted, Set<String> named, MetadataImage image) {
         ConfigResources.requireValidName(resource);
-        requireValid(resource, definition(resource), wanted);
+        SortedMap<String, String> before = image.configsOf(resource);
+        // What another release has stored does not prevent the change of other configs.
+        SortedMap<String, String> changed = new TreeMap<>(wanted);
+        before.forEach(changed::remove);
+        requireValid(resource, definition(resource), changed);
         if (resource.type() == ConfigResource.GROUP) {
             requireWithinLimits(resource, wanted, image);
         }
@@ -245,14 +281,11 @@ final class ConfigChanges {
             configs.requireConsistent(resource.name(), wanted, image);
             ConfigResources.requireTopic(resource, image);
         }
-        SortedMap<String, String> before = image.configsOf(resource);
         if (resource.type() == ConfigResource.BROKER) {
-            wanted.forEach((name, value) -> {
-                if (!value.equals(before.get(name))) {
-                    requireDynamic(resource, name);
-                    requireSupported(name, image);
-                    requireSmallStep(resource, name, value, image);
-                }
+            changed.forEach((name, value) -> {
+                requireDynamic(resource, name);
+                requireSupported(name, image);
+                requireSmallStep(resource, name, value, image);
             });
             requireFitting(resource, wanted, image);
         }
@@ -262,11 +295,7 @@ final class ConfigChanges {
                 records.add(record(resource, name, null));
             }
         }
-        wanted.forEach((name, value) -> {
-            if (!value.equals(before.get(name))) {
-                records.add(record(resource, name, value));
-            }
-        });
+        changed.forEach((name, value) -> records.add(record(resource, name, value)));
         if (resource.type() == ConfigResource.BROKER && ControllerFeatures.isElrEnabled(image)) {
             records.forEach(change -> requireOneMinInsyncReplicas(resource, (ConfigRecord) change));
         }
@@ -299,8 +328,8 @@ final class ConfigChanges {
     }
 
     /** Rejects a change of a config that brokers read only at their start (KIP-226). */
-    private static void requireDynamic(ConfigResource resource, String name) {
-        String problem = DynamicBrokerConfigs.problem(name, resource.equals(ConfigResource.brokerDefault()));
+    private void requireDynamic(ConfigResource resource, String name) {
+        String problem = dynamicConfigs.problem(name, resource.equals(ConfigResource.brokerDefault()));
         if (problem != null) {
             throw new Rejection(
                     ErrorCode.INVALID_REQUEST, "Config " + name + " of " + resource + " cannot be changed: " + problem);
@@ -309,7 +338,7 @@ final class ConfigChanges {
 
     /** Rejects a number of threads that is less than half or more than twice the current one (KIP-226). */
     private void requireSmallStep(ConfigResource resource, String name, String value, MetadataImage image) {
-        if (!DynamicBrokerConfigs.isThreadCount(name)) {
+        if (!dynamicConfigs.isThreadCount(name)) {
             return;
         }
         int current = configs.nodeValuesWith(resource, image.configsOf(resource), image)
@@ -328,15 +357,16 @@ final class ConfigChanges {
         try {
             ConfigValues node = configs.nodeValuesWith(resource, wanted, image);
             RelatedConfigs.check(node);
-            TieringConfigs.checkRetention(EffectiveConfigs.topicDefaults(node));
+            TieringConfigs.checkRetention(configs.topicDefaults(node));
         } catch (InvalidConfigException e) {
             throw new Rejection(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage()));
         }
     }
 
-    private static void requireSupported(String name, MetadataImage image) {
+    private void requireSupported(String name, MetadataImage image) {
         short needed = MetadataVersions.WITH_CORDONED_DIRECTORIES;
         if (name.equals(BrokerConfigs.CORDONED_LOG_DIRS)
+                && dynamicConfigs.contains(name)
                 && image.featureLevel(ControllerFeatures.METADATA_VERSION) < needed) {
             throw new Rejection(
                     ErrorCode.INVALID_CONFIG,
@@ -373,25 +403,27 @@ final class ConfigChanges {
 
     private ConfigDefinition definition(ConfigResource resource) {
         return switch (resource.type()) {
-            case ConfigResource.TOPIC -> configs.topicDefinition();
-            case ConfigResource.GROUP -> GroupConfigs.DEFINITION;
+            case ConfigResource.TOPIC -> configs.release().topic();
+            case ConfigResource.GROUP -> configs.release().group();
             case ConfigResource.CLIENT_METRICS -> ClientMetricsConfigs.DEFINITION;
-            default -> BrokerConfigs.DEFINITION;
+            default -> configs.release().broker();
         };
     }
 
     private static void requireValid(ConfigResource resource, ConfigDefinition definition, Map<String, String> values) {
-        List<String> unknown = definition.unknownNames(values);
+        List<String> unknown =
+                values.keySet().stream().filter(name -> !definition.has(name)).toList();
         if (resource.type() != ConfigResource.BROKER && !unknown.isEmpty()) {
             throw new Rejection(
                     resource.type() == ConfigResource.CLIENT_METRICS
                             ? ErrorCode.INVALID_REQUEST
                             : ErrorCode.INVALID_CONFIG,
-                    "Unknown config " + unknown + " for " + resource + "; check its spelling");
+                    "Unknown config " + unknown + " for " + resource
+                            + "; check its spelling, and that this release of Kafka has it");
         }
         for (Map.Entry<String, String> entry : values.entrySet()) {
             ConfigKey key = resource.type() == ConfigResource.BROKER
-                    ? DynamicBrokerConfigs.key(entry.getKey())
+                    ? new DynamicBrokerConfigs(definition).key(entry.getKey())
                     : definition.key(entry.getKey());
             try {
                 if (key != null) {

@@ -312,12 +312,13 @@ public final class Controller {
     }
 
     public CommandResult<ApiMessage, IncrementalAlterConfigsResponse> alterConfigs(
-            IncrementalAlterConfigsRequest request) {
-        return configChanges.alter(request, image);
+            IncrementalAlterConfigsRequest request, boolean isForwarded) {
+        return configChanges.alter(request, isForwarded, image);
     }
 
-    public CommandResult<ApiMessage, AlterConfigsResponse> replaceConfigs(AlterConfigsRequest request) {
-        return configChanges.replace(request, image);
+    public CommandResult<ApiMessage, AlterConfigsResponse> replaceConfigs(
+            AlterConfigsRequest request, boolean isForwarded) {
+        return configChanges.replace(request, isForwarded, image);
     }
 
     public CommandResult<ApiMessage, AlterClientQuotasResponse> alterClientQuotas(AlterClientQuotasRequest request) {

@@ -1,6 +1,5 @@
 package io.tidemark.broker.controller;
 
-import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.ConfigDefinition;
 import io.tidemark.broker.config.ConfigKey;
 import io.tidemark.broker.config.ReplicationKeys;
@@ -41,6 +40,8 @@ final class DynamicBrokerConfigs {
             "log.cleaner.io.buffer.size",
             "log.cleaner.io.max.bytes.per.second",
             "log.cleaner.threads",
+            "log.message.downconversion.enable",
+            "log.message.timestamp.difference.max.ms",
             "max.connection.creation.rate",
             "max.connections",
             "max.connections.per.ip",
@@ -112,33 +113,39 @@ final class DynamicBrokerConfigs {
 
     private static final SortedSet<String> NAMES = names();
 
-    private DynamicBrokerConfigs() {}
+    private final ConfigDefinition definition;
 
-    static boolean contains(String name) {
-        return NAMES.contains(name);
+    /** @param definition the broker configs of the node's release */
+    DynamicBrokerConfigs(ConfigDefinition definition) {
+        this.definition = definition;
+    }
+
+    boolean contains(String name) {
+        return NAMES.contains(name) && defined(name) != null;
     }
 
     /** Returns whether a config can be changed for all listeners, or under its own name for one of them. */
-    static boolean isWritable(String name) {
+    boolean isWritable(String name) {
         return contains(name) || OF_ONE_LISTENER.contains(name);
     }
 
-    static boolean isThreadCount(String name) {
-        return THREAD_COUNTS.contains(name);
+    boolean isThreadCount(String name) {
+        return THREAD_COUNTS.contains(name) && definition.has(name);
     }
 
     /**
      * Returns the key by which a config is described. One of a single listener, or of a SASL mechanism on it, is like
      * that of all listeners, except for its name.
      */
-    static ConfigKey key(String name) {
+    ConfigKey key(String name) {
         ConfigKey key = defined(name);
         key = key == null ? ofAllListeners(name) : key;
         return key == null ? ConfigKey.unknown(name) : key.withName(name);
     }
 
     /** Returns the config for all listeners that applies where the given one is not set; null if there is none. */
-    static @Nullable ConfigKey ofAllListeners(String name) {
+    @Nullable
+    ConfigKey ofAllListeners(String name) {
         if (!name.startsWith(LISTENER_PREFIX)) {
             return null;
         }
@@ -147,12 +154,12 @@ final class DynamicBrokerConfigs {
         return key == null ? defined(afterDot(ofListener, 0)) : key;
     }
 
-    private static @Nullable ConfigKey defined(String name) {
-        ConfigKey key = BrokerConfigs.DEFINITION.key(name);
+    private @Nullable ConfigKey defined(String name) {
+        ConfigKey key = definition.key(name);
         if (key == null) {
             return DYNAMIC_ONLY.key(name);
         }
-        return key.isUndefinedInKafka() ? null : key;
+        return key.isUndefinedInKafka() || !definition.has(name) ? null : key;
     }
 
     private static String afterDot(String name, int from) {
@@ -164,7 +171,8 @@ final class DynamicBrokerConfigs {
      *
      * @param isForAll true if it is to be changed for all brokers
      */
-    static @Nullable String problem(String name, boolean isForAll) {
+    @Nullable
+    String problem(String name, boolean isForAll) {
         if (OF_ONE_LISTENER.contains(name)) {
             return "it can only be changed for one listener, as in listener.name.ssl." + name;
         }
@@ -174,10 +182,10 @@ final class DynamicBrokerConfigs {
         if (isOfListener(name)) {
             return isForAll ? "it has no default for all brokers. Set it for each broker" : null;
         }
-        if (name.startsWith(LISTENER_PREFIX) || (!contains(name) && BrokerConfigs.DEFINITION.key(name) != null)) {
+        if (name.startsWith(LISTENER_PREFIX) || (!contains(name) && definition.has(name))) {
             return "brokers read it only at their start. Set it in their configuration, and restart them";
         }
-        if (isForAll && OF_ONE_BROKER.contains(name)) {
+        if (isForAll && contains(name) && OF_ONE_BROKER.contains(name)) {
             return "it has no default for all brokers. Set it for each broker";
         }
         return null;

@@ -2,13 +2,12 @@ package io.tidemark.broker.controller;
 
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.ClientMetricsConfigs;
-import io.tidemark.broker.config.ConfigDefinition;
 import io.tidemark.broker.config.ConfigKey;
 import io.tidemark.broker.config.ConfigValues;
 import io.tidemark.broker.config.GroupConfigs;
 import io.tidemark.broker.config.InvalidConfigException;
-import io.tidemark.broker.config.Kafka3TopicConfigs;
 import io.tidemark.broker.config.RelatedConfigs;
+import io.tidemark.broker.config.ReleaseConfigs;
 import io.tidemark.broker.config.TieringConfigs;
 import io.tidemark.broker.config.TopicConfigs;
 import io.tidemark.broker.controller.ConfigEntry.Source;
@@ -34,6 +33,8 @@ public final class EffectiveConfigs {
     private final ConfigResource node;
     private final ConfigValues nodeValues;
     private final Map<String, String> staticValues;
+    private final ReleaseConfigs release;
+    private final DynamicBrokerConfigs dynamicConfigs;
 
     /**
      * @param nodeId the node whose dynamic configs apply
@@ -42,6 +43,10 @@ public final class EffectiveConfigs {
     public EffectiveConfigs(int nodeId, ConfigValues nodeValues) {
         this.node = ConfigResource.broker(nodeId);
         this.nodeValues = nodeValues;
+        ReleaseConfigs named = ReleaseConfigs.of(nodeValues.given());
+        this.release =
+                nodeValues.booleanValue(BrokerConfigs.KAFKA3_TOPIC_CONFIGS_ENABLE) ? named.withTopicsOfKafka3() : named;
+        this.dynamicConfigs = new DynamicBrokerConfigs(release.broker());
         this.staticValues = new TreeMap<>(nodeValues.given());
         staticValues.putAll(nodeValues.unknown());
         // As in Kafka, both names of the node's id have its value.
@@ -50,11 +55,14 @@ public final class EffectiveConfigs {
         }
     }
 
-    /** Returns the configs that a topic can have. */
-    ConfigDefinition topicDefinition() {
-        return nodeValues.booleanValue(Kafka3TopicConfigs.ENABLE)
-                ? Kafka3TopicConfigs.DEFINITION
-                : TopicConfigs.DEFINITION;
+    public ReleaseConfigs release() {
+        return release;
+    }
+
+    /** Returns false for a type of resource that only a later release has (KIP-714, KIP-848). */
+    public boolean hasResources(byte type) {
+        return !(type == ConfigResource.CLIENT_METRICS && release.isBefore("3.7"))
+                && !(type == ConfigResource.GROUP && release.isBefore("4.0"));
     }
 
     public int minInsyncReplicas(MetadataImage image, String topic) {
@@ -89,28 +97,44 @@ public final class EffectiveConfigs {
     }
 
     /** Returns the configs that a topic without its own would have on a node. */
-    static ConfigValues topicDefaults(ConfigValues node) {
+    ConfigValues topicDefaults(ConfigValues node) {
         Map<String, String> given = new TreeMap<>(node.given());
         // A node takes any negative time for "no limit", and a topic only -1.
         given.computeIfPresent("log.retention.ms", (name, text) -> node.longValue(name) < 0 ? "-1" : text);
-        return topicValues(
-                TopicConfigs.DEFINITION, List.of(new Layer(Source.STATIC_BROKER, given)), Collections.emptyMap());
+        return topicValues(List.of(new Layer(Source.STATIC_BROKER, given)), Collections.emptyMap());
     }
 
     private ConfigValues topicValues(MetadataImage image, Map<String, String> overrides) {
-        return topicValues(topicDefinition(), layers(image), overrides);
+        return topicValues(layers(image), overrides);
     }
 
-    private static ConfigValues topicValues(
-            ConfigDefinition definition, List<Layer> layers, Map<String, String> overrides) {
+    private ConfigValues topicValues(List<Layer> layers, Map<String, String> overrides) {
         Map<String, String> merged = new TreeMap<>();
-        for (ConfigKey key : definition.keys()) {
+        for (ConfigKey key : release.topic().keys()) {
             String text = setText(key, overrides, layers);
             if (text != null && isValid(key, text)) {
                 merged.put(key.name(), text);
+            } else if (text != null
+                    && key.name().equals(TopicConfigs.SEGMENT_BYTES)
+                    && ConfigResources.isNumber(text)) {
+                // An older release has stored a size that this one refuses.
+                merged.putIfAbsent(TopicConfigs.INTERNAL_SEGMENT_BYTES, text);
             }
         }
-        return definition.parse(merged);
+        String difference = merged.get("message.timestamp.difference.max.ms");
+        if (difference != null) {
+            // KIP-937 has split it in two, which take precedence unless they have their default.
+            for (String half : List.of(
+                    TopicConfigs.MESSAGE_TIMESTAMP_BEFORE_MAX_MS, TopicConfigs.MESSAGE_TIMESTAMP_AFTER_MAX_MS)) {
+                if (!release.isBefore("4.0") && !overrides.containsKey(half)) {
+                    // This broker has only the halves, so they may stand for a difference that the topic overrides.
+                    merged.remove(half);
+                }
+                merged.merge(
+                        half, difference, (own, both) -> Long.parseLong(own.trim()) == Long.MAX_VALUE ? both : own);
+            }
+        }
+        return release.topic().parse(merged);
     }
 
     /** Returns all configs that are in effect for the node. Invalid stored values are ignored. */
@@ -133,7 +157,7 @@ public final class EffectiveConfigs {
         Map<String, String> changed = new TreeMap<>();
         for (Map<String, String> configs : dynamic) {
             configs.forEach((name, value) -> {
-                if (isValid(DynamicBrokerConfigs.key(name), value)) {
+                if (!isLater(name) && isValid(dynamicConfigs.key(name), value)) {
                     changed.put(name, value);
                 }
             });
@@ -147,13 +171,20 @@ public final class EffectiveConfigs {
         return nodeValues.definition().parse(merged);
     }
 
-    /** Returns every config of a topic with the given overrides, in name order; internal ones only if they are set. */
+    /** Returns whether only a later release has this broker config. A client can set it like any unknown name. */
+    private boolean isLater(String name) {
+        return release.broker().key(name) != null && !release.broker().has(name);
+    }
+
+    /** Returns every config of a topic with the given overrides; internal ones only if they are set. */
     public List<ConfigEntry> topic(Map<String, String> overrides, MetadataImage image) {
         List<ConfigEntry> entries = new ArrayList<>();
         List<Layer> layers = layers(image);
-        for (ConfigKey key : topicDefinition().keys()) {
+        for (ConfigKey key : release.topic().keys()) {
             ConfigEntry entry = topicEntry(key, overrides, layers);
-            if (!key.isInternal() || entry.source() != Source.DEFAULT) {
+            boolean isSet =
+                    release.topic().has(key.name()) ? entry.source() != Source.DEFAULT : entry.source() == Source.TOPIC;
+            if (isSet || release.topic().isListed(key)) {
                 entries.add(entry);
             }
         }
@@ -164,7 +195,7 @@ public final class EffectiveConfigs {
      * Describes a topic's config. As in Kafka, its synonyms and its source are about the strongest broker config only:
      * log.roll.ms for segment.ms, although log.roll.hours applies as well.
      */
-    private static ConfigEntry topicEntry(ConfigKey key, Map<String, String> overrides, List<Layer> layers) {
+    private ConfigEntry topicEntry(ConfigKey key, Map<String, String> overrides, List<Layer> layers) {
         List<ConfigEntry.Synonym> synonyms = new ArrayList<>();
         String override = shown(key, overrides.get(key.name()));
         if (override != null) {
@@ -181,13 +212,8 @@ public final class EffectiveConfigs {
     /**
      * Returns the value of the strongest layer that sets a topic's config, in the config's own unit; null if none does.
      */
-    private static @Nullable String setText(ConfigKey key, Map<String, String> overrides, List<Layer> layers) {
+    private @Nullable String setText(ConfigKey key, Map<String, String> overrides, List<Layer> layers) {
         String override = overrides.get(key.name());
-        if (override == null
-                && (key.name().equals(TopicConfigs.MESSAGE_TIMESTAMP_BEFORE_MAX_MS)
-                        || key.name().equals(TopicConfigs.MESSAGE_TIMESTAMP_AFTER_MAX_MS))) {
-            override = overrides.get(Kafka3TopicConfigs.TIMESTAMP_DIFFERENCE_MAX_MS);
-        }
         if (override != null) {
             return override;
         }
@@ -201,7 +227,7 @@ public final class EffectiveConfigs {
         for (Layer layer : layers) {
             for (ConfigKey.Synonym synonym : key.synonyms()) {
                 String text = layer.values().get(synonym.name());
-                if (text != null) {
+                if (text != null && (layer.source() == Source.STATIC_BROKER || !isLater(synonym.name()))) {
                     return synonym.unit().convert(text);
                 }
             }
@@ -229,21 +255,21 @@ public final class EffectiveConfigs {
     public List<ConfigEntry> node(MetadataImage image) {
         List<ConfigEntry> entries = new ArrayList<>();
         List<Layer> layers = layers(image);
-        for (ConfigKey key : BrokerConfigs.DEFINITION.keys()) {
-            if (key.isUndefinedInKafka()) {
+        for (ConfigKey key : release.broker().keys()) {
+            if (key.isUndefinedInKafka() || isLater(key.name())) {
                 continue;
             }
             List<ConfigEntry.Synonym> synonyms = new ArrayList<>();
             addSynonyms(key.name(), layers, synonyms);
             boolean set = !synonyms.isEmpty();
-            if (key.isInternal() && (!set || synonyms.get(0).source() == Source.DEFAULT)) {
+            if (!release.broker().isListed(key) && (!set || synonyms.get(0).source() == Source.DEFAULT)) {
                 continue;
             }
             entries.add(new ConfigEntry(
                     key,
                     set ? synonyms.get(0).value() : null,
                     set ? synonyms.get(0).source() : Source.DEFAULT,
-                    !DynamicBrokerConfigs.isWritable(key.name()),
+                    !dynamicConfigs.isWritable(key.name()),
                     synonyms));
         }
         addUndefined(entries, layers);
@@ -251,7 +277,7 @@ public final class EffectiveConfigs {
     }
 
     /** Adds the values of a broker config, the strongest first, and the defaults that would apply without them. */
-    private static void addSynonyms(String name, List<Layer> layers, List<ConfigEntry.Synonym> synonyms) {
+    private void addSynonyms(String name, List<Layer> layers, List<ConfigEntry.Synonym> synonyms) {
         boolean isGiven = false;
         for (Layer layer : layers) {
             String text = layer.values().get(name);
@@ -266,16 +292,16 @@ public final class EffectiveConfigs {
         }
     }
 
-    private static void addDefault(String name, List<ConfigEntry.Synonym> synonyms) {
-        ConfigKey key = BrokerConfigs.DEFINITION.key(name);
+    private void addDefault(String name, List<ConfigEntry.Synonym> synonyms) {
+        ConfigKey key = release.broker().key(name);
         if (key != null && key.defaultText() != null) {
             synonyms.add(new ConfigEntry.Synonym(name, key.defaultText(), Source.DEFAULT));
         }
     }
 
     /** Adds the defaults of the configs that would apply without this one, as log.retention.hours for log.retention.ms. */
-    private static void addWeaker(String name, List<ConfigEntry.Synonym> synonyms) {
-        for (ConfigKey ofTopic : TopicConfigs.DEFINITION.keys()) {
+    private void addWeaker(String name, List<ConfigEntry.Synonym> synonyms) {
+        for (ConfigKey ofTopic : release.topic().keys()) {
             List<ConfigKey.Synonym> names = ofTopic.synonyms();
             if (!names.isEmpty() && names.get(0).name().equals(name)) {
                 names.subList(1, names.size()).forEach(weaker -> addDefault(weaker.name(), synonyms));
@@ -287,27 +313,27 @@ public final class EffectiveConfigs {
      * Adds the configs that are set and that Kafka does not define for a node's file: replication throttles (KIP-73),
      * those of one listener (KIP-226), and unknown ones.
      */
-    private static void addUndefined(List<ConfigEntry> entries, List<Layer> layers) {
+    private void addUndefined(List<ConfigEntry> entries, List<Layer> layers) {
         SortedMap<String, List<ConfigEntry.Synonym>> set = new TreeMap<>();
         for (Layer layer : layers) {
             layer.values().forEach((name, value) -> {
-                ConfigKey key = BrokerConfigs.DEFINITION.key(name);
-                if (key == null || key.isUndefinedInKafka()) {
+                ConfigKey key = release.broker().key(name);
+                if (key == null || key.isUndefinedInKafka() || isLater(key.name())) {
                     set.computeIfAbsent(name, ignored -> new ArrayList<>())
                             .add(new ConfigEntry.Synonym(name, value, layer.source()));
                 }
             });
         }
         set.forEach((name, synonyms) -> {
-            ConfigKey ofAllListeners = DynamicBrokerConfigs.ofAllListeners(name);
+            ConfigKey ofAllListeners = dynamicConfigs.ofAllListeners(name);
             if (ofAllListeners != null) {
                 addSynonyms(ofAllListeners.name(), layers, synonyms);
             }
             entries.add(new ConfigEntry(
-                    DynamicBrokerConfigs.key(name),
+                    dynamicConfigs.key(name),
                     synonyms.get(0).value(),
                     synonyms.get(0).source(),
-                    !DynamicBrokerConfigs.contains(name),
+                    !dynamicConfigs.contains(name),
                     synonyms));
         });
     }
@@ -320,14 +346,14 @@ public final class EffectiveConfigs {
         Map<String, String> own = image.configsOf(new ConfigResource(ConfigResource.GROUP, group));
         List<Layer> layers = layers(image);
         List<ConfigEntry> entries = new ArrayList<>();
-        for (ConfigKey key : GroupConfigs.DEFINITION.keys()) {
+        for (ConfigKey key : release.group().keys()) {
             List<ConfigEntry.Synonym> synonyms = new ArrayList<>();
             String text = shown(key, own.get(key.name()));
             if (text != null) {
                 synonyms.add(new ConfigEntry.Synonym(key.name(), text, Source.GROUP));
             }
             String brokerName = GroupConfigs.brokerConfig(key.name());
-            ConfigKey ofBroker = BrokerConfigs.DEFINITION.key(brokerName);
+            ConfigKey ofBroker = release.broker().key(brokerName);
             String defaultText = ofBroker == null ? key.defaultText() : ofBroker.defaultText();
             for (Layer layer : layers) {
                 String inLayer = layer.values().get(brokerName);
@@ -340,7 +366,8 @@ public final class EffectiveConfigs {
             }
             ConfigEntry.Synonym first =
                     synonyms.isEmpty() ? new ConfigEntry.Synonym(key.name(), null, Source.DEFAULT) : synonyms.get(0);
-            if (first.source() != Source.DEFAULT || !key.isInternal()) {
+            boolean isSet = release.group().has(key.name()) ? first.source() != Source.DEFAULT : text != null;
+            if (isSet || release.group().isListed(key)) {
                 entries.add(new ConfigEntry(key, first.value(), first.source(), false, synonyms));
             }
         }
@@ -348,11 +375,14 @@ public final class EffectiveConfigs {
     }
 
     /** Returns every config of a client metrics subscription, whether the subscription exists or not. */
-    public static List<ConfigEntry> clientMetrics(String subscription, MetadataImage image) {
+    public List<ConfigEntry> clientMetrics(String subscription, MetadataImage image) {
         Map<String, String> own = image.configsOf(new ConfigResource(ConfigResource.CLIENT_METRICS, subscription));
         List<ConfigEntry> entries = new ArrayList<>();
         for (ConfigKey key : ClientMetricsConfigs.DEFINITION.keys()) {
             String text = shown(key, own.get(key.name()));
+            if (text == null && release.isBefore("4.0")) {
+                continue;
+            }
             // Kafka does not list the default here.
             entries.add(
                     text == null
@@ -372,16 +402,16 @@ public final class EffectiveConfigs {
         List<ConfigEntry> entries = new ArrayList<>();
         image.configsOf(ALL_BROKERS)
                 .forEach((name, value) -> entries.add(new ConfigEntry(
-                        DynamicBrokerConfigs.key(name),
+                        dynamicConfigs.key(name),
                         value,
                         Source.DYNAMIC_DEFAULT_BROKER,
-                        !DynamicBrokerConfigs.contains(name),
+                        !dynamicConfigs.contains(name),
                         List.of(new ConfigEntry.Synonym(name, value, Source.DYNAMIC_DEFAULT_BROKER)))));
         return entries;
     }
 
     private Object topicValue(MetadataImage image, String topic, String name) {
-        ConfigKey key = TopicConfigs.DEFINITION.key(name);
+        ConfigKey key = release.topic().key(name);
         if (key == null || key.defaultValue() == null) {
             throw new IllegalArgumentException("Topic config [" + name + "] does not exist or has no default");
         }

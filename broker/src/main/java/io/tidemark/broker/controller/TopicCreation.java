@@ -183,7 +183,7 @@ final class TopicCreation {
             }
             overrides.put(config.name(), value);
         }
-        ConfigChanges.requireValidTopicConfigs(topic.name(), configs.topicDefinition(), overrides);
+        ConfigChanges.requireValidTopicConfigs(configs.release(), topic.name(), overrides);
         return overrides;
     }
 

@@ -270,6 +270,10 @@ public final class LeaderPartition {
     }
 
     private int effectiveMinIsr() {
+        return settings.capsMinIsr() ? cappedMinIsr() : settings.minInsyncReplicas();
+    }
+
+    private int cappedMinIsr() {
         return Math.min(settings.minInsyncReplicas(), followers.size() + 1);
     }
 
@@ -299,7 +303,7 @@ public final class LeaderPartition {
     }
 
     private List<LeaderEffect> advance(long nowMs) {
-        if (isUnderMinIsr()) {
+        if (isr.committed().size() < cappedMinIsr()) {
             return List.of();
         }
         long least = logEndOffset;

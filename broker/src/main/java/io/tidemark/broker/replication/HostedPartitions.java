@@ -439,7 +439,10 @@ public final class HostedPartitions implements MetadataListener {
     }
 
     private LeaderSettings leaderSettings(ConfigValues values) {
-        return new LeaderSettings(values.intValue(TopicConfigs.MIN_INSYNC_REPLICAS), settings.lagTimeMaxMs());
+        return new LeaderSettings(
+                values.intValue(TopicConfigs.MIN_INSYNC_REPLICAS),
+                settings.lagTimeMaxMs(),
+                !configs.release().isBefore("3.7"));
     }
 
     // ---- events

@@ -41,7 +41,7 @@ class ConfigChangesTest {
                         .setConfigOperation(operation)
                         .setValue(value));
         IncrementalAlterConfigsRequest request = new IncrementalAlterConfigsRequest().setResources(List.of(asked));
-        return ErrorCode.forCode(fixture.commit(fixture.controller.alterConfigs(request))
+        return ErrorCode.forCode(fixture.commit(fixture.controller.alterConfigs(request, true))
                 .responses()
                 .get(0)
                 .errorCode());
@@ -168,7 +168,7 @@ class ConfigChangesTest {
                         new AlterableConfig().setName("retention.ms").setValue("2")));
 
         assertThat(fixture.commit(fixture.controller.alterConfigs(
-                                new IncrementalAlterConfigsRequest().setResources(List.of(asked))))
+                                new IncrementalAlterConfigsRequest().setResources(List.of(asked)), true))
                         .responses()
                         .get(0)
                         .errorCode())
@@ -185,7 +185,7 @@ class ConfigChangesTest {
                         .setName("segment.bytes")
                         .setValue("2097152"));
 
-        fixture.commit(fixture.controller.replaceConfigs(new AlterConfigsRequest().setResources(List.of(asked))));
+        fixture.commit(fixture.controller.replaceConfigs(new AlterConfigsRequest().setResources(List.of(asked)), true));
 
         assertThat(fixture.image().configsOf(ORDERS)).containsOnlyKeys("segment.bytes");
     }

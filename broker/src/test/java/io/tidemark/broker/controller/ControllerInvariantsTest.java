@@ -154,7 +154,7 @@ class ControllerInvariantsTest {
                                 .setName("min.insync.replicas")
                                 .setValue(Integer.toString(1 + random.nextInt(3))));
                 fixture.commit(fixture.controller.alterConfigs(
-                        new IncrementalAlterConfigsRequest().setResources(List.of(resource))));
+                        new IncrementalAlterConfigsRequest().setResources(List.of(resource)), true));
             }
         }
         return "min.insync.replicas changes";

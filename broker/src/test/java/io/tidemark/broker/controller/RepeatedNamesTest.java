@@ -106,7 +106,8 @@ class RepeatedNamesTest {
                                     .setValue(value))));
         }
 
-        assertThat(fixture.commit(fixture.controller.alterConfigs(request)).responses())
+        assertThat(fixture.commit(fixture.controller.alterConfigs(request, true))
+                        .responses())
                 .extracting(AlterConfigsResourceResponse::errorCode)
                 .containsExactly(INVALID, INVALID);
         assertThat(fixture.log).hasSize(recordsBefore);

@@ -230,7 +230,7 @@ class SnapshotQuorumTest {
                             .setValue(Integer.toString(1_000_000 + (int) (harness.time.monotonicMs() % 100_000))));
             request.resources().add(resource);
             int[] answers = new int[1];
-            controller.submit((decider, nowMs) -> decider.alterConfigs(request), response -> {
+            controller.submit((decider, nowMs) -> decider.alterConfigs(request, true), response -> {
                 assertThat(response.responses().get(0).errorCode()).isZero();
                 answers[0]++;
             });

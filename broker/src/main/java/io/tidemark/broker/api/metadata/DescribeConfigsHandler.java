@@ -54,6 +54,13 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
     private DescribeConfigsResult describe(DescribeConfigsResource resource, DescribeConfigsRequest request) {
         MetadataImage image = metadata.get();
         String name = resource.resourceName();
+        if (!configs.hasResources(resource.resourceType())) {
+            return refused(
+                    resource,
+                    ErrorCode.INVALID_REQUEST,
+                    "Kafka " + configs.release().release() + " has no configs for "
+                            + new ConfigResource(resource.resourceType(), name));
+        }
         return switch (resource.resourceType()) {
             case ConfigResource.TOPIC -> describeTopic(resource, request, image);
             case ConfigResource.BROKER -> {
@@ -78,7 +85,7 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
                                 resource,
                                 ErrorCode.INVALID_REQUEST,
                                 "The name of the client metrics subscription is empty; name a subscription")
-                        : described(resource, request, EffectiveConfigs.clientMetrics(name, image));
+                        : described(resource, request, configs.clientMetrics(name, image));
             case ConfigResource.BROKER_LOGGER -> {
                 String problem = loggers.problem(name);
                 yield problem == null

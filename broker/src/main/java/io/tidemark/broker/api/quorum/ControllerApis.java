@@ -255,7 +255,8 @@ public final class ControllerApis {
                         new ControllerCommandHandler<IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse>(
                                 api,
                                 node,
-                                (controller, request, call) -> controller.alterConfigs(request),
+                                (controller, request, call) -> controller.alterConfigs(
+                                        request, call.context().isForwarded()),
                                 ErrorResponses::alterConfigs));
             case ALTER_CLIENT_QUOTAS ->
                 new HostNameGuard(
@@ -310,7 +311,8 @@ public final class ControllerApis {
                 new ControllerCommandHandler<AlterConfigsRequest, AlterConfigsResponse>(
                         api,
                         node,
-                        (controller, request, call) -> controller.replaceConfigs(request),
+                        (controller, request, call) -> controller.replaceConfigs(
+                                request, call.context().isForwarded()),
                         ErrorResponses::replaceConfigs);
             default -> null;
         };

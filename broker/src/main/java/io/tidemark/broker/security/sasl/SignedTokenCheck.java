@@ -37,7 +37,9 @@ record SignedTokenCheck(
                     + " keys for that; set " + SecurityConfigs.SASL_OAUTHBEARER_JWKS_ENDPOINT_URL
                     + " to the address of a JSON Web Key Set, as in https://issuer/keys or file:/folder/keys.json");
         }
-        List<String> audiences = values.listValue(SecurityConfigs.SASL_OAUTHBEARER_EXPECTED_AUDIENCE);
+        List<String> audiences = values.isPresent(SecurityConfigs.SASL_OAUTHBEARER_EXPECTED_AUDIENCE)
+                ? values.listValue(SecurityConfigs.SASL_OAUTHBEARER_EXPECTED_AUDIENCE)
+                : List.of();
         String issuer = values.stringOrNull(SecurityConfigs.SASL_OAUTHBEARER_EXPECTED_ISSUER);
         require(
                 listener,

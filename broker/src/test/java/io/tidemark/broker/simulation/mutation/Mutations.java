@@ -59,7 +59,7 @@ final class Mutations {
                     "the high watermark advances below min.insync.replicas",
                     "INV-4",
                     "partition/LeaderPartition",
-                    "private List<LeaderEffect> advance(long nowMs) {\n        if (isUnderMinIsr()) {",
+                    "private List<LeaderEffect> advance(long nowMs) {\n        if (isr.committed().size() < cappedMinIsr()) {",
                     "private List<LeaderEffect> advance(long nowMs) {\n        if (false) {"),
             new Mutation(
                     "the high watermark ignores the followers",
