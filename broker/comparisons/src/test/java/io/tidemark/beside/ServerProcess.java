@@ -40,8 +40,8 @@ public final class ServerProcess implements AutoCloseable {
             throws Exception {
         ServerProcess server = begin(classPath, mainClass, properties);
         String limitMs = String.valueOf(TimeUnit.SECONDS.toMillis(START_SECONDS));
-        try (Admin admin =
-                Admin.create(Map.of("bootstrap.servers", bootstrapServers, "default.api.timeout.ms", limitMs))) {
+        Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers, "default.api.timeout.ms", limitMs));
+        try {
             // Metadata contains a broker only after it is registered and unfenced.
             CompletableFuture<?> serving = admin.listTopics()
                     .names()
@@ -58,6 +58,9 @@ public final class ServerProcess implements AutoCloseable {
         } catch (Exception e) {
             server.close();
             throw new IllegalStateException(mainClass + " did not start. Output:\n" + server.output(), e);
+        } finally {
+            // Without a limit, it would wait for the answer of a server that has exited.
+            admin.close(Duration.ZERO);
         }
     }
 
