@@ -52,7 +52,7 @@ final class ReleaseScript implements AutoCloseable {
     Map<String, String> run() throws Exception {
         produce(TOPIC.name(), "retention.ms=-1");
         produce("short", "min.insync.replicas=2");
-        produce("tiny", "segment.bytes=50");
+        produce("tiny", "segment.bytes=50", "message.timestamp.type=LogAppendTime");
         produce("punctual", "message.timestamp.difference.max.ms=600000");
         produce("early", "message.timestamp.difference.max.ms=600000", "message.timestamp.after.max.ms=172800000");
         note("consume by classic", () -> consume("classic", TOPIC.name()));

@@ -380,7 +380,7 @@ public final class EffectiveConfigs {
         List<ConfigEntry> entries = new ArrayList<>();
         for (ConfigKey key : ClientMetricsConfigs.DEFINITION.keys()) {
             String text = shown(key, own.get(key.name()));
-            if (text == null && release.isBefore("4.0")) {
+            if (text == null && release.isBefore("4.1")) {
                 continue;
             }
             // Kafka does not list the default here.
