@@ -19,6 +19,10 @@ class DropInRulesTest {
                                 "defines the classes of other libraries",
                                 "LaterCalls",
                                 "compares the annotations of test classes",
+                                "DevService",
+                                "shares its plans between the class loaders of Quarkus",
+                                "DevServiceStep",
+                                "reads what only newer versions of Quarkus have",
                                 "Members",
                                 "reads the settings of their fixtures",
                                 "ContainerCalls",
@@ -29,6 +33,8 @@ class DropInRulesTest {
                         Map.of(
                                 "Summary",
                                 "a JVM has one summary, and many hooks",
+                                "QuarkusTestHook",
+                                "Quarkus creates one object for each callback",
                                 "StandIns",
                                 "the changed classes have no field for their cluster")));
     }

@@ -6,6 +6,7 @@ import io.tidemark.dropin.fixtures.Originals;
 import io.tidemark.dropin.fixtures.Outcomes;
 import io.tidemark.dropin.fixtures.Refusal;
 import io.tidemark.dropin.fixtures.Summary;
+import io.tidemark.dropin.fixtures.TestResourcesCalls;
 import io.tidemark.dropin.patch.JUnitEdits;
 import io.tidemark.dropin.patch.Patch;
 import io.tidemark.dropin.patch.Patcher;
@@ -56,6 +57,7 @@ final class Installation {
         of(Library.SPRING, () -> SpringPatches.of(PATCHER));
         of(Library.TESTCONTAINERS, () -> ContainerPatches.of(PATCHER));
         of(Library.STRIMZI, StrimziPatches::of);
+        of(TestResourcesCalls.MICRONAUT, MicronautPatches::of);
     }
 
     /** Puts the drop-in around the tests of Jupiter. */

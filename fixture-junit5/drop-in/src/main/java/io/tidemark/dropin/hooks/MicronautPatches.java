@@ -1,0 +1,20 @@
+package io.tidemark.dropin.hooks;
+
+import io.tidemark.dropin.fixtures.TestResourcesCalls;
+import io.tidemark.dropin.patch.Diversion;
+import io.tidemark.dropin.patch.Patch;
+import java.util.List;
+
+/** The changes to Micronaut Test Resources. Its extension points are in its server, a JVM without the tests' class path. */
+final class MicronautPatches {
+    private MicronautPatches() {}
+
+    static List<Patch> of() {
+        return List.of(Patch.of(
+                "io.micronaut.testresources.client",
+                "DefaultTestResourcesClient",
+                "TestResourcesClient",
+                Diversion.to(
+                        TestResourcesCalls.class, "getResolvableProperties", "resolve", "closeScope", "closeAll")));
+    }
+}

@@ -1,0 +1,38 @@
+package io.tidemark.dropin.hooks;
+
+import io.tidemark.dropin.fixtures.StandIn;
+import io.tidemark.dropin.fixtures.StandIns;
+import io.tidemark.junit5.report.FailureEvidence;
+import java.util.List;
+import org.spockframework.runtime.extension.IGlobalExtension;
+import org.spockframework.runtime.extension.IMethodInvocation;
+import org.spockframework.runtime.model.SpecInfo;
+
+/** Gives a failed feature of Spock the evidence. */
+public final class SpockHook implements IGlobalExtension {
+    @Override
+    public void start() {}
+
+    @Override
+    public void visitSpec(SpecInfo spec) {
+        spec.getAllFeatures().forEach(feature -> feature.getFeatureMethod()
+                .addInterceptor(method -> around(method, spec.getReflection(), feature.getName())));
+    }
+
+    @Override
+    public void stop() {}
+
+    private static void around(IMethodInvocation method, Class<?> spec, String feature) throws Throwable {
+        try {
+            method.proceed();
+        } catch (Throwable failure) {
+            List<StandIn> running = StandIns.ofTest(spec);
+            // By name, because Spock 1 has only the second class, and Spock 2 may have only the first.
+            if (!running.isEmpty()
+                    && !failure.getClass().getSimpleName().matches("(TestAborted|AssumptionViolated)Exception")) {
+                FailureEvidence.of(spec, feature).keep(StandIn.clusters(running), failure);
+            }
+            throw failure;
+        }
+    }
+}
