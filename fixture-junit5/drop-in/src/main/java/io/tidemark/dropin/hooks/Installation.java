@@ -25,7 +25,8 @@ final class Installation {
 
     private static final Patcher PATCHER = new Patcher(Installation.class.getClassLoader());
     private static final Set<String> PATCHED = new HashSet<>();
-    private static final Map<Library, Refusal> UNTOLD = new LinkedHashMap<>();
+    private static final Map<Library, Refusal> MISFITS = new LinkedHashMap<>();
+    private static final Set<Library> TOLD = new HashSet<>();
 
     private Installation() {}
 
@@ -44,8 +45,11 @@ final class Installation {
         ofFixtures();
         if (isOn()) {
             Summary.onTests();
-            UNTOLD.forEach((library, why) -> Outcomes.left("each fixture of " + library.title(), why));
-            UNTOLD.clear();
+            MISFITS.forEach((library, why) -> {
+                if (TOLD.add(library) || Mode.ofRun() == Mode.STRICT) {
+                    Outcomes.left("each fixture of " + library.title(), why);
+                }
+            });
         }
     }
 
@@ -98,7 +102,7 @@ final class Installation {
                 | RuntimeException
                 | LinkageError e) {
             Originals.addClasses(patches.stream().map(Patch::className).toList());
-            UNTOLD.put(library, new Refusal("change its classes", reasonOf(e), e));
+            MISFITS.put(library, new Refusal("change its classes", reasonOf(e), e));
         }
     }
 
