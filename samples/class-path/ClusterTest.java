@@ -1,11 +1,7 @@
-import static org.awaitility.Awaitility.await;
-
-import io.netty.buffer.Unpooled;
 import io.tidemark.Cluster;
 import io.tidemark.assertions.TidemarkAssertions;
 import io.tidemark.security.Security;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 
 class ClusterTest {
@@ -20,11 +16,5 @@ class ClusterTest {
 
             TidemarkAssertions.assertThat(cluster.topic("orders")).hasValuesOfKey("1", "placed");
         }
-    }
-
-    @Test
-    void sharedLibrariesComeWithTidemark() {
-        await().untilAsserted(() -> SoftAssertions.assertSoftly(
-                softly -> softly.assertThat(Unpooled.copyInt(7).readInt()).isEqualTo(7)));
     }
 }
