@@ -12,7 +12,8 @@ from pathlib import Path
 from xml.etree import ElementTree
 from zipfile import ZipFile
 
-POM = {"": "http://maven.apache.org/POM/4.0.0"}
+# The flatten plugin writes no namespace where it keeps comments.
+POM = {"": "*"}
 REQUIRED = """groupId artifactId version name description url licenses/license/name licenses/license/url
     developers/developer/name developers/developer/email scm/connection scm/developerConnection scm/url""".split()
 WITHOUT_CODE = "tidemark-libraries-"
