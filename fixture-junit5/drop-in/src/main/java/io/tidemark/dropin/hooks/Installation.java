@@ -6,6 +6,7 @@ import io.tidemark.dropin.fixtures.Originals;
 import io.tidemark.dropin.fixtures.Outcomes;
 import io.tidemark.dropin.fixtures.Refusal;
 import io.tidemark.dropin.fixtures.Summary;
+import io.tidemark.dropin.fixtures.TestResourcesCalls;
 import io.tidemark.dropin.patch.JUnitEdits;
 import io.tidemark.dropin.patch.Patch;
 import io.tidemark.dropin.patch.Patcher;
@@ -24,7 +25,8 @@ final class Installation {
 
     private static final Patcher PATCHER = new Patcher(Installation.class.getClassLoader());
     private static final Set<String> PATCHED = new HashSet<>();
-    private static final Map<Library, Refusal> UNTOLD = new LinkedHashMap<>();
+    private static final Map<Library, Refusal> MISFITS = new LinkedHashMap<>();
+    private static final Set<Library> TOLD = new HashSet<>();
 
     private Installation() {}
 
@@ -43,8 +45,11 @@ final class Installation {
         ofFixtures();
         if (isOn()) {
             Summary.onTests();
-            UNTOLD.forEach((library, why) -> Outcomes.left("each fixture of " + library.title(), why));
-            UNTOLD.clear();
+            MISFITS.forEach((library, why) -> {
+                if (TOLD.add(library) || Mode.ofRun() == Mode.STRICT) {
+                    Outcomes.left("each fixture of " + library.title(), why);
+                }
+            });
         }
     }
 
@@ -56,6 +61,7 @@ final class Installation {
         of(Library.SPRING, () -> SpringPatches.of(PATCHER));
         of(Library.TESTCONTAINERS, () -> ContainerPatches.of(PATCHER));
         of(Library.STRIMZI, StrimziPatches::of);
+        of(TestResourcesCalls.MICRONAUT, MicronautPatches::of);
     }
 
     /** Puts the drop-in around the tests of Jupiter. */
@@ -96,7 +102,7 @@ final class Installation {
                 | RuntimeException
                 | LinkageError e) {
             Originals.addClasses(patches.stream().map(Patch::className).toList());
-            UNTOLD.put(library, new Refusal("change its classes", reasonOf(e), e));
+            MISFITS.put(library, new Refusal("change its classes", reasonOf(e), e));
         }
     }
 
