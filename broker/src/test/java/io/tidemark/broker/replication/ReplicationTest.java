@@ -255,6 +255,7 @@ class ReplicationTest {
         cluster.time().runDue();
 
         assertThat(latest(2).errorCode()).isEqualTo(ErrorCode.OFFSET_NOT_AVAILABLE.code());
+        assertThat(latest(2, 3).offset()).as("the answer to a follower").isEqualTo(2);
         cluster.isolate(3, false);
         cluster.time().runFor(1_500);
         assertThat(latest(2).offset()).isEqualTo(2);
@@ -622,8 +623,12 @@ class ReplicationTest {
     }
 
     private ListOffsetsResponse.ListOffsetsPartitionResponse latest(int broker) {
+        return latest(broker, -1);
+    }
+
+    private ListOffsetsResponse.ListOffsetsPartitionResponse latest(int broker, int replicaId) {
         ListOffsetsRequest request = new ListOffsetsRequest()
-                .setReplicaId(-1)
+                .setReplicaId(replicaId)
                 .setTopics(List.of(new ListOffsetsRequest.ListOffsetsTopic()
                         .setName("orders")
                         .setPartitions(List.of(new ListOffsetsRequest.ListOffsetsPartition()

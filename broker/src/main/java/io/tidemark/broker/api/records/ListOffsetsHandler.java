@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The end of the log depends on the reader: for a consumer it is the high watermark, or the last stable offset with
  * read_committed; for a replica it is the log end offset. After an election, the leader does not return the latest
  * offset until the high watermark has reached the start of its epoch, because the offset could otherwise go backwards
- * (KIP-207).
+ * (KIP-207). A replica gets it at once, since the high watermark may be waiting for that replica.
  */
 public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
     private static final NodeLog LOG = NodeLog.of(ListOffsetsHandler.class);
@@ -121,6 +121,9 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
                 : partition.checkLeader(asked.currentLeaderEpoch());
         if (error != ErrorCode.NONE) {
             return Outcome.failed(error);
+        }
+        if (asked.timestamp() == LATEST && request.replicaId() != CONSUMER_REPLICA_ID) {
+            return Outcome.found(-1, partition.logEndOffset(), partition.leaderEpoch());
         }
         ErrorCode notYet = version >= FIRST_VERSION_WITH_OFFSET_NOT_AVAILABLE
                 ? ErrorCode.OFFSET_NOT_AVAILABLE
