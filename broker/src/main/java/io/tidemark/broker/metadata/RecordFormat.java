@@ -42,6 +42,17 @@ public final class RecordFormat {
         return MetadataRecordSerde.write(record, record.highestSupportedVersion());
     }
 
+    /** Returns a record as other nodes will read it, without the fields that {@link #write} leaves out. */
+    public static ApiMessage asWritten(ApiMessage record, short metadataVersion) {
+        if (record instanceof PartitionRecord partition) {
+            return fitting(partition, metadataVersion);
+        }
+        if (record instanceof PartitionChangeRecord change) {
+            return fitting(change, metadataVersion);
+        }
+        return record instanceof RegisterBrokerRecord registration ? fitting(registration, metadataVersion) : record;
+    }
+
     private static short partitionVersion(short metadataVersion) {
         return (short) (metadataVersion >= WITH_ELIGIBLE_LEADERS ? 2 : metadataVersion >= WITH_DIRECTORIES ? 1 : 0);
     }

@@ -3,11 +3,13 @@ package io.tidemark.broker.quorum;
 import io.tidemark.broker.controller.Controller;
 import io.tidemark.broker.coordinator.CommandResult;
 import io.tidemark.broker.metadata.MetadataDelta;
+import io.tidemark.broker.metadata.RecordFormat;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.purgatory.CommitWaiters;
 import io.tidemark.broker.raft.Leader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -57,10 +59,14 @@ final class ControllerCommands {
     }
 
     /** Appends and replays records. Does nothing if this node is not the active controller. */
-    void append(List<ApiMessage> records) {
+    void append(List<ApiMessage> decided) {
         Leader leader = leader();
-        if (records.isEmpty() || leader == null) {
+        if (decided.isEmpty() || leader == null) {
             return;
+        }
+        List<ApiMessage> records = new ArrayList<>(decided.size());
+        for (ApiMessage record : decided) {
+            records.add(RecordFormat.asWritten(record, controller.recordFormat()));
         }
         try {
             long baseOffset = replica.log().append(leader.leaderEpoch(), records, controller.recordFormat());
