@@ -293,6 +293,10 @@ public final class LogDirectory {
             environment
                     .deletions()
                     .deleteLater(List.of(target), log::release, log.config().fileDeleteDelayMs());
+            if (log.segmentCount() > 1) {
+                // Otherwise a power loss could bring the folder back with only some of its segments.
+                disk.forceDirectory(path);
+            }
         }
     }
 

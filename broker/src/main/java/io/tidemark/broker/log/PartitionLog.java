@@ -419,7 +419,12 @@ public final class PartitionLog {
     }
 
     private void rollAt(long baseOffset, long nowMs) throws IOException {
-        if (segments.count() == 1) {
+        // Recovery cannot tell a gap that a power loss has left between two segments from one of compaction.
+        boolean mayHaveGaps = config.compact() || compaction.cleanedTo() != LogCompaction.NEVER_CLEANED;
+        if (mayHaveGaps) {
+            segments.active().file().force(false);
+        }
+        if (segments.count() == 1 || mayHaveGaps) {
             durability.forceSegmentNames(directory);
         }
         durability.onSegmentNamesChanged();

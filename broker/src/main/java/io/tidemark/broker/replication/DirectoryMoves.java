@@ -35,7 +35,7 @@ final class DirectoryMoves {
     private static final String RATE = "replica.alter.log.dirs.io.max.bytes.per.second";
     private static final int STEP_BYTES = 1024 * 1024;
 
-    /** The pause before the next attempt to replace a log that is being compacted. */
+    /** The pause before the next attempt to copy a log that is being compacted. No compaction starts during a move. */
     private static final long REST_MS = 20;
 
     /** The length of the suffix of a copy's folder: a dot, 32 hexadecimal digits and {@code -future}. */
@@ -219,7 +219,7 @@ final class DirectoryMoves {
         if (!move.isCurrent()) {
             return;
         }
-        long waitMs = quota.waitMs(clock.monotonicMs());
+        long waitMs = move.partition.log().compaction().isRunning() ? REST_MS : quota.waitMs(clock.monotonicMs());
         if (waitMs > 0) {
             loop.schedule(Math.min(waitMs, 1_000), () -> step(move));
             return;
@@ -306,13 +306,15 @@ final class DirectoryMoves {
     private void promote(Move move) throws IOException {
         TopicPartition name = move.partition.topicPartition();
         PartitionLog log = move.partition.log();
-        if (log.compaction().isRunning()) {
-            loop.schedule(REST_MS, () -> step(move));
-            return;
-        }
         moves.remove(name);
         move.copy.reconfigure(log.config());
         move.copy.compaction().cleanedTo(log.compaction().cleanedTo());
+        if (!move.copy.epochStarts().equals(log.epochStarts())) {
+            // The batches do not show an epoch without records, nor the start of one whose first records are compacted.
+            for (Map.Entry<Integer, Long> start : log.epochStarts().entrySet()) {
+                move.copy.assignEpochStart(start.getKey(), start.getValue());
+            }
+        }
         move.to.promoteFutureReplica(name);
         move.partition.moveTo(move.copy);
         try {

@@ -3,6 +3,7 @@ package io.tidemark.broker.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.disk.FileSystemDisk;
+import io.tidemark.broker.faults.disk.SimulatedDisk;
 import io.tidemark.broker.log.cleaner.CleanerSettings;
 import io.tidemark.broker.log.producer.ActiveProducer;
 import io.tidemark.broker.record.RecordBatch;
@@ -19,6 +20,8 @@ import org.apache.kafka.common.record.internal.FileRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CompactionTest {
     private static final String FIRST_LOG = "00000000000000000000.log";
@@ -495,6 +498,82 @@ class CompactionTest {
             bench.crash();
             assertThat(bench.log().reader().offsetForTimestamp(LogBench.NOW + 5))
                     .isEqualTo(new TimestampedOffset(1, LogBench.NOW + 10, 0));
+        }
+    }
+
+    @Test
+    void aRestartDoesNotReopenATransactionWhoseDataIsDeletedAndWhoseMarkerIsCompacted() throws IOException {
+        try (CompactionBench bench = CompactionBench.in(folder, "delete.retention.ms", "1000")) {
+            bench.putBy(9, true, "a", "1");
+            bench.log().roll(bench.nowMs);
+            bench.endTransaction(9, true);
+            bench.log().incrementLogStartOffset(1);
+            bench.log().applyRetention(2, bench.nowMs);
+            for (int i = 0; i < 2; i++) {
+                bench.nowMs += 10_000;
+                bench.rollWithFiller();
+                bench.clean();
+            }
+            assertThat(bench.dataRecords()).isEmpty();
+
+            bench.restart();
+
+            assertThat(bench.log().lastStableOffset(4)).isEqualTo(4);
+        }
+    }
+
+    @Test
+    void aLogIsNotCompactedWhileItHasAFutureReplica() throws IOException {
+        try (CompactionBench bench = CompactionBench.in(folder)) {
+            bench.put("a", "1");
+            bench.put("a", "2");
+            bench.rollWithFiller();
+            PartitionLog log = bench.log();
+            FutureReplicas copies = bench.logs.directory.futureReplicas();
+
+            copies.create(log.topicPartition(), log.topicId(), log.config(), bench.nowMs);
+            bench.clean();
+            assertThat(bench.dataRecords().values()).containsExactly("a=1", "a=2");
+
+            copies.delete(log.topicPartition());
+            bench.clean();
+            assertThat(bench.dataRecords().values()).containsExactly("a=2");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPowerLossLeavesNoGapThatLooksLikeOneOfCompaction(boolean isDeleted) throws IOException {
+        for (int seed = 0; seed < 100; seed++) {
+            SimulatedDisk disk = new SimulatedDisk();
+            disk.createDirectories(Path.of("/logs"));
+            disk.forceDirectory(Path.of("/"));
+            try (CompactionBench bench = CompactionBench.on(
+                    disk,
+                    Path.of("/logs"),
+                    CompactionBench.settings(Long.MAX_VALUE, Double.MAX_VALUE),
+                    "segment.index.bytes",
+                    "96",
+                    "file.delete.delay.ms",
+                    "0")) {
+                bench.put("a", "1");
+                bench.log().flush();
+                for (int i = 0; i < 4; i++) {
+                    bench.rollWithFiller();
+                }
+                if (isDeleted) {
+                    bench.log().flush();
+                    bench.logs.directory.deletePartition(bench.log().topicPartition());
+                    bench.logs.loop.advance(1);
+                }
+
+                bench.logs.directory.abandon();
+                disk.powerLoss(seed);
+                bench.logs.open();
+
+                assertThat(bench.records()).as("seed %d", seed).hasSize((int)
+                        bench.log().logEndOffset());
+            }
         }
     }
 }

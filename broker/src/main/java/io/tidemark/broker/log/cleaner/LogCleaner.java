@@ -116,6 +116,7 @@ public final class LogCleaner {
             if (!log.config().compact()
                     || log.segmentCount() < 2
                     || log.compaction().isRunning()
+                    || isMoving(log)
                     || uncleanable.contains(log)) {
                 continue;
             }
@@ -136,6 +137,13 @@ public final class LogCleaner {
             }
         }
         return dirtiest;
+    }
+
+    /** The copy of a log that is compacted while it moves could get a record, and miss the tombstone or marker after it. */
+    private boolean isMoving(PartitionLog log) {
+        return directories.stream()
+                .anyMatch(directory -> directory.health().isOnline()
+                        && directory.futureReplicas().all().containsKey(log.topicPartition()));
     }
 
     private void clean(Dirty dirty, CleanerSettings now) {

@@ -49,12 +49,16 @@ public final class ProducerStates {
 
     /**
      * Adds producer state that compaction has removed from the log, after the log was replayed up to the snapshot's
-     * offset. Open transactions of known producers are taken from the log, not from the snapshot.
+     * offset. That includes the end of a transaction whose marker is gone.
      */
     public void supplement(Collection<ProducerState> snapshot) {
         for (ProducerState known : snapshot) {
             ProducerState replayed = states.get(known.producerId());
             if (replayed == null) {
+                restore(List.of(known));
+            } else if (replayed.openTransactionOffset() != ProducerState.NO_OFFSET
+                    && replayed.openTransactionOffset() != known.openTransactionOffset()) {
+                open.remove(replayed.openTransactionOffset());
                 restore(List.of(known));
             } else {
                 replayed.supplement(known);
