@@ -227,7 +227,8 @@
     <profile>
       <!-- mvn -q -Psimulate -pl broker -am: simulates clusters with one seed after another, without end.
            For an hour:                -Dtidemark.simulation.seconds=3600, with MAVEN_OPTS=-XX:TieredStopAtLevel=4
-           With tiered storage:        -Dtidemark.simulation.from=-1000 -Dtidemark.simulation.seeds=1000 (negative seeds)
+           A range of seeds:           -Dtidemark.simulation.from=1000 -Dtidemark.simulation.seeds=500
+           With chosen features:       -Dtidemark.simulation.run=42+COMPACTION+SLOW_DISK
            One seed, with all events:  -Dtidemark.simulation.seed=42 -Dtidemark.simulation.trace=true -->
       <id>simulate</id>
       <build>

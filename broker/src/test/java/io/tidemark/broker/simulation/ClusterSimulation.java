@@ -8,6 +8,7 @@ import io.tidemark.broker.simulation.client.QuorumAdmin;
 import io.tidemark.broker.simulation.client.SimulatedAdmin;
 import io.tidemark.broker.simulation.client.SimulatedConsumer;
 import io.tidemark.broker.simulation.client.SimulatedProducer;
+import io.tidemark.broker.simulation.client.StorageAdmin;
 import io.tidemark.broker.simulation.group.GroupOptions;
 import io.tidemark.broker.simulation.group.GroupWorkload;
 import io.tidemark.broker.simulation.oracle.ClusterOracle;
@@ -16,6 +17,8 @@ import io.tidemark.broker.simulation.oracle.PartitionModel;
 import io.tidemark.broker.simulation.transaction.TransactionOptions;
 import io.tidemark.broker.simulation.transaction.TransactionWorkload;
 import io.tidemark.broker.simulation.world.ClusterOptions;
+import io.tidemark.broker.simulation.world.Coverage;
+import io.tidemark.broker.simulation.world.Feature;
 import io.tidemark.broker.simulation.world.FixtureProfile;
 import io.tidemark.broker.simulation.world.InvariantViolation;
 import io.tidemark.broker.simulation.world.NetworkFabric;
@@ -36,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One simulated run of a cluster. Clients work while {@link FaultInjector} injects faults; then all faults are healed,
- * and the cluster has to recover in time. Runs with negative seeds have tiered storage. Some seeds run with the
+ * and the cluster has to recover in time. A run has some {@link Feature}s. Some seeds run with the
  * {@linkplain FixtureProfile defaults of the fixture}. With every second one of them, and with even seeds beyond 500 or
  * -500, a log gets its files with its first record, as the logs of large topics do in the fixture.
  */
@@ -56,17 +59,10 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
     private static final long HEAL_US = 60 * World.SECOND;
     private static final long STEP_US = 100 * World.MS;
 
-    private static final Map<String, String> TIERED_NODES = Map.of(
-            "remote.log.storage.system.enable",
-            "true",
-            "remote.log.manager.task.interval.ms",
-            "200",
-            "rlmm.config.remote.log.metadata.topic.num.partitions",
-            "1");
-    private static final Map<String, String> TIERED_TOPICS =
-            Map.of("remote.storage.enable", "true", "internal.segment.bytes", "1200", "local.retention.bytes", "300");
-
+    private final RunName name;
     private final long seed;
+    private final FeatureConfigs featureConfigs;
+    private final @Nullable StorageAdmin storageAdmin;
     private final World world;
     private final NetworkFabric fabric;
     private final SimulationOptions options;
@@ -91,6 +87,8 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
      * @param events the number of events
      * @param virtualMs the virtual duration in milliseconds
      * @param shortcuts those that the run has taken
+     * @param coverage the effects of features that the run has had
+     * @param uncheckedCount the partitions whose records were not checked to the end, after an allowed loss
      */
     public record Outcome(
             long seed,
@@ -99,23 +97,33 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
             long traceHash,
             long events,
             long virtualMs,
-            Set<Shortcut> shortcuts) {}
+            Set<Shortcut> shortcuts,
+            Set<Coverage> coverage,
+            long uncheckedCount) {}
 
+    /** Creates the run of a seed, with the features that it draws. */
     public ClusterSimulation(long seed) {
-        this(seed, Map.of());
+        this(RunName.drawnBy(seed), Map.of());
+    }
+
+    /** @param name the text of a {@link RunName}; the run has only the features that it names */
+    public ClusterSimulation(String name) {
+        this(RunName.parse(name), Map.of());
     }
 
     /** @param overrides configs of all nodes that replace those of the seed */
-    ClusterSimulation(long seed, Map<String, String> overrides) {
-        this.seed = seed;
-        world = new World(seed);
+    ClusterSimulation(RunName name, Map<String, String> overrides) {
+        this.name = name;
+        seed = name.seed();
+        world = new World(seed, name.features());
         options = SimulationOptions.draw(
                 world.random(),
                 new SplittableRandom(seed ^ APART),
                 TransactionOptions.isDrawn(seed) ? TransactionOptions.draw(seed) : null,
                 GroupOptions.isDrawn(seed) ? GroupOptions.draw(seed) : null);
+        featureConfigs = new FeatureConfigs(name, options);
         fabric = new NetworkFabric(world);
-        ClusterOptions ofCluster = options.cluster(nodeConfigs(seed, overrides));
+        ClusterOptions ofCluster = options.cluster(nodeConfigs(overrides));
         oracle = new ClusterOracle(world, fabric.monitor(), ofCluster.voterIds());
         cluster = new SimulatedCluster(world, fabric, ofCluster, seed, this);
         oracle.watch(cluster.nodes());
@@ -169,12 +177,15 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
         quorumAdmin = options.hasVoterChanges()
                 ? new QuorumAdmin(world, oracle, cluster.newClientMachine(), options.brokers)
                 : null;
+        boolean deletes = world.has(Feature.DELETION) && !options.hasShareGroup();
+        storageAdmin =
+                deletes || world.has(Feature.DIRECTORIES) ? new StorageAdmin(world, oracle, cluster, deletes) : null;
         faultInjector = new FaultInjector(
                 world, fabric, cluster, options, admin, quorumAdmin == null ? controller -> {} : quorumAdmin::change);
     }
 
-    private static Map<String, String> nodeConfigs(long seed, Map<String, String> overrides) {
-        Map<String, String> configs = new TreeMap<>(seed < 0 ? TIERED_NODES : Map.of());
+    private Map<String, String> nodeConfigs(Map<String, String> overrides) {
+        Map<String, String> configs = new TreeMap<>(featureConfigs.ofNodes);
         boolean isOfFixture = FixtureProfile.isDrawn(seed);
         configs.putAll(isOfFixture ? FixtureProfile.configs() : FixtureProfile.WITHOUT_DEPARTURES);
         // The disks are in memory, and a run has hundreds of segments. Only scenarios have index files of full size.
@@ -208,11 +219,11 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
             heal();
             return outcome(
                     true,
-                    "seed " + seed + ": " + oracle.summary()
+                    "seed " + name + ": " + oracle.summary()
                             + (transactions == null ? "" : ", " + transactions.summary())
                             + (groups == null ? "" : ", " + groups.summary()));
         } catch (Throwable e) {
-            return outcome(false, new FailureReport(world, e).ofSeed(seed, options));
+            return outcome(false, new FailureReport(world, e).ofSeed(name, options, featureConfigs));
         }
     }
 
@@ -224,7 +235,11 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
                 world.trace().hash(),
                 world.eventCount(),
                 world.nowUs() / World.MS,
-                world.trace().shortcuts());
+                world.trace().shortcuts(),
+                world.trace().coverage(),
+                oracle.existingPartitions().stream()
+                        .filter(PartitionModel::isUnchecked)
+                        .count());
     }
 
     private void boot() {
@@ -241,7 +256,7 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
         }
         admin.start();
         Map<String, String> configs = topicConfigs(options);
-        configs.putAll(seed < 0 ? TIERED_TOPICS : Map.of());
+        configs.putAll(featureConfigs.ofTopics);
         for (int i = 0; i < options.topics; i++) {
             admin.create(topicName(i), options.partitions, options.replicationFactor, configs);
         }
@@ -273,12 +288,18 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
 
     private void injectFaults() {
         faultInjector.begin();
+        if (storageAdmin != null) {
+            storageAdmin.start();
+        }
         world.remoteStore().faulty(true);
         world.runFor(options.faultPhaseMs * World.MS);
     }
 
     private void heal() throws IOException {
         faultInjector.heal();
+        if (storageAdmin != null) {
+            storageAdmin.end();
+        }
         world.remoteStore().faulty(false);
         producers.forEach(SimulatedProducer::end);
         if (transactions != null) {
@@ -394,7 +415,7 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
                         + replica.highWatermark() + ", and the leader ends at " + leader.logEndOffset();
             }
         }
-        return "";
+        return oracle.directories().missing(model);
     }
 
     @Override

@@ -1,14 +1,19 @@
 package io.tidemark.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.broker.simulation.world.Coverage;
 import io.tidemark.broker.simulation.world.FixtureProfile;
 import io.tidemark.broker.simulation.world.Shortcut;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,16 +48,16 @@ class ClusterSimulationTest {
     @ParameterizedTest
     @ValueSource(longs = {-1, -2, -3})
     void everyRuleHoldsWithTieredStorage(long seed) {
-        ClusterSimulation.Outcome outcome = new ClusterSimulation(seed).run();
+        ClusterSimulation.Outcome outcome = new ClusterSimulation(seed + "+TIERING").run();
 
         assertThat(outcome.isSound()).as(outcome.report()).isTrue();
         assertThat(outcome.report()).containsPattern("[1-9][0-9]+ remote batches");
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {502, -506})
-    void everyRuleHoldsWithLogsThatStartWithoutFiles(long seed) {
-        ClusterSimulation.Outcome outcome = new ClusterSimulation(seed).run();
+    @ValueSource(strings = {"502", "-506+TIERING"})
+    void everyRuleHoldsWithLogsThatStartWithoutFiles(String run) {
+        ClusterSimulation.Outcome outcome = new ClusterSimulation(run).run();
 
         assertThat(outcome.isSound()).as(outcome.report()).isTrue();
     }
@@ -60,14 +65,51 @@ class ClusterSimulationTest {
     @Tag("slow")
     @ParameterizedTest(name = "{1}")
     @CsvSource({
-        "-334, a late commit for a revoked partition",
-        "-414, a lost answer with the assignment of a share member",
-        "-522, a lost write for a record at its delivery limit"
+        "-334+TIERING, a late commit for a revoked partition",
+        "-414+TIERING, a lost answer with the assignment of a share member",
+        "-522+TIERING, a lost write for a record at its delivery limit",
+        "7351902468375, a controller that commits and halts in one task"
     })
-    void whatKafkaAllowsIsNoViolation(long seed, String what) {
-        ClusterSimulation.Outcome outcome = new ClusterSimulation(seed).run();
+    void whatKafkaAllowsIsNoViolation(String run, String what) {
+        ClusterSimulation.Outcome outcome = new ClusterSimulation(run).run();
 
         assertThat(outcome.isSound()).as("%s: %s", what, outcome.report()).isTrue();
+    }
+
+    /** This is the loss of the last replica standing, which KIP-966 ends. */
+    @Test
+    void withoutElrTheLastMemberOfTheIsrLeadsAgainAfterAPowerLoss() {
+        ClusterSimulation.Outcome outcome =
+                new ClusterSimulation(RunName.parse("18"), Map.of("tidemark.kafka.release", "3.9")).run();
+
+        assertThat(outcome.isSound()).as(outcome.report()).isTrue();
+        assertThat(outcome.report()).contains(" 1 allowed losses");
+    }
+
+    /** The first five runs have all effects. If a change of the broker takes one from them, a later seed has it. */
+    @Tag("slow")
+    @Test
+    void theFeaturesHaveEveryEffect() {
+        List<RunName> runs = new ArrayList<>(List.of(RunName.parse("3011+COMPACTION+DELETION+DIRECTORIES+SLOW_DISK")));
+        LongStream.concat(
+                        LongStream.of(511, 8_830_419_271_001L, 8_830_419_271_008L, 8_830_419_271_045L),
+                        LongStream.range(481, 700))
+                .forEach(seed -> runs.add(RunName.drawnBy(seed)));
+        Set<Coverage> missing = EnumSet.allOf(Coverage.class);
+
+        for (int i = 0; i < runs.size() && !missing.isEmpty(); i++) {
+            ClusterSimulation.Outcome outcome = new ClusterSimulation(runs.get(i), Map.of()).run();
+            assertThat(outcome.isSound()).as(outcome.report()).isTrue();
+            missing.removeAll(outcome.coverage());
+        }
+
+        assertThat(missing).as("effects that no run has had").isEmpty();
+    }
+
+    @Test
+    void rejectsARunWithAnUnknownFeature() {
+        assertThatThrownBy(() -> new ClusterSimulation("1+COMPACT"))
+                .hasMessageContainingAll("[1+COMPACT]", "COMPACTION");
     }
 
     @ParameterizedTest
@@ -98,7 +140,7 @@ class ClusterSimulationTest {
     }
 
     private static boolean takes(Shortcut shortcut, long seed, Map<String, String> overrides) {
-        ClusterSimulation.Outcome outcome = new ClusterSimulation(seed, overrides).run();
+        ClusterSimulation.Outcome outcome = new ClusterSimulation(new RunName(seed, Set.of()), overrides).run();
         assertThat(outcome.isSound())
                 .as("with %s: %s", overrides, outcome.report())
                 .isTrue();

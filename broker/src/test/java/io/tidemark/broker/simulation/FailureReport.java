@@ -15,10 +15,11 @@ import java.io.StringWriter;
 record FailureReport(World world, Throwable cause) {
     private static final int LINES = 60;
 
-    String ofSeed(long seed, SimulationOptions options) {
-        return text("Seed " + seed) + "Options: " + options
-                + (FixtureProfile.isDrawn(seed) ? "; the defaults of the fixture override these" : "")
-                + "\nReplay this run: mvn -q -Psimulate -pl broker -am -Dtidemark.simulation.seed=" + seed;
+    String ofSeed(RunName name, SimulationOptions options, FeatureConfigs configs) {
+        return text("Seed " + name) + "Options: " + options
+                + (FixtureProfile.isDrawn(name.seed()) ? "; the defaults of the fixture override these" : "")
+                + "\nConfigs of the features: " + configs
+                + "\nReplay this run: mvn -q -Psimulate -pl broker -am -Dtidemark.simulation.run=" + name;
     }
 
     String ofScenario(Scenario scenario) {

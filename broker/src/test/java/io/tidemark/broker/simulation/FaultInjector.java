@@ -1,10 +1,17 @@
 package io.tidemark.broker.simulation;
 
+import io.tidemark.broker.NodeInsight;
+import io.tidemark.broker.faults.disk.DiskOperation;
+import io.tidemark.broker.replication.HostedPartitions;
 import io.tidemark.broker.simulation.client.SimulatedAdmin;
+import io.tidemark.broker.simulation.world.Coverage;
+import io.tidemark.broker.simulation.world.Feature;
+import io.tidemark.broker.simulation.world.MachineDiskFaults;
 import io.tidemark.broker.simulation.world.NetworkFabric;
 import io.tidemark.broker.simulation.world.SimulatedCluster;
 import io.tidemark.broker.simulation.world.SimulatedNode;
 import io.tidemark.broker.simulation.world.World;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -98,6 +105,66 @@ final class FaultInjector {
         fabric.delaying(options.delayRate, options.delayUs);
         if (total > 0) {
             next();
+        }
+        if (world.has(Feature.SLOW_DISK)) {
+            delayDiskLater();
+        }
+        if ((world.has(Feature.COMPACTION) || world.has(Feature.DIRECTORIES)) && world.chance(0.5)) {
+            SimulatedNode broker = anyBroker();
+            broker.machine().diskFaults().observe(operation -> crashInSwap(broker, operation));
+        }
+        if (world.has(Feature.DIRECTORIES) && world.chance(0.5)) {
+            world.after(
+                    world.between(0, options.faultPhaseMs - 1) * World.MS, 0, "fault", () -> failingDisk(anyBroker()));
+        }
+    }
+
+    /** Delays the appends in one log directory, the cold reads of a broker, or both; then it is the next broker's turn. */
+    private void delayDiskLater() {
+        world.after(world.between(1, 1_500) * World.MS, 0, "fault", () -> {
+            if (isOver) {
+                return;
+            }
+            SimulatedNode node = anyBroker();
+            MachineDiskFaults disk = node.machine().diskFaults();
+            long delayMs = world.between(5, world.chance(0.3) ? 4_000 : 300);
+            note("DELAYING DISK of " + node.id() + ", by " + delayMs + " ms");
+            HostedPartitions hosted = node.isUp() ? NodeInsight.partitions(node.broker()) : null;
+            boolean isCold = hosted != null && world.chance(0.5);
+            if (isCold) {
+                disk.delayColdReads(
+                        hosted.partitions().stream()
+                                .map(replica -> replica.log().directory())
+                                .toList(),
+                        delayMs);
+            }
+            if (!isCold || world.chance(0.5)) {
+                disk.delayAppends(anyDirectory(node), delayMs);
+            }
+            world.after(whileUs(), node.id(), "fast disk", () -> {
+                disk.endDelays();
+                delayDiskLater();
+            });
+        });
+    }
+
+    /** Sometimes crashes a broker that replaces a segment or a log. That is too short for faults at random times. */
+    private void crashInSwap(SimulatedNode broker, DiskOperation operation) {
+        String file = operation.path().toString();
+        if (operation.kind() == DiskOperation.Kind.RENAME
+                && (file.endsWith(".log.swap") || file.endsWith("-delete"))
+                && world.chance(0.15)) {
+            world.after(world.between(0, 600), 0, "fault", () -> {
+                if (isOver) {
+                    return;
+                }
+                world.trace().cover(Coverage.SWAP_INTERRUPTED);
+                if (world.chance(0.7)) {
+                    losePower(broker);
+                } else {
+                    kill(broker);
+                }
+            });
         }
     }
 
@@ -389,7 +456,8 @@ final class FaultInjector {
     private void failingDisk(SimulatedNode node) {
         if (node.isUp()) {
             note("FAILING DISK of " + node.id());
-            node.machine().diskFaults().failing(world.chance(0.5) ? 1 : 0.05);
+            Path only = node.logDirs().size() > 1 && world.chance(0.8) ? anyDirectory(node) : null;
+            node.machine().diskFaults().failing(world.chance(0.5) ? 1 : 0.05, only);
             world.after(whileUs(), node.id(), "disk is whole", () -> {
                 node.machine().diskFaults().failing(0);
                 if (node.machine().diskFaults().hasFailed()) {
@@ -397,6 +465,10 @@ final class FaultInjector {
                 }
             });
         }
+    }
+
+    private Path anyDirectory(SimulatedNode node) {
+        return node.logDirs().get((int) world.between(0, node.logDirs().size() - 1));
     }
 
     private void remakeTopic() {

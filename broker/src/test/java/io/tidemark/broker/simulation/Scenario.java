@@ -7,6 +7,7 @@ import io.tidemark.broker.simulation.world.SimulatedNode;
 import io.tidemark.broker.simulation.world.World;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Scripted runs for orders of events that random faults hardly ever produce. The same oracles check them. */
 public enum Scenario {
@@ -105,7 +106,7 @@ public enum Scenario {
 
     /** Runs the scenario. Returns the report if it fails, else an empty text. */
     public String failure() {
-        World world = new World(0);
+        World world = new World(0, Set.of());
         try {
             play(world);
             return "";

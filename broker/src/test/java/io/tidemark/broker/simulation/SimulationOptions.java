@@ -97,6 +97,11 @@ final class SimulationOptions {
         return new SimulationOptions(random, apart, transactions, groups);
     }
 
+    /** The model of a share group expects every record, so its topics are neither compacted nor cut at their start. */
+    boolean hasShareGroup() {
+        return groups != null && groups.hasShareGroup();
+    }
+
     boolean hasVoterChanges() {
         return weight(FaultInjector.Kind.VOTERS) > 0;
     }

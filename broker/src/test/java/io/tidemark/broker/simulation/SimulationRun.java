@@ -1,25 +1,35 @@
 package io.tidemark.broker.simulation;
 
+import io.tidemark.broker.simulation.world.Coverage;
 import io.tidemark.broker.simulation.world.InvariantViolation;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /**
  * Runs simulations from the command line, seed after seed, without end by default. The system properties all start with
- * {@code tidemark.simulation.}: {@code seed} runs a single seed, and {@code trace} prints what happens in it;
- * {@code from} is the first of many seeds, {@code seeds} their number, {@code seconds} the time limit, and
- * {@code threads} the number of parallel runs.
+ * {@code tidemark.simulation.}: {@code seed} runs a single seed with the features that it draws, {@code run} a
+ * {@link RunName}, and {@code trace} prints what happens in it; {@code from} is the first of many seeds, {@code seeds} their
+ * number, {@code seconds} the time limit, and {@code threads} the number of parallel runs. At the end, it prints how many runs
+ * have had each {@link Coverage}.
  */
 public final class SimulationRun {
     private static final String PREFIX = "tidemark.simulation.";
     private static final long REPORT_NS = 60_000_000_000L;
 
+    /** So many runs have each {@link Coverage} dozens of times. */
+    private static final int RUNS_THAT_COVER_ALL = 2_000;
+
     private final long startNs = System.nanoTime();
     private final long endNs;
     private final long lastSeed;
     private final AtomicLong nextSeed;
+    private final Map<Coverage, Integer> coverage = new EnumMap<>(Coverage.class);
+    private long uncheckedRuns;
     private long runs;
     private long events;
     private long virtualMs;
@@ -27,12 +37,20 @@ public final class SimulationRun {
     private final List<Long> failedSeeds = new ArrayList<>();
 
     private SimulationRun(long firstSeed, long count, long seconds) {
+        Stream.of(Coverage.values()).forEach(one -> coverage.put(one, 0));
         nextSeed = new AtomicLong(firstSeed);
         lastSeed = firstSeed + count - 1;
         endNs = seconds == 0 ? Long.MAX_VALUE : startNs + seconds * 1_000_000_000L;
     }
 
     public static void main(String[] arguments) throws InterruptedException {
+        String name = System.getProperty(PREFIX + "run");
+        if (name != null) {
+            SimulationRun single = new SimulationRun(RunName.parse(name).seed(), 1, 0);
+            single.take(new ClusterSimulation(name).run());
+            single.conclude();
+            return;
+        }
         Long seed = Long.getLong(PREFIX + "seed");
         SimulationRun run = seed != null
                 ? new SimulationRun(seed, 1, 0)
@@ -57,10 +75,20 @@ public final class SimulationRun {
         for (Thread worker : workers) {
             worker.join();
         }
+        conclude();
+    }
+
+    private void conclude() {
         System.out.println(summary());
+        System.out.println("Runs with each effect: " + coverage);
+        System.out.println(
+                "Runs in which an allowed loss ended the comparison of a compacted or cut log: " + uncheckedRuns);
         if (!failedSeeds.isEmpty()) {
             throw new InvariantViolation(
                     "The seeds " + failedSeeds + " violated an invariant; their reports are above");
+        }
+        if (runs >= RUNS_THAT_COVER_ALL && coverage.containsValue(0)) {
+            throw new InvariantViolation("Some effect occurred in none of " + runs + " runs: " + coverage);
         }
     }
 
@@ -68,13 +96,27 @@ public final class SimulationRun {
         for (long seed = nextSeed.getAndIncrement();
                 seed <= lastSeed && System.nanoTime() < endNs;
                 seed = nextSeed.getAndIncrement()) {
-            take(new ClusterSimulation(seed).run());
+            try {
+                take(new ClusterSimulation(seed).run());
+            } catch (RuntimeException | Error e) {
+                onBroken(seed, e);
+            }
         }
+    }
+
+    /** Reports a run that could not be set up. A thread that just ended would let the other runs pass. */
+    private synchronized void onBroken(long seed, Throwable cause) {
+        runs++;
+        failedSeeds.add(seed);
+        System.out.println("Seed " + seed + " cannot run");
+        cause.printStackTrace(System.out);
     }
 
     private synchronized void take(ClusterSimulation.Outcome outcome) {
         runs++;
         events += outcome.events();
+        outcome.coverage().forEach(one -> coverage.merge(one, 1, Integer::sum));
+        uncheckedRuns += Long.signum(outcome.uncheckedCount());
         virtualMs += outcome.virtualMs();
         if (!outcome.isSound()) {
             failedSeeds.add(outcome.seed());

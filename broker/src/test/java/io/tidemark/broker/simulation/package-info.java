@@ -47,8 +47,13 @@
  *   <li><b>Logs without files:</b> with half of these seeds, and with even seeds beyond 500 or -500, a log gets its
  *       files with its first record.
  *   <li><b>Scenarios</b> script orders of events that random faults rarely produce. The same oracles check them.
- *   <li><b>Tiered storage:</b> negative seeds have it, with a store that fails and waits. {@code TierOracle} checks
- *       that no local segment goes before its copy is finished, and that remote reads return what the local log had.
+ *   <li><b>Features:</b> each seed draws some of compaction, DeleteRecords, compression, several log directories, an
+ *       older release, slow disks and tiered storage ({@code Feature}). Each has its checks in {@code oracle}, and
+ *       {@code Coverage} lists the effects that runs count. A test that depends on one run names its features
+ *       ({@code RunName}).
+ *   <li><b>Limits:</b> the topics of share groups are neither compacted nor cut, and no deletion reaches into an open
+ *       transaction. After an allowed loss, the records of a compacted or cut log are no longer compared. Clients use
+ *       the same API versions with every release.
  *   <li><b>Mutations</b> test the simulation itself. Each mutation in a table removes one rule from the broker, and the
  *       simulation has to detect it.
  * </ul>

@@ -186,7 +186,12 @@ public final class PipelinedProducer extends SimulatedClient {
                             partition,
                             (short) -1,
                             ProduceRequests.records(
-                                    sent.values, sent.writtenAtMs, producerId, producerEpoch, sent.firstSequence)),
+                                    world,
+                                    sent.values,
+                                    sent.writtenAtMs,
+                                    producerId,
+                                    producerEpoch,
+                                    sent.firstSequence)),
                     VERSION,
                     response -> onAnswer(sent, (ProduceResponse) response),
                     () -> again(sent));

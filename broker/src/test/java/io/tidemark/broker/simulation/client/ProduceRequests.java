@@ -5,7 +5,8 @@ import io.tidemark.broker.protocol.BufferRecords;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.ProduceRequest;
 import io.tidemark.broker.record.RecordBatchBuilder;
-import java.nio.charset.StandardCharsets;
+import io.tidemark.broker.simulation.world.ClientRecords;
+import io.tidemark.broker.simulation.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -28,15 +29,17 @@ final class ProduceRequests {
 
     /** @param producerId -1 for a producer that is not idempotent */
     static ByteBuf records(
-            List<String> values, long writtenAtMs, long producerId, short producerEpoch, int firstSequence) {
+            World world,
+            List<String> values,
+            long writtenAtMs,
+            long producerId,
+            short producerEpoch,
+            int firstSequence) {
         RecordBatchBuilder builder = new RecordBatchBuilder();
         if (producerId >= 0) {
             builder.producer(producerId, producerEpoch, firstSequence);
         }
-        for (String value : values) {
-            builder.add(writtenAtMs, null, value.getBytes(StandardCharsets.UTF_8));
-        }
-        return builder.build();
+        return ClientRecords.build(world, builder, values, writtenAtMs);
     }
 
     /** @param name the topic's name, or null to identify the topic by its id */

@@ -87,6 +87,10 @@ public final class ReadCommittedView {
         return oracle.isWhole(name(partition), offset);
     }
 
+    void rewind() {
+        kept.clear();
+    }
+
     void check() {
         kept.forEach((partition, values) -> oracle.checkRead(client, name(partition), values));
     }

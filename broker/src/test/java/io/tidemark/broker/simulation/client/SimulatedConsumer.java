@@ -11,6 +11,7 @@ import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.record.RecordBatches;
 import io.tidemark.broker.simulation.oracle.ClusterOracle;
 import io.tidemark.broker.simulation.oracle.PartitionModel;
+import io.tidemark.broker.simulation.world.Feature;
 import io.tidemark.broker.simulation.world.SimulatedMachine;
 import io.tidemark.broker.simulation.world.World;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** A simulated consumer. It reads a topic from the start with the epoch checks of KIP-320, and lists latest offsets. */
 public final class SimulatedConsumer extends SimulatedClient {
     private static final long LATEST = -1;
+    private static final int MOST_REWINDS = 3;
 
     private final int number;
     private final String topic;
@@ -32,6 +34,7 @@ public final class SimulatedConsumer extends SimulatedClient {
     private final Map<Integer, Position> positions = new TreeMap<>();
     private @Nullable Topic known;
     private int turn;
+    private int rewinds;
     private boolean interruptsFetches;
 
     /** @param view collects the records of a read_committed consumer; null for a read_uncommitted one */
@@ -80,6 +83,16 @@ public final class SimulatedConsumer extends SimulatedClient {
         if (current != known) {
             known = current;
             positions.clear();
+        }
+        if ((world.has(Feature.COMPACTION) || world.has(Feature.SLOW_DISK))
+                && rewinds < MOST_REWINDS
+                && random.nextInt(25) == 0) {
+            // A consumer at the end of a log never reads what is compacted or cold.
+            rewinds++;
+            positions.clear();
+            if (view != null) {
+                view.rewind();
+            }
         }
         if (view != null && current.leaders.containsValue(-1)) {
             // The run ends only when this consumer has read every partition, so it needs all leaders.
@@ -178,7 +191,10 @@ public final class SimulatedConsumer extends SimulatedClient {
         ErrorCode error = ErrorCode.forCode(data.errorCode());
         switch (error) {
             case NONE -> {
-                if (data.divergingEpoch().endOffset() >= 0) {
+                if (world.has(Feature.COMPACTION) && data.divergingEpoch().endOffset() >= at.offset) {
+                    // The leader has copied a log in which no batch of this epoch was left.
+                    at.lastEpoch = -1;
+                } else if (data.divergingEpoch().endOffset() >= 0) {
                     oracle.onRecordsGone(
                             machine.id(),
                             known.id,
@@ -193,6 +209,12 @@ public final class SimulatedConsumer extends SimulatedClient {
                 }
             }
             case OFFSET_OUT_OF_RANGE -> {
+                Long start = oracle.logStartAbove(known.id, data.partitionIndex(), at.offset);
+                if (start != null) {
+                    at.offset = start;
+                    at.lastEpoch = -1;
+                    return;
+                }
                 oracle.onRecordsGone(machine.id(), known.id, data.partitionIndex(), at.offset, "is out of range");
                 at.offset = 0;
                 at.lastEpoch = -1;
@@ -239,6 +261,10 @@ public final class SimulatedConsumer extends SimulatedClient {
                                 at.offset);
                         at.offset = record.offset() + 1;
                     }
+                }
+                if (at.offset < batch.nextOffset()) {
+                    oracle.onSkipped(machine.id(), known.id, data.partitionIndex(), at.offset, batch.nextOffset());
+                    at.offset = batch.nextOffset();
                 }
                 at.lastEpoch = batch.partitionLeaderEpoch();
             }

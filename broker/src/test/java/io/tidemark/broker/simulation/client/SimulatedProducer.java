@@ -182,6 +182,7 @@ public final class SimulatedProducer extends SimulatedClient {
                     partition,
                     acks,
                     ProduceRequests.records(
+                            world,
                             sent.values,
                             sent.writtenAtMs,
                             isIdempotent ? producerId : -1,

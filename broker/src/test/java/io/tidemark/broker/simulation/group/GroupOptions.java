@@ -95,6 +95,10 @@ public final class GroupOptions {
         return isDrawn(seed) && new SplittableRandom(seed ^ STREAMS_SALT).nextInt(3) == 0;
     }
 
+    public boolean hasShareGroup() {
+        return groups.contains(Kind.SHARE);
+    }
+
     private static SplittableRandom source(long seed) {
         return new SplittableRandom(seed ^ SALT);
     }

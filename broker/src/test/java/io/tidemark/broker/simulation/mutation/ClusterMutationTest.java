@@ -65,8 +65,10 @@ class ClusterMutationTest {
 
         List<String> failures = runs.parallelStream()
                 .filter(MutationTable::isSeed)
+                // Runs with features take longer, and only matter where their mutants run.
+                .filter(run -> runsAll() || !run.contains("+"))
                 .distinct()
-                .map(seed -> new ClusterSimulation(Long.parseLong(seed)).run())
+                .map(seed -> new ClusterSimulation(seed).run())
                 .filter(outcome -> !outcome.isSound())
                 .map(ClusterSimulation.Outcome::report)
                 .toList();
@@ -93,9 +95,13 @@ class ClusterMutationTest {
         }
     }
 
+    private static boolean runsAll() {
+        return "all".equals(System.getProperty("tidemark.simulation.mutations"));
+    }
+
     /** Returns the names of the mutations to test. */
     static List<String> chosen() throws IOException {
-        if ("all".equals(System.getProperty("tidemark.simulation.mutations"))) {
+        if (runsAll()) {
             return Mutations.every().stream().map(Mutation::name).toList();
         }
         Map<String, String> runs = MutationTable.ofThisModule().runs();

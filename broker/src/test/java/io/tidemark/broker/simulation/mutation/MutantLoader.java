@@ -115,7 +115,7 @@ final class MutantLoader extends URLClassLoader {
     /**
      * Runs the mutant. Returns the report if the run fails, else an empty text.
      *
-     * @param name a seed, or the name of a {@link Scenario}
+     * @param name a seed with its features, or the name of a {@link Scenario}
      */
     String failure(String name) {
         try {
@@ -125,7 +125,7 @@ final class MutantLoader extends URLClassLoader {
                         .invoke(scenario.getField(name).get(null));
             }
             Class<?> simulation = loadClass(ClusterSimulation.class.getName());
-            Object run = simulation.getConstructor(long.class).newInstance(Long.parseLong(name));
+            Object run = simulation.getConstructor(String.class).newInstance(name);
             Object outcome = simulation.getMethod("run").invoke(run);
             boolean isSound = (boolean) outcome.getClass().getMethod("isSound").invoke(outcome);
             return isSound

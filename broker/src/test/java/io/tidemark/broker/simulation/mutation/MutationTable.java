@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The file with the run that detects each mutation: a seed, or the name of a scenario.
+ * The file with the run that detects each mutation: a seed with its features, or the name of a scenario.
  *
  * @param file a file in Markdown; it need not exist yet
  */
@@ -20,7 +20,7 @@ record MutationTable(Path file) {
     }
 
     static boolean isSeed(String run) {
-        return run.matches("\\d+");
+        return run.matches("\\d+(\\+[A-Z_]+)*");
     }
 
     /** Returns the runs by the names of their mutations. Mutations without a run are left out. */
@@ -28,7 +28,7 @@ record MutationTable(Path file) {
         Map<String, String> runs = new TreeMap<>();
         for (String line : lines()) {
             String[] cells = line.split("\\|");
-            if (cells.length > 4 && cells[3].trim().matches("\\d+|[A-Z_]+")) {
+            if (cells.length > 4 && cells[3].trim().matches("[\\d+A-Z_]+")) {
                 runs.put(cells[1].trim(), cells[3].trim());
             }
         }
@@ -46,6 +46,7 @@ record MutationTable(Path file) {
                 "",
                 "Each mutation removes one rule from the broker (`Mutations`). With this seed or `Scenario`, the simulation",
                 "detects it and reports this violation. `ClusterMutationTest` checks the table, and `MutationHunt` writes it.",
+                "A seed runs with only those features that follow it.",
                 "",
                 "| mutation | invariant | seed or scenario | violation |",
                 "|---|---|---|---|"));

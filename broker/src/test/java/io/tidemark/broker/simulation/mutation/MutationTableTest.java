@@ -16,9 +16,11 @@ class MutationTableTest {
 
         table.write(List.of(
                 "| one | INV-2 | 8 | text |",
+                "| third | INV-92 | 3+COMPACTION+SLOW_DISK | text |",
                 "| other | INV-44 | EQUAL_ABORTS | text |",
                 "| open | INV-4 | none of 500 |  |"));
 
-        assertThat(table.runs()).isEqualTo(Map.of("one", "8", "other", "EQUAL_ABORTS"));
+        assertThat(table.runs())
+                .isEqualTo(Map.of("one", "8", "third", "3+COMPACTION+SLOW_DISK", "other", "EQUAL_ABORTS"));
     }
 }

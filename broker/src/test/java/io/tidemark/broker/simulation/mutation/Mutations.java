@@ -1,5 +1,6 @@
 package io.tidemark.broker.simulation.mutation;
 
+import io.tidemark.broker.simulation.RunName;
 import io.tidemark.broker.simulation.Scenario;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -15,17 +16,20 @@ import java.util.stream.Stream;
 final class Mutations {
     private Mutations() {}
 
-    /** Returns all mutations, those of transactions and groups included. */
+    /** Returns all mutations, those of transactions, groups and features included. */
     static List<Mutation> every() {
         List<Mutation> every = new ArrayList<>(ALL);
         every.addAll(TransactionMutations.ALL);
         every.addAll(GroupMutations.ALL);
+        every.addAll(FeatureMutations.ALL);
         return every;
     }
 
     /** Returns whether the run of a seed can detect a mutation. */
     static boolean mayShow(Mutation mutation, long seed) {
-        return TransactionMutations.mayShow(mutation, seed) && GroupMutations.mayShow(mutation, seed);
+        return TransactionMutations.mayShow(mutation, seed)
+                && GroupMutations.mayShow(mutation, seed)
+                && FeatureMutations.mayShow(mutation, seed);
     }
 
     /** Returns the runs to try for a mutation: the known one, all scenarios, and then the seeds from 1 to the last. */
@@ -34,7 +38,7 @@ final class Mutations {
         Stream.of(Scenario.values()).forEach(scenario -> runs.add(scenario.name()));
         IntStream.rangeClosed(1, lastSeed)
                 .filter(seed -> mayShow(mutation, seed))
-                .forEach(seed -> runs.add(Integer.toString(seed)));
+                .forEach(seed -> runs.add(new RunName(seed, FeatureMutations.featuresFor(mutation)).toString()));
         return List.copyOf(runs);
     }
 

@@ -32,7 +32,7 @@ final class TransactionMutations {
                     "a coordinator answers before its decision is durable",
                     "INV-44",
                     "coordinator/runtime/ShardHost",
-                    "                return;\n            }\n        }\n        commits.await(writtenOffset, timeoutMs, error ->"
+                    "                return;\n            }\n        }\n        commits.await(writtenOffset, timeoutMs + diskDelayMs, error ->"
                             + " outcome.on(CoordinatorErrors.forClients(error)));",
                     "                return;\n            }\n        }\n        outcome.on(ErrorCode.NONE);"),
             new Mutation(
@@ -258,6 +258,6 @@ final class TransactionMutations {
                     "INV-44",
                     "coordinator/runtime/ShardHost",
                     "        } finally {\n            batch.release();\n        }\n        commits.await(writtenOffset,"
-                            + " timeoutMs, error -> outcome.on(CoordinatorErrors.forClients(error)));",
+                            + " timeoutMs + diskDelayMs, error -> outcome.on(CoordinatorErrors.forClients(error)));",
                     "        } finally {\n            batch.release();\n        }\n        outcome.on(ErrorCode.NONE);"));
 }

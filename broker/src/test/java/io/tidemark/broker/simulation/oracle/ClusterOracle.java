@@ -6,6 +6,8 @@ import io.tidemark.broker.metadata.MetadataImage;
 import io.tidemark.broker.metadata.TopicImage;
 import io.tidemark.broker.replication.HostedPartition;
 import io.tidemark.broker.replication.HostedPartitions;
+import io.tidemark.broker.simulation.world.Coverage;
+import io.tidemark.broker.simulation.world.Feature;
 import io.tidemark.broker.simulation.world.InvariantViolation;
 import io.tidemark.broker.simulation.world.NetworkMonitor;
 import io.tidemark.broker.simulation.world.SimulatedLoop;
@@ -24,6 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +50,9 @@ public final class ClusterOracle {
     private final QuorumOracle quorum;
     private final ReplicaOracle replicas;
     private final TierOracle tiers;
+    private final SlowDiskCheck slowDisks;
+    private final DeletionOracle deletions;
+    private final DirectoryOracle directories;
     private @Nullable BrokerCheck furtherCheck;
     private long acknowledgedCount;
     private long shownCount;
@@ -67,6 +73,9 @@ public final class ClusterOracle {
         this.quorum = new QuorumOracle(
                 world, new VoterOracle(monitor, voters), new ControllerOracle(world, models)::onDecided);
         this.tiers = new TierOracle(world, this);
+        this.deletions = new DeletionOracle(world, models);
+        this.directories = new DirectoryOracle(world, nodes, models);
+        this.slowDisks = new SlowDiskCheck(world);
         this.replicas = new ReplicaOracle(world, models);
     }
 
@@ -74,9 +83,10 @@ public final class ClusterOracle {
         watched.forEach(node -> nodes.put(node.id(), node));
         world.observe(event -> {
             if (event.what() == SimulatedLoop.TASK) {
-                look(event.place());
+                look(event.place(), false);
             }
         });
+        world.observeHalts(place -> look(place, true));
     }
 
     /** Sets a check that runs after each event of a broker, in addition to those of this class. */
@@ -163,6 +173,11 @@ public final class ClusterOracle {
 
     public void onOutOfOrder(int client, Uuid topicId, int partition, List<String> values) {
         PartitionModel model = model(topicId, partition);
+        // A replica does not recognize the retry of a batch that is no longer in its log, as in Kafka.
+        int offset = model.committed.indexOf(values.get(0));
+        if (offset >= 0 && model.isRemoved(offset)) {
+            return;
+        }
         if (!model.hasLost() && !isDeleted(topicId)) {
             throw new InvariantViolation("[INV-30] Client " + client + " got OUT_OF_ORDER_SEQUENCE_NUMBER for " + values
                     + " of " + model + ", although no records were lost");
@@ -175,15 +190,36 @@ public final class ClusterOracle {
         if (model.hasLost() || isDeleted(topicId)) {
             return;
         }
-        if (offset != expectedOffset) {
-            throw new InvariantViolation("[INV-1] Client " + client + " read offset " + offset + " of " + model
-                    + " after offset " + (expectedOffset - 1));
-        }
+        onSkipped(client, topicId, partition, expectedOffset, offset);
         if (offset >= model.committed.size()
                 || !model.committed.get((int) offset).equals(value)) {
             throw new InvariantViolation("[INV-3] Client " + client + " read " + value + " at offset " + offset + " of "
                     + model + ", where " + model.at(offset) + " is committed");
         }
+    }
+
+    /** Checks that a consumer has passed offsets without a record, {@code to} exclusive, only where they are compacted. */
+    public void onSkipped(int client, Uuid topicId, int partition, long from, long to) {
+        PartitionModel model = model(topicId, partition);
+        if (from == to || model.hasLost() || isDeleted(topicId)) {
+            return;
+        }
+        if (LongStream.range(from, to).anyMatch(offset -> !model.isCompacted || !model.isRemoved(offset))) {
+            throw new InvariantViolation(
+                    "[INV-1] Client " + client + " read offset " + to + " of " + model + " after offset " + (from - 1));
+        }
+        world.trace().cover(Coverage.COMPACTED_LOG_READ);
+    }
+
+    /** Returns the lowest log start offset above an offset that a replica has had; null if there is none. */
+    public @Nullable Long logStartAbove(Uuid topicId, int partition, long offset) {
+        return model(topicId, partition).logStarts.higher(offset);
+    }
+
+    /** Returns whether compaction or DeleteRecords has removed a record from any replica. */
+    public boolean isRemoved(TopicPartition name, long offset) {
+        return model(decided().topics().topic(name.topic()).id(), name.partition())
+                .isRemoved(offset);
     }
 
     public void onRecordsGone(int client, Uuid topicId, int partition, long offset, String how) {
@@ -215,10 +251,7 @@ public final class ClusterOracle {
     // --- events of the nodes
 
     public void onPowerLoss(SimulatedNode node) {
-        models.forEach(model -> {
-            model.tainted.put(node.id(), decided().cluster().brokerEpoch(node.id()));
-            model.lostPower.add(node.id());
-        });
+        models.forEach(model -> model.tainted.put(node.id(), decided().cluster().brokerEpoch(node.id())));
     }
 
     public void onFault(SimulatedNode node, Throwable cause) {
@@ -229,7 +262,7 @@ public final class ClusterOracle {
 
     // --- checks after each event
 
-    private void look(int place) {
+    private void look(int place, boolean isHalting) {
         SimulatedNode node = nodes.get(place);
         Broker broker = node == null ? null : node.broker();
         if (node == null || broker == null) {
@@ -237,6 +270,10 @@ public final class ClusterOracle {
         }
         node.machine().diskFaults().suspendFaults(true);
         try {
+            if (isHalting) {
+                quorum.lookBeforeHalt(node);
+                return;
+            }
             long fetchAskedUs = monitor.takeFetchAskedUs(node.id());
             quorum.look(node, fetchAskedUs);
             if (node.isBroker()) {
@@ -258,17 +295,34 @@ public final class ClusterOracle {
         lookAtApplied(node, image);
         long brokerEpoch = NodeInsight.brokerEpoch(broker);
         if (brokerEpoch >= 0 && image.cluster().brokerEpoch(node.id()) == brokerEpoch) {
-            node.onLogsOpen(!hosted.partitions().isEmpty());
+            node.onLogsOpen(hosted.partitions());
         }
         for (HostedPartition replica : hosted.partitions()) {
-            if (replica.log().config().tiered()) {
-                tiers.look(node, models.model(replica.id().topicId(), replica.topicPartition()), replica);
-            }
+            lookAtStorage(node, replica);
             replicas.look(node, replica, fetchAskedUs);
         }
         if (furtherCheck != null) {
             furtherCheck.look(node, hosted);
         }
+    }
+
+    private void lookAtStorage(SimulatedNode node, HostedPartition replica) throws IOException {
+        PartitionModel model = models.model(replica.id().topicId(), replica.topicPartition());
+        model.isCompacted |=
+                world.has(Feature.COMPACTION) && replica.log().config().compact();
+        deletions.look(node, model, replica);
+        if (model.isCompacted && !model.isUnchecked()) {
+            PartitionModel.Seen seen = model.seenOn(node.id());
+            if (seen.compaction == null) {
+                seen.compaction = new CompactionOracle(world, node, model);
+            }
+            seen.compaction.look(replica);
+        }
+        if (replica.log().config().tiered()) {
+            tiers.look(node, model, replica);
+        }
+        directories.look(node, model, replica);
+        slowDisks.look(node, model, replica);
     }
 
     private void lookAtApplied(SimulatedNode node, MetadataImage image) {
@@ -289,6 +343,14 @@ public final class ClusterOracle {
 
     public MetadataImage decided() {
         return quorum.decided();
+    }
+
+    public DeletionOracle deletions() {
+        return deletions;
+    }
+
+    public DirectoryOracle directories() {
+        return directories;
     }
 
     public TierOracle tiers() {

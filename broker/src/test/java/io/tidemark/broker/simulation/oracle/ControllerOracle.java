@@ -6,6 +6,8 @@ import io.tidemark.broker.metadata.MetadataImage;
 import io.tidemark.broker.metadata.PartitionRegistration;
 import io.tidemark.broker.metadata.TopicImage;
 import io.tidemark.broker.replication.HostedPartition;
+import io.tidemark.broker.simulation.world.Coverage;
+import io.tidemark.broker.simulation.world.Feature;
 import io.tidemark.broker.simulation.world.InvariantViolation;
 import io.tidemark.broker.simulation.world.World;
 import io.tidemark.broker.types.TopicPartition;
@@ -81,6 +83,9 @@ final class ControllerOracle {
             }
             if (now.hasLeader() && now.leaderEpoch() > old.leaderEpoch()) {
                 checkElection(model, old, now, before, image);
+                if (!hasElr(image)) {
+                    world.trace().cover(Coverage.ELECTION_WITHOUT_ELR);
+                }
                 model.revertedTo = -1;
             }
         }
@@ -95,6 +100,10 @@ final class ControllerOracle {
             }
         }
         checkHoldCommitted(model, now);
+        if (!now.hasLeader() && !hasElr(image)) {
+            // Before KIP-966, the last member stays in the ISR after an unclean shutdown, without having caught up.
+            return;
+        }
         for (int member : now.isr()) {
             Long taintedEpoch = model.tainted.get(member);
             if (taintedEpoch != null && image.cluster().brokerEpoch(member) > taintedEpoch) {
@@ -104,6 +113,10 @@ final class ControllerOracle {
                 model.tainted.remove(member);
             }
         }
+    }
+
+    private static boolean hasElr(MetadataImage image) {
+        return image.featureLevel("eligible.leader.replicas.version") > 0;
     }
 
     private static boolean isUncleanRevert(PartitionRegistration old, PartitionRegistration now) {
@@ -177,8 +190,12 @@ final class ControllerOracle {
                         .get("unclean.leader.election.enable"));
     }
 
-    private static void checkDecided(PartitionModel model, PartitionRegistration now, MetadataImage image) {
+    private void checkDecided(PartitionModel model, PartitionRegistration now, MetadataImage image) {
         ClusterImage cluster = image.cluster();
+        if (!hasElr(image) && (now.isr().isEmpty() || !now.elr().isEmpty())) {
+            throw new InvariantViolation(
+                    "[INV-14] The release has no ELR, but " + model + " has one, or an empty ISR: " + now);
+        }
         for (int member : now.isr()) {
             if (!cluster.isAlive(member) && now.isr().size() > 1) {
                 throw new InvariantViolation(
@@ -187,6 +204,13 @@ final class ControllerOracle {
             if (now.elr().contains(member)) {
                 throw new InvariantViolation(
                         "[INV-14] Broker " + member + " is in both ISR and ELR of " + model + ": " + now);
+            }
+        }
+        for (int replica : now.replicas()) {
+            if (world.has(Feature.DIRECTORIES)
+                    && cluster.isAlive(replica)
+                    && !cluster.broker(replica).hasOnlineDirectory(now.directory(replica))) {
+                world.trace().cover(Coverage.ONE_DIRECTORY_FAILED);
             }
         }
         if (!now.elr().isEmpty() && now.isr().size() >= minIsr(model, now, image)) {

@@ -27,14 +27,16 @@ public final class EndChecks {
             oracle.quorum().checkWhole(node);
         }
         for (PartitionModel model : oracle.existingPartitions()) {
-            if (model.hasGap) {
+            if (model.isUnchecked()) {
                 continue;
             }
             checkReplicas(model);
             HostedPartition leader = oracle.replica(model.decided.leader(), model);
             List<String> values = model.values(leader, 0, leader.logEndOffset());
             checkAcknowledged(model, values);
-            checkOnce(model, values);
+            // A replica that starts after all batches of a producer does not recognize a retry, as in Kafka.
+            int deleted = model.logStarts.isEmpty() ? 0 : model.logStarts.last().intValue();
+            checkOnce(model, values.subList(deleted, values.size()));
             checkRefused(model, values);
         }
     }
@@ -71,7 +73,7 @@ public final class EndChecks {
         ByteBuf all = io.netty.buffer.Unpooled.buffer();
         long next = 0;
         while (next < replica.highWatermark()) {
-            ByteBuf bytes = model.archive.read(replica, next, replica.highWatermark());
+            ByteBuf bytes = model.read(replica, next, replica.highWatermark());
             long before = next;
             for (io.tidemark.broker.record.RecordBatch batch : io.tidemark.broker.record.RecordBatches.of(bytes)) {
                 next = Math.max(next, batch.nextOffset());

@@ -2,6 +2,8 @@ package io.tidemark.broker.simulation.oracle;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.tidemark.broker.log.PartitionLog;
 import io.tidemark.broker.metadata.PartitionRegistration;
 import io.tidemark.broker.record.LogRecord;
 import io.tidemark.broker.record.RecordBatch;
@@ -12,6 +14,7 @@ import io.tidemark.broker.types.Uuid;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,6 +32,8 @@ public final class PartitionModel {
 
     public final TopicPartition name;
     final Uuid topicId;
+    private final Map<ByteBuf, List<LogRecord>> decoded = new HashMap<>();
+    final CommittedLog written = new CommittedLog();
     final BatchArchive archive = new BatchArchive();
 
     /** The value at each offset below the highest high watermark that any leader ever had. */
@@ -46,15 +51,23 @@ public final class PartitionModel {
     /** Brokers that lost power and were not in sync since, with the broker epoch of the incarnation that lost it. */
     final Map<Integer, Long> tainted = new TreeMap<>();
 
-    /** Brokers that have ever lost power. */
-    final Set<Integer> lostPower = new TreeSet<>();
+    /** Whether the cleaner runs on this partition. */
+    boolean isCompacted;
 
-    /**
-     * Whether a replica of a compacted topic has a gap after a power loss: one segment has lost its last batches, but
-     * the next one is complete. Neither Tidemark nor Kafka can tell such a gap from the ones that compaction leaves, so
-     * the partition is no longer checked.
-     */
-    boolean hasGap;
+    /** The offsets that compaction has removed from any replica. */
+    final BitSet compacted = new BitSet();
+
+    /** Those of them that are aborted or have a successor, so that any replica may lack them. */
+    final BitSet superseded = new BitSet();
+
+    /** The highest offset of any DeleteRecords request. */
+    long deletableBelow;
+
+    /** Every log start offset above 0 that a replica has had. */
+    final TreeSet<Long> logStarts = new TreeSet<>();
+
+    /** Whether an allowed loss has left replicas with different committed records. */
+    boolean isForked;
 
     /** The offsets of the values that were acknowledged with acks=all. */
     final Map<String, Long> acknowledged = new HashMap<>();
@@ -94,6 +107,13 @@ public final class PartitionModel {
         long highWatermark;
         long endOffset;
         long epochSinceUs;
+        long highestStartOffset;
+
+        @Nullable
+        PartitionLog log;
+
+        @Nullable
+        CompactionOracle compaction;
     }
 
     PartitionModel(TopicPartition name, Uuid topicId) {
@@ -128,12 +148,67 @@ public final class PartitionModel {
         return lineageEpoch >= 0;
     }
 
+    /** Returns whether compaction or DeleteRecords may have removed records. */
+    boolean mayLackRecords() {
+        return isCompacted || deletableBelow > 0;
+    }
+
+    /** Returns whether records are no longer compared: after a fork, a replica may have removed any for a lost one. */
+    public boolean isUnchecked() {
+        return isForked && mayLackRecords();
+    }
+
+    /** Returns whether compaction or DeleteRecords has removed a record from any replica. */
+    boolean isRemoved(long offset) {
+        return compacted.get((int) offset) || isDeleted(offset);
+    }
+
+    /** Returns whether any replica has started above an offset. */
+    boolean isDeleted(long offset) {
+        return logStarts.higher(offset) != null;
+    }
+
+    /**
+     * Returns batches of a replica from the one with an offset on, as they were written. What the replica has removed comes
+     * from the committed log: {@link CompactionOracle} and {@link DeletionOracle} check that it was allowed to.
+     */
+    ByteBuf read(HostedPartition replica, long offset, long bound) throws IOException {
+        if (!mayLackRecords()) {
+            return archive.read(replica, offset, bound);
+        }
+        ByteBuf stored =
+                offset < replica.logStartOffset() ? Unpooled.EMPTY_BUFFER : archive.read(replica, offset, bound);
+        int wholeBytes = 0;
+        long next = offset;
+        for (RecordBatch batch : RecordBatches.of(stored)) {
+            if (batch.baseOffset() > next || !StoredLog.isWhole(batch)) {
+                break;
+            }
+            wholeBytes += batch.sizeInBytes();
+            next = batch.nextOffset();
+        }
+        return wholeBytes == 0 && !isForked && offset < Math.min(bound, written.endOffset())
+                ? written.at(offset).batch.bytes()
+                : stored.slice(stored.readerIndex(), wholeBytes);
+    }
+
     Seen seenOn(int broker) {
         return seen.computeIfAbsent(broker, id -> new Seen());
     }
 
+    /** Returns the records of a batch. Each is decoded once, because decompression would take most of a run's time. */
+    List<LogRecord> records(RecordBatch batch) {
+        return decoded.computeIfAbsent(batch.bytes(), bytes -> {
+            List<LogRecord> records = new ArrayList<>();
+            batch.records().forEach(records::add);
+            return records;
+        });
+    }
+
     public static String text(LogRecord record) {
-        ByteBuf value = record.value();
+        ByteBuf value = record.headers().isEmpty()
+                ? record.value()
+                : Unpooled.wrappedBuffer(record.headers().get(0).value());
         return value == null
                 ? ""
                 : value.toString(StandardCharsets.UTF_8).codePoints().allMatch(one -> one >= ' ' && one < 127)
@@ -147,10 +222,10 @@ public final class PartitionModel {
         long next = from;
         while (next < to) {
             // After a loss of records, a high watermark may lie within a batch.
-            ByteBuf bytes = archive.read(replica, next, replica.logEndOffset());
+            ByteBuf bytes = read(replica, next, replica.logEndOffset());
             long before = next;
             for (RecordBatch batch : RecordBatches.of(bytes)) {
-                for (LogRecord record : batch.records()) {
+                for (LogRecord record : records(batch)) {
                     if (record.offset() >= next && record.offset() < to) {
                         values.add(text(record));
                         next = record.offset() + 1;

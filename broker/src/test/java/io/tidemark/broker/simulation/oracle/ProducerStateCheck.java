@@ -9,10 +9,15 @@ import io.tidemark.broker.replication.HostedPartition;
 import io.tidemark.broker.simulation.world.InvariantViolation;
 import io.tidemark.broker.simulation.world.SimulatedNode;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Checks that the producer state of a replica matches its log (INV-22). */
+/**
+ * Checks that the producer state of a replica matches its log (INV-22). A replica need not know what only those batches
+ * have told that compaction or DeleteRecords has removed.
+ */
 final class ProducerStateCheck {
     private static final long NOTHING_OPEN = -1;
     private static final Last NONE = new Last((short) -1, RecordBatch.NO_SEQUENCE, -1, NOTHING_OPEN);
@@ -37,6 +42,9 @@ final class ProducerStateCheck {
     }
 
     static void check(SimulatedNode node, PartitionModel model, HostedPartition replica) throws IOException {
+        if (model.isUnchecked()) {
+            return;
+        }
         Map<Long, Last> remembered = new TreeMap<>();
         for (ActiveProducer producer : replica.log().producers().active()) {
             remembered.put(
@@ -47,22 +55,59 @@ final class ProducerStateCheck {
                             producer.coordinatorEpoch(),
                             producer.openTransactionOffset()));
         }
-        Map<Long, Last> told = told(model, replica);
-        if (!remembered.equals(told)) {
+        List<RecordBatch> written = written(model, replica);
+        Map<Long, Last> told = new TreeMap<>();
+        written.forEach(batch -> told.merge(batch.producerId(), NONE.after(batch), (last, first) -> last.after(batch)));
+        boolean isExplained = told.keySet().containsAll(remembered.keySet())
+                && told.keySet().stream()
+                        .allMatch(id -> told.get(id).equals(remembered.get(id))
+                                || (model.mayLackRecords()
+                                        && isWhatIsLeft(
+                                                model,
+                                                written.stream()
+                                                        .filter(batch -> batch.producerId() == id)
+                                                        .toList(),
+                                                remembered.getOrDefault(id, NONE),
+                                                told.get(id))));
+        if (!isExplained) {
             throw new InvariantViolation("[INV-22] Broker " + node.id() + " has the producer state of " + model + " as "
                     + remembered + ", but its log, which ends at " + replica.logEndOffset() + ", gives " + told);
         }
     }
 
-    private static Map<Long, Last> told(PartitionModel model, HostedPartition replica) throws IOException {
-        Map<Long, Last> told = new TreeMap<>();
-        long next = replica.logStartOffset();
+    /** Returns whether each difference from the state that all batches of a producer give comes from a removed batch. */
+    private static boolean isWhatIsLeft(PartitionModel model, List<RecordBatch> batches, Last remembered, Last told) {
+        boolean lacksLast = false;
+        boolean lacksData = false;
+        boolean lacksMarker = false;
+        for (RecordBatch batch : batches) {
+            lacksLast = model.isRemoved(batch.baseOffset());
+            if (batch.isControl()) {
+                lacksMarker = lacksLast;
+            } else {
+                lacksData = lacksLast;
+            }
+        }
+        boolean isSameEpoch = remembered.epoch == told.epoch;
+        return (isSameEpoch || (lacksLast && remembered.epoch < told.epoch))
+                && (!isSameEpoch
+                        || remembered.sequence == told.sequence
+                        || (lacksData && remembered.sequence < told.sequence))
+                && (remembered.coordinatorEpoch == told.coordinatorEpoch
+                        || (lacksMarker && remembered.coordinatorEpoch < told.coordinatorEpoch))
+                && (remembered.openSince == told.openSince
+                        || (told.openSince != NOTHING_OPEN && model.isRemoved(told.openSince)));
+    }
+
+    private static List<RecordBatch> written(PartitionModel model, HostedPartition replica) throws IOException {
+        List<RecordBatch> written = new ArrayList<>();
+        long next = 0;
         while (next < replica.logEndOffset()) {
             long before = next;
-            ByteBuf bytes = model.archive.read(replica, next, replica.logEndOffset());
+            ByteBuf bytes = model.read(replica, next, replica.logEndOffset());
             for (RecordBatch batch : RecordBatches.of(bytes)) {
                 if (batch.hasProducerId() && batch.baseOffset() >= next) {
-                    told.merge(batch.producerId(), NONE.after(batch), (last, first) -> last.after(batch));
+                    written.add(batch);
                 }
                 next = Math.max(next, batch.nextOffset());
             }
@@ -70,6 +115,6 @@ final class ProducerStateCheck {
                 break;
             }
         }
-        return told;
+        return written;
     }
 }

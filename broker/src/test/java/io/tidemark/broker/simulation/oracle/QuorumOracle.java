@@ -138,6 +138,14 @@ public final class QuorumOracle {
         }
     }
 
+    /** Checks a leader whose task has failed. It may have committed metadata in that task, and told a follower. */
+    void lookBeforeHalt(SimulatedNode node) throws IOException {
+        QuorumInsight replica = node.quorum();
+        if (replica != null && node.isController() && replica.isLeader()) {
+            look(node, Long.MAX_VALUE);
+        }
+    }
+
     private void lookAtVoter(SimulatedNode node, QuorumInsight voter, Seen last) throws IOException {
         int leaderEpoch = voter.leaderEpoch();
         if (leaderEpoch < last.leaderEpoch) {

@@ -1,7 +1,9 @@
 package io.tidemark.broker.simulation.oracle;
 
+import io.tidemark.broker.NodeInsight;
 import io.tidemark.broker.metadata.PartitionRegistration;
 import io.tidemark.broker.partition.LeaderPartition;
+import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.replication.HostedPartition;
 import io.tidemark.broker.simulation.world.InvariantViolation;
 import io.tidemark.broker.simulation.world.SimulatedNode;
@@ -33,9 +35,7 @@ final class ReplicaOracle {
 
     void look(SimulatedNode node, HostedPartition replica, long fetchAskedUs) throws IOException {
         PartitionModel model = models.model(replica.id().topicId(), replica.topicPartition());
-        if (model.hasGap) {
-            return;
-        }
+
         PartitionModel.Seen seen = model.seenOn(node.id());
         boolean isLeading = replica.isLeader();
         int leaderEpoch = replica.leaderEpoch();
@@ -77,7 +77,9 @@ final class ReplicaOracle {
                 throw new InvariantViolation("[INV-2] The last stable offset of " + model + " on broker " + node.id()
                         + " is " + replica.lastStableOffset() + ", above its high watermark of " + highWatermark);
             }
-            if (leaderEpoch >= model.lineageEpoch) {
+            // A leader that does not know of an unclean election commits records that its successor lacks.
+            model.isForked |= isLeading && leaderEpoch < model.lineageEpoch;
+            if (leaderEpoch >= model.lineageEpoch && !model.isUnchecked()) {
                 // After a loss of records, a new leader's high watermark may be above what is committed. It commits the
                 // records up to there.
                 long from = Math.min(Math.min(seen.highWatermark, highWatermark), model.committed.size());
@@ -98,6 +100,7 @@ final class ReplicaOracle {
                 && decided != null
                 && decided.leaderEpoch() == leader.leaderEpoch()
                 && leader.leaderEpoch() >= model.lineageEpoch
+                && !model.isUnchecked()
                 && leader.isLatestOffsetAvailable()
                 && leader.highWatermark() < model.committed.size()
                 && !models.isDeleted(model.topicId)) {
@@ -153,7 +156,10 @@ final class ReplicaOracle {
             throw new InvariantViolation("[one leader] " + model + " has two leaders of epoch " + leaderEpoch + ": "
                     + other + " and " + node.id());
         }
-        if (leaderEpoch < model.lineageEpoch || models.isDeleted(model.topicId) || isSuperseded(model, leaderEpoch)) {
+        if (leaderEpoch < model.lineageEpoch
+                || models.isDeleted(model.topicId)
+                || isSuperseded(model, leaderEpoch)
+                || model.isUnchecked()) {
             return;
         }
         ProducerStateCheck.check(node, model, replica);
@@ -187,6 +193,7 @@ final class ReplicaOracle {
             model.acknowledgedOnce.remove(value);
         });
         gone.clear();
+        model.isForked = true;
         model.lineageEpoch = leaderEpoch;
         model.tainted.remove(node.id());
     }
@@ -228,11 +235,7 @@ final class ReplicaOracle {
             throws IOException {
         long highWatermark = replica.highWatermark();
         List<String> values = model.values(replica, from, highWatermark);
-        if (values.size() != highWatermark - from && isCompacted(model) && model.lostPower.contains(node.id())) {
-            model.hasGap = true;
-            model.lineageEpoch = Math.max(model.lineageEpoch, replica.leaderEpoch());
-            return;
-        }
+
         if (values.size() != highWatermark - from) {
             throw new InvariantViolation(
                     "[INV-1] The log of " + model + " on broker " + node.id() + " from " + from + " to "
@@ -264,11 +267,17 @@ final class ReplicaOracle {
         }
         if (isLeading) {
             checkHeldBack(node, model, replica);
+            keepWritten(node, model, replica);
         }
     }
 
-    private static boolean isCompacted(PartitionModel model) {
-        return model.name.topic().startsWith("__");
+    private void keepWritten(SimulatedNode node, PartitionModel model, HostedPartition leader) throws IOException {
+        while (!model.isForked && model.written.endOffset() < leader.highWatermark()) {
+            RecordBatch batch =
+                    new RecordBatch(model.read(leader, model.written.endOffset(), leader.logEndOffset()), 0);
+            CodecCheck.check(world, NodeInsight.image(node.broker()), model, batch);
+            model.written.add(batch, model.records(batch));
+        }
     }
 
     /** Checks that every broker in the ISR and the ELR has the records below the leader's high watermark. */

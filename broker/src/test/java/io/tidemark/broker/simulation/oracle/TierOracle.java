@@ -9,6 +9,7 @@ import io.tidemark.broker.replication.HostedPartition;
 import io.tidemark.broker.replication.PartitionRead;
 import io.tidemark.broker.replication.Reader;
 import io.tidemark.broker.replication.RemoteTier;
+import io.tidemark.broker.simulation.world.Coverage;
 import io.tidemark.broker.simulation.world.InvariantViolation;
 import io.tidemark.broker.simulation.world.SimulatedNode;
 import io.tidemark.broker.simulation.world.World;
@@ -58,11 +59,12 @@ public final class TierOracle {
         if (state.equals(checked.put(replica, state))) {
             return;
         }
-        // No record expires in a run.
-        if (replica.logStartOffset() > 0 || (remote != null && localStart > Math.max(0, remote.endOffset()))) {
+        if (remote != null
+                && !model.isUnchecked()
+                && localStart > Math.max(replica.logStartOffset(), remote.endOffset())) {
             throw new InvariantViolation("[INV-90] Broker " + node.id() + " has " + model + " from "
                     + replica.logStartOffset() + ", on its disk from " + localStart + ", and in remote storage below "
-                    + (remote == null ? "?" : remote.endOffset()));
+                    + remote.endOffset());
         }
     }
 
@@ -71,7 +73,7 @@ public final class TierOracle {
         for (PartitionModel model : oracle.existingPartitions()) {
             for (int broker : model.decided.replicas()) {
                 HostedPartition replica = oracle.replica(broker, model);
-                if (replica != null && replica.log().config().tiered()) {
+                if (replica != null && replica.log().config().tiered() && !model.isUnchecked()) {
                     checkReads(broker, model, replica);
                 }
             }
@@ -82,7 +84,7 @@ public final class TierOracle {
         Set<Long> aborted = abortedBatches(model, replica);
         long end = Math.min(replica.log().localStartOffset(), replica.lastStableOffset());
         long limitUs = world.nowUs() + PATIENCE_US;
-        long next = 0;
+        long next = replica.logStartOffset();
         // A late reassignment or fault may still take the replica away.
         while (next < end && oracle.replica(broker, model) == replica) {
             FetchItem item = new FetchItem(
@@ -110,14 +112,16 @@ public final class TierOracle {
                                         && transaction.firstOffset() <= batch.baseOffset()
                                         && batch.baseOffset() < transaction.lastOffset());
                 if (!batch.bytes().equals(new RecordBatch(model.archive.read(replica, next, Long.MAX_VALUE), 0).bytes())
-                        || isAborted != aborted.contains(next)) {
+                        || isAborted != aborted.contains(batch.baseOffset())) {
                     throw new InvariantViolation(where + ", and gets " + batch + " with " + read.abortedTransactions()
                             + ", unlike from the local log");
                 }
                 next = batch.nextOffset();
                 remoteBatches++;
+                world.trace().cover(Coverage.REMOTE_BATCH_READ);
             }
             world.runFor(World.MS);
+            next = Math.max(next, replica.logStartOffset());
         }
     }
 

@@ -175,7 +175,7 @@ abstract class FenceableClient extends CoordinatorClient {
                 partition, sequence, transactionOracle.onBegin(id, writing).newValues(1));
         long sentUs = world.nowUs();
         ApiMessage request = requests.produce(
-                writing, topic, known.id, List.of(part), machine.clock().wallTimeMs());
+                world, writing, topic, known.id, List.of(part), machine.clock().wallTimeMs());
         send(
                 leader,
                 request,

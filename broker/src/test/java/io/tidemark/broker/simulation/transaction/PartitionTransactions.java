@@ -29,6 +29,7 @@ final class PartitionTransactions {
     private final Map<String, Long> markers = new HashMap<>();
     private final TreeMap<Long, String> committed = new TreeMap<>();
     private long end;
+    private long lastMarkerOffset = -1;
     private MarkerReplayer.@Nullable Marker lastMarker;
 
     /** Is notified of committed transactions and markers. */
@@ -155,6 +156,7 @@ final class PartitionTransactions {
         producer.coordinatorEpoch = marker.coordinatorEpoch();
         lastMarker = new MarkerReplayer.Marker(
                 name, batch.producerId(), batch.producerEpoch(), marker.commit(), marker.coordinatorEpoch());
+        lastMarkerOffset = batch.baseOffset();
         producer.open = null;
         markers.put(key(batch.producerId(), batch.producerEpoch(), marker.commit()), batch.baseOffset());
         if (open != null) {
@@ -173,6 +175,10 @@ final class PartitionTransactions {
     /** Returns the offset of the last such marker; -1 if there is none. */
     long lastMarkerOffset(long producerId, short producerEpoch, boolean isCommit) {
         return markers.getOrDefault(key(producerId, producerEpoch, isCommit), -1L);
+    }
+
+    long lastMarkerOffset() {
+        return lastMarkerOffset;
     }
 
     MarkerReplayer.@Nullable Marker lastMarker() {

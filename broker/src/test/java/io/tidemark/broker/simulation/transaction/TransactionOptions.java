@@ -67,7 +67,7 @@ public final class TransactionOptions {
         return new SplittableRandom(seed ^ SALT);
     }
 
-    boolean hasImplicitPartitions() {
+    public boolean hasImplicitPartitions() {
         return version == 2;
     }
 

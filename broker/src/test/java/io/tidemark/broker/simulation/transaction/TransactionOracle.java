@@ -202,10 +202,12 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
         }
     }
 
-    /** Returns the last committed marker of a partition; null if there is none. */
+    /** Returns the last committed marker of a partition; null if there is none, or if a replica may not know it. */
     MarkerReplayer.@Nullable Marker lastMarker(TopicPartition partition) {
         PartitionTransactions log = logs.get(partition);
-        return log == null ? null : log.lastMarker();
+        return log == null || log.lastMarker() == null || oracle.isRemoved(partition, log.lastMarkerOffset())
+                ? null
+                : log.lastMarker();
     }
 
     /** Returns whether a broker is the coordinator of a group. */
@@ -484,8 +486,15 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
     @Override
     public void checkRead(int client, TopicPartition partition, List<String> kept) {
         PartitionTransactions log = logs.get(partition);
-        if (log != null && !isVoid() && !kept.equals(List.copyOf(log.committed().values()))) {
-            List<String> expected = List.copyOf(log.committed().values());
+        if (log == null || isVoid()) {
+            return;
+        }
+        Set<String> read = new HashSet<>(kept);
+        List<String> expected = log.committed().entrySet().stream()
+                .filter(one -> read.contains(one.getValue()) || !oracle.isRemoved(partition, one.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
+        if (!kept.equals(expected)) {
             int same = 0;
             while (same < Math.min(kept.size(), expected.size())
                     && kept.get(same).equals(expected.get(same))) {

@@ -225,7 +225,12 @@ final class TransactionalClient extends FenceableClient {
         send(
                 leader,
                 requests.produce(
-                        writing, topic, topic(topic).id, parts, machine.clock().wallTimeMs()),
+                        world,
+                        writing,
+                        topic,
+                        topic(topic).id,
+                        parts,
+                        machine.clock().wallTimeMs()),
                 requests.produceVersion(),
                 response -> {
                     if (!isGone()) {

@@ -16,8 +16,9 @@ import io.tidemark.broker.protocol.message.TxnOffsetCommitRequest.TxnOffsetCommi
 import io.tidemark.broker.protocol.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic;
 import io.tidemark.broker.protocol.message.TxnOffsetCommitResponse;
 import io.tidemark.broker.record.RecordBatchBuilder;
+import io.tidemark.broker.simulation.world.ClientRecords;
+import io.tidemark.broker.simulation.world.World;
 import io.tidemark.broker.types.Uuid;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -129,14 +130,14 @@ record TransactionalRequests(String transactionalId, boolean isVersionTwo) {
                 .setCommitted(isCommit);
     }
 
-    ProduceRequest produce(Owner owner, String topic, Uuid topicId, List<Part> parts, long nowMs) {
+    ProduceRequest produce(World world, Owner owner, String topic, Uuid topicId, List<Part> parts, long nowMs) {
         ProduceRequest.TopicProduceData data =
                 new ProduceRequest.TopicProduceData().setName(topic).setTopicId(topicId);
         for (Part part : parts) {
             data.partitionData()
                     .add(new ProduceRequest.PartitionProduceData()
                             .setIndex(part.partition())
-                            .setRecords(new BufferRecords(records(owner, part, nowMs))));
+                            .setRecords(new BufferRecords(records(world, owner, part, nowMs))));
         }
         return new ProduceRequest()
                 .setTransactionalId(transactionalId)
@@ -145,13 +146,10 @@ record TransactionalRequests(String transactionalId, boolean isVersionTwo) {
                 .setTopicData(new ArrayList<>(List.of(data)));
     }
 
-    private static ByteBuf records(Owner owner, Part part, long nowMs) {
+    private static ByteBuf records(World world, Owner owner, Part part, long nowMs) {
         RecordBatchBuilder builder = new RecordBatchBuilder()
                 .producer(owner.producerId(), owner.producerEpoch(), part.firstSequence())
                 .transactional();
-        for (String value : part.values()) {
-            builder.add(nowMs, null, value.getBytes(StandardCharsets.UTF_8));
-        }
-        return builder.build();
+        return ClientRecords.build(world, builder, part.values(), nowMs);
     }
 }

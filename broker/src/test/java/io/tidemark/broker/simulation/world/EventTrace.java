@@ -14,6 +14,7 @@ public final class EventTrace {
     private final ArrayDeque<Line> last = new ArrayDeque<>();
     private final boolean isPrinting = Boolean.getBoolean("tidemark.simulation.trace");
     private final Set<Shortcut> shortcuts = EnumSet.noneOf(Shortcut.class);
+    private final Set<Coverage> coverage = EnumSet.noneOf(Coverage.class);
     private long hash = 1_125_899_906_842_597L;
 
     private record Line(long timeUs, int place, String what, long one, long other) {
@@ -55,6 +56,14 @@ public final class EventTrace {
 
     public Set<Shortcut> shortcuts() {
         return EnumSet.copyOf(shortcuts);
+    }
+
+    public void cover(Coverage seen) {
+        coverage.add(seen);
+    }
+
+    public Set<Coverage> coverage() {
+        return EnumSet.copyOf(coverage);
     }
 
     void mix(long value) {

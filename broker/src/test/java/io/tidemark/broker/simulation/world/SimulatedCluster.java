@@ -67,7 +67,9 @@ public final class SimulatedCluster {
         properties.put("node.id", Integer.toString(id));
         properties.put("process.roles", roles);
         properties.put("listeners", String.join(",", listeners));
-        properties.put("log.dirs", "/node-" + id);
+        String folder = "/node-" + id;
+        boolean hasSeveral = world.has(Feature.DIRECTORIES) && roles.contains("broker");
+        properties.put("log.dirs", hasSeveral ? folder + "," + folder + "b," + folder + "c" : folder);
         if (options.hasMetadataSnapshots()) {
             properties.put("metadata.log.max.record.bytes.between.snapshots", "3000");
             properties.put("internal.metadata.log.segment.bytes", "4000");
@@ -110,7 +112,7 @@ public final class SimulatedCluster {
                 Map.entry("log.segment.delete.delay.ms", "500"),
                 Map.entry("log.index.size.max.bytes", "960"),
                 Map.entry("log.index.interval.bytes", "256"),
-                Map.entry("log.cleaner.enable", "false"),
+                Map.entry("log.cleaner.enable", Boolean.toString(world.has(Feature.COMPACTION))),
                 Map.entry("socket.connection.setup.timeout.ms", "1000"),
                 Map.entry("auto.create.topics.enable", "false"),
                 Map.entry("auto.leader.rebalance.enable", "false"));

@@ -60,6 +60,7 @@ public final class SimulatedLoop implements Loop {
             throw e;
         } catch (Throwable e) {
             isHalted = true;
+            world.beforeHalt(machine.id());
             onFault.accept(e);
         } finally {
             isRunning = false;

@@ -18,7 +18,7 @@ public final class SimulatedMachine implements BrokerEnvironment {
     private final long seed;
     private final SimulatedClock clock;
     private final SimulatedDisk disk = new SimulatedDisk();
-    private final DiskFaults faults = new DiskFaults();
+    private final DiskFaults faults = new DiskFaults(ms -> {});
     private final Disk faultyDisk = new FaultyDisk(disk, faults);
     private final MachineDiskFaults diskFaults;
     private boolean isPowered = true;
@@ -30,8 +30,7 @@ public final class SimulatedMachine implements BrokerEnvironment {
         this.id = id;
         this.seed = seed;
         this.clock = clock;
-        this.diskFaults = new MachineDiskFaults(world, this);
-        faults.failWhere(diskFaults::fails);
+        this.diskFaults = new MachineDiskFaults(world, this, faults);
         fabric.add(this);
     }
 

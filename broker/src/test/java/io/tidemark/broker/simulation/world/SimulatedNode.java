@@ -6,10 +6,16 @@ import io.tidemark.broker.NodeInsight;
 import io.tidemark.broker.quorum.MetadataSource;
 import io.tidemark.broker.quorum.QuorumInsight;
 import io.tidemark.broker.raft.ElectionState;
+import io.tidemark.broker.replication.HostedPartition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A node that can be stopped, killed and started again. Each start begins a new incarnation on the same machine. */
@@ -23,10 +29,10 @@ public final class SimulatedNode {
     private boolean isPaused;
     private boolean isStopping;
 
-    /** Whether the node was killed while its logs were open, and no incarnation has opened them since. */
-    private boolean needsRecovery;
+    /** The log directories that had open logs when the node was killed, if no incarnation has opened its logs since. */
+    private final Set<Path> needRecovery = new HashSet<>();
 
-    private boolean hasOpenLogs;
+    private final List<Path> openLogs = new ArrayList<>();
 
     private int incarnation;
 
@@ -78,6 +84,10 @@ public final class SimulatedNode {
         return id() >= SimulatedCluster.FIRST_SPARE && id() < SimulatedCluster.FIRST_CLIENT;
     }
 
+    public List<Path> logDirs() {
+        return config.logDirs();
+    }
+
     public SimulatedMachine machine() {
         return machine;
     }
@@ -124,7 +134,7 @@ public final class SimulatedNode {
             fabric.release();
         }
         requireNoVoucher();
-        hasOpenLogs = false;
+        openLogs.clear();
         Broker created = Broker.create(config, machine);
         broker = created;
         isPaused = false;
@@ -141,7 +151,7 @@ public final class SimulatedNode {
     private void requireNoVoucher() {
         for (Path folder : config.logDirs()) {
             try {
-                if (needsRecovery && isBroker() && isVouchedFor(folder) && hasLogs(folder)) {
+                if (needRecovery.contains(folder) && isBroker() && isVouchedFor(folder) && hasLogs(folder)) {
                     throw new InvariantViolation(
                             "[INV-20] Node " + id() + " was killed and has not opened its logs since, but"
                                     + " they have a clean shutdown marker");
@@ -158,15 +168,15 @@ public final class SimulatedNode {
 
     /** Notes that the logs need recovery, unless the node was shutting down and has already closed them. */
     private void stopped() {
-        boolean hasClosedThem = isStopping
-                && config.logDirs().stream().allMatch(folder -> {
-                    try {
-                        return isVouchedFor(folder);
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                });
-        needsRecovery |= hasOpenLogs && !hasClosedThem;
+        try {
+            for (Path log : openLogs) {
+                if (!isStopping || !isVouchedFor(log.getParent())) {
+                    needRecovery.add(log.getParent());
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns whether a log directory has partitions. A power loss may have removed all of them. */
@@ -180,19 +190,16 @@ public final class SimulatedNode {
         return false;
     }
 
-    /**
-     * Called when the node has opened its logs, after a recovery where that was needed.
-     *
-     * @param isAny whether the node has any logs
-     */
-    public void onLogsOpen(boolean isAny) {
-        needsRecovery = false;
-        hasOpenLogs = isAny;
+    /** Called when the node has opened its logs, after a recovery where that was needed. */
+    public void onLogsOpen(Collection<HostedPartition> replicas) {
+        needRecovery.clear();
+        openLogs.clear();
+        replicas.forEach(replica -> openLogs.add(replica.log().directory()));
     }
 
     private void onFault(Throwable fault) {
         note("FAULT " + fault);
-        needsRecovery |= hasOpenLogs;
+        stopped();
         end();
         listener.onFault(this, fault);
     }
@@ -219,13 +226,13 @@ public final class SimulatedNode {
         Broker killed = broker;
         if (killed != null) {
             note("POWER LOSS");
-            String votedAs = hasVoted() ? identity() : null;
+            String votedAs = hasVoted() ? identity(logDirs().get(0)) : null;
             stopped();
             broker = null;
             machine.power(false);
             killed.kill();
             machine.disk().powerLoss(seed);
-            if (votedAs != null && !votedAs.equals(identity())) {
+            if (votedAs != null && !votedAs.equals(identity(logDirs().get(0)))) {
                 throw new InvariantViolation(
                         "[INV-67] Controller " + id() + " has lost the directory id with which it has voted");
             }
@@ -239,8 +246,8 @@ public final class SimulatedNode {
     }
 
     /** Returns the text of {@code meta.properties}; empty if the file is missing. */
-    private String identity() {
-        Path file = config.logDirs().get(0).resolve("meta.properties");
+    public String identity(Path logDir) {
+        Path file = logDir.resolve("meta.properties");
         try {
             return machine.disk().exists(file) ? new String(machine.disk().readAll(file), StandardCharsets.UTF_8) : "";
         } catch (IOException e) {

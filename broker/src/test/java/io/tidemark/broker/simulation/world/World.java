@@ -3,8 +3,10 @@ package io.tidemark.broker.simulation.world;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
 /**
  * The event queue of a run, with its virtual time in microseconds and the random numbers of everything except the
@@ -16,6 +18,7 @@ public final class World {
 
     private final EventTrace trace = new EventTrace();
     private final SplittableRandom random;
+    private final Set<Feature> features;
     private PriorityQueue<Event> queue = new PriorityQueue<>();
     private long nowUs = SECOND;
     private long nextSequence;
@@ -23,10 +26,16 @@ public final class World {
     private int cancelled;
     private Consumer<Event> observer = event -> {};
 
+    private IntConsumer haltObserver = place -> {};
     private final SimulatedRemoteStore remoteStore = new SimulatedRemoteStore(this);
 
-    public World(long seed) {
-        random = new SplittableRandom(seed);
+    public World(long seed, Set<Feature> features) {
+        this.random = new SplittableRandom(seed);
+        this.features = features;
+    }
+
+    public boolean has(Feature feature) {
+        return features.contains(feature);
     }
 
     public SplittableRandom random() {
@@ -61,6 +70,15 @@ public final class World {
     /** Sets the observer that is called after each event. */
     public void observe(Consumer<Event> newObserver) {
         observer = newObserver;
+    }
+
+    /** Sets the observer that gets the id of a machine whose task has failed, while its files are still open. */
+    public void observeHalts(IntConsumer newObserver) {
+        haltObserver = newObserver;
+    }
+
+    void beforeHalt(int place) {
+        haltObserver.accept(place);
     }
 
     /**
