@@ -210,6 +210,9 @@ public final class Codec {
     private static final class Lz4 {
         private static final long UNKNOWN_SIZE = -1;
 
+        /** As in Kafka. The writer and every reader of a batch allocate two blocks, however small the batch is. */
+        private static final LZ4FrameOutputStream.BLOCKSIZE BLOCK_SIZE = LZ4FrameOutputStream.BLOCKSIZE.SIZE_64KB;
+
         static InputStream reader(InputStream from) throws IOException {
             // Kafka's clients write and read a single frame.
             return new LZ4FrameInputStream(from, true);
@@ -218,11 +221,11 @@ public final class Codec {
         static OutputStream writer(OutputStream to, Compression compression) throws IOException {
             if (compression.hasDefaultLevel()) {
                 // As in Kafka, the default level stands for the fast compressor, which has no levels.
-                return new LZ4FrameOutputStream(to);
+                return new LZ4FrameOutputStream(to, BLOCK_SIZE);
             }
             return new LZ4FrameOutputStream(
                     to,
-                    LZ4FrameOutputStream.BLOCKSIZE.SIZE_4MB,
+                    BLOCK_SIZE,
                     UNKNOWN_SIZE,
                     LZ4Factory.fastestInstance().highCompressor(compression.level()),
                     XXHashFactory.fastestInstance().hash32(),

@@ -33,6 +33,15 @@ class CompressionLevelTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"9", "12"})
+    void lz4HasBlocksOf64KiB(String level) {
+        RecordBatch batch = stored(new RecordBatchBuilder().add(1, null, text()).build(), "lz4", level);
+
+        // The block descriptor follows the frame's magic number and its flags.
+        assertThat(batch.bytes().getByte(RecordBatch.HEADER_BYTES + 5)).isEqualTo((byte) 0x40);
+    }
+
     private static RecordBatch stored(ByteBuf plain, String type, String level) {
         LogConfig config = LogConfig.fromTopicConfigs(
                 Map.of("compression.type", type, "compression." + type + ".level", level)::get);
