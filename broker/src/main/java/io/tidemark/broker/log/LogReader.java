@@ -16,9 +16,9 @@ public final class LogReader {
         this.segments = segments;
     }
 
-    /** Returns the file at whose end the log grows. */
+    /** Returns the file at whose end the log grows. That of a new log may not exist yet. */
     public Path activeFile() {
-        return segments.active().path();
+        return segments.hasFiles() ? segments.active().path() : LogFiles.of(log.directory(), 0, LogFiles.LOG);
     }
 
     /**

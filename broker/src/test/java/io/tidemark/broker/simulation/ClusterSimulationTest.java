@@ -55,7 +55,7 @@ class ClusterSimulationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"502", "-506+TIERING"})
+    @ValueSource(strings = {"502", "-506+TIERING", "8830419273102+OLDER_RELEASE+SLOW_DISK"})
     void everyRuleHoldsWithLogsThatStartWithoutFiles(String run) {
         ClusterSimulation.Outcome outcome = new ClusterSimulation(run).run();
 
@@ -68,7 +68,8 @@ class ClusterSimulationTest {
         "-334+TIERING, a late commit for a revoked partition",
         "-414+TIERING, a lost answer with the assignment of a share member",
         "-522+TIERING, a lost write for a record at its delivery limit",
-        "7351902468375, a controller that commits and halts in one task"
+        "7351902468375, a controller that commits and halts in one task",
+        "8830419273227+COMPACTION+DELETION+COMPRESSION+TIERING, a deletion of remote records while a replica is away"
     })
     void whatKafkaAllowsIsNoViolation(String run, String what) {
         ClusterSimulation.Outcome outcome = new ClusterSimulation(run).run();

@@ -59,8 +59,10 @@ public final class TierOracle {
         if (state.equals(checked.put(replica, state))) {
             return;
         }
+        // A replica that was away learns of DeleteRecords only after the leader has removed the remote segments.
         if (remote != null
                 && !model.isUnchecked()
+                && !model.isDeleted(localStart - 1)
                 && localStart > Math.max(replica.logStartOffset(), remote.endOffset())) {
             throw new InvariantViolation("[INV-90] Broker " + node.id() + " has " + model + " from "
                     + replica.logStartOffset() + ", on its disk from " + localStart + ", and in remote storage below "
