@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.broker.BrokerEnvironment.HostLimits;
 import io.tidemark.broker.disk.Disk;
 import io.tidemark.broker.time.Clock;
 import io.tidemark.broker.time.SystemClock;
@@ -112,7 +113,11 @@ class FolderNamesIT {
                         }
                         try {
                             return method.invoke(
-                                    real, Stream.of(arguments).map(this::folded).toArray());
+                                    real,
+                                    Stream.ofNullable(arguments)
+                                            .flatMap(Stream::of)
+                                            .map(this::folded)
+                                            .toArray());
                         } catch (InvocationTargetException e) {
                             throw e.getTargetException();
                         }

@@ -2,6 +2,7 @@ package io.tidemark.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.config.ReleaseConfigs;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,8 @@ class FixtureDefaultsTest {
 
     @Test
     void everyOneIsAConfigOfKafka() {
-        FixtureDefaults.forBrokers(3).forEach(ConfigCheck::broker);
+        FixtureDefaults.forBrokers(3)
+                .forEach((name, value) -> ConfigCheck.broker(ReleaseConfigs.of(Map.of()), name, value));
     }
 
     @Test
