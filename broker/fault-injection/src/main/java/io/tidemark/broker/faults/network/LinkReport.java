@@ -4,7 +4,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.tidemark.broker.faults.event.NodeEvent.ClientMessage;
-import io.tidemark.broker.faults.request.FetchedBatch;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.BufferRecords;
@@ -17,7 +16,6 @@ import io.tidemark.broker.protocol.ResponseFrames;
 import io.tidemark.broker.protocol.message.FetchResponse;
 import io.tidemark.broker.protocol.message.ProduceRequest;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +49,8 @@ final class LinkReport {
     private static final int MOST_BYTES = 1 << 20;
 
     private static final int HEAD_BYTES = 4096;
+    private static final int BATCH_HEADER_BYTES = 61;
+    private static final int LENGTH_AT = 8;
     private static final short FIRST_FLEXIBLE_FETCH = 12;
 
     private final long linkId;
@@ -121,7 +121,7 @@ final class LinkReport {
     }
 
     private static Records head(@Nullable Records records) {
-        return records instanceof BufferRecords bytes ? copy(bytes.toByteBuf(), HEAD_BYTES) : BufferRecords.EMPTY;
+        return records instanceof BufferRecords bytes ? copy(bytes.toByteBuf(), 0, HEAD_BYTES) : BufferRecords.EMPTY;
     }
 
     private static Records lastHeader(@Nullable Records records) {
@@ -129,14 +129,20 @@ final class LinkReport {
             return BufferRecords.EMPTY;
         }
         ByteBuf bytes = inMemory.toByteBuf();
-        List<FetchedBatch> batches = FetchedBatch.in(bytes);
-        return batches.isEmpty()
-                ? copy(bytes, 1)
-                : copy(batches.get(batches.size() - 1).bytes(), FetchedBatch.HEADER_BYTES);
+        int last = -1;
+        for (int at = 0; bytes.writerIndex() - at >= BATCH_HEADER_BYTES; ) {
+            int size = LENGTH_AT + Integer.BYTES + bytes.getInt(at + LENGTH_AT);
+            if (size < BATCH_HEADER_BYTES || size > bytes.writerIndex() - at) {
+                break;
+            }
+            last = at;
+            at += size;
+        }
+        return last < 0 ? copy(bytes, 0, 1) : copy(bytes, last, BATCH_HEADER_BYTES);
     }
 
-    private static Records copy(ByteBuf bytes, int most) {
+    private static Records copy(ByteBuf bytes, int from, int most) {
         return new BufferRecords(
-                Unpooled.wrappedBuffer(ByteBufUtil.getBytes(bytes, 0, Math.min(most, bytes.writerIndex()))));
+                Unpooled.wrappedBuffer(ByteBufUtil.getBytes(bytes, from, Math.min(most, bytes.writerIndex() - from))));
     }
 }

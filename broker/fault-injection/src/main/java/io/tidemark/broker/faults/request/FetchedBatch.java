@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
  * @param lastOffset the offset of the last record
  * @param bytes the whole batch
  */
-public record FetchedBatch(long lastOffset, ByteBuf bytes) {
+record FetchedBatch(long lastOffset, ByteBuf bytes) {
     static final int LENGTH_AT = 8;
     static final int LAST_OFFSET_DELTA_AT = 23;
-    public static final int HEADER_BYTES = 61;
+    static final int HEADER_BYTES = 61;
 
     /** Returns the complete batches in a buffer. The last batch in the answer to a fetch may be incomplete. */
-    public static List<FetchedBatch> in(ByteBuf records) {
+    static List<FetchedBatch> in(ByteBuf records) {
         List<FetchedBatch> batches = new ArrayList<>();
         int at = records.readerIndex();
         while (records.writerIndex() - at >= HEADER_BYTES) {
