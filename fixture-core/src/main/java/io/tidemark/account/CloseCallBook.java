@@ -1,6 +1,5 @@
 package io.tidemark.account;
 
-import io.tidemark.account.CloseCall.Type;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.ErrorCode;
@@ -61,7 +60,7 @@ final class CloseCallBook {
         Ending ending = endings.remove(call.connection());
         ErrorCode error = ErrorCode.forCode(answer.errorCode());
         if (ending != null && error != ErrorCode.NONE) {
-            calls.remove(List.of(ending.when().nanos(), Type.SLOW_TRANSACTION));
+            calls.remove(List.of(ending.when().nanos(), CloseCall.Type.SLOW_TRANSACTION));
         }
         if (ending != null && !error.isRetriable()) {
             transactionStarts.remove(ending.transactionalId());
@@ -80,7 +79,7 @@ final class CloseCallBook {
         When start = transactionStarts.get(id);
         Integer timeoutMs = timeoutsMs.get(id);
         if (isCommit && start != null && timeoutMs != null) {
-            onTime(call, Type.SLOW_TRANSACTION, id, call.when().timeMs() - start.timeMs(), timeoutMs);
+            onTime(call, CloseCall.Type.SLOW_TRANSACTION, id, call.when().timeMs() - start.timeMs(), timeoutMs);
         }
     }
 
@@ -89,11 +88,11 @@ final class CloseCallBook {
         ClientProfile client = call.client();
         client.last(ApiKey.FETCH)
                 .filter(client.lastJoin::isBefore)
-                .ifPresent(fetch ->
-                        onTime(call, Type.SLOW_POLL, groupId, fetch.msUntil(call.when()), client.pollIntervalMs));
+                .ifPresent(fetch -> onTime(
+                        call, CloseCall.Type.SLOW_POLL, groupId, fetch.msUntil(call.when()), client.pollIntervalMs));
     }
 
-    private void onTime(Call call, Type type, String owner, long tookMs, long timeoutMs) {
+    private void onTime(Call call, CloseCall.Type type, String owner, long tookMs, long timeoutMs) {
         if (timeoutMs > 0 && 100 * tookMs >= CLOSE_PERCENT * timeoutMs) {
             calls.put(
                     List.of(call.when().nanos(), type),
@@ -111,7 +110,7 @@ final class CloseCallBook {
                     List.of(call.when().nanos(), partition),
                     new CloseCall(
                             before.when(),
-                            Type.BACKWARD_COMMIT,
+                            CloseCall.Type.BACKWARD_COMMIT,
                             call.client().id(),
                             groupId,
                             partition,
