@@ -55,6 +55,7 @@ class DefinitionsBesideKafkaTest {
                     "controller.quorum.auto.join.enable",
                     "it is ignored on a broker, so that all nodes can have the same configs"),
             Map.entry("group.streams.rack.aware.assignment.tags", "a tag that is listed twice counts once"),
+            Map.entry("sasl.login.callback.handler.class", "a blank name means no class"),
             Map.entry("metadata.log.dir", "Kafka accepts a blank path"),
             Map.entry(
                     "sasl.oauthbearer.jwt.retriever.class", "nodes request no OAuth tokens, and do not load the class"),
