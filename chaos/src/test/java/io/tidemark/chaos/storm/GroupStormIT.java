@@ -94,7 +94,7 @@ class GroupStormIT {
         }
         consumers++;
         String protocol = number % 3 == 0 ? "consumer" : "classic";
-        return new StormConsumer(number, SEED, protocol, cluster.bootstrapServers(), ownership, processed);
+        return new StormConsumer(number, SEED, protocol, cluster, ownership, processed);
     }
 
     /** Writes records for the duration of the storm, and remembers those that were acknowledged. */

@@ -1,11 +1,14 @@
 package io.tidemark.chaos.storm;
 
+import io.tidemark.Cluster;
+import io.tidemark.GroupHandle;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.CommitFailedException;
@@ -19,23 +22,21 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 /** A member of the consumer group, with one of the two protocols. */
 final class StormConsumer extends StormMember {
     private final Map<String, Object> settings;
+    private final GroupHandle group;
+    private final boolean isClassic;
     private final Ownership ownership;
     private final Set<String> processed;
 
     /** @param processed receives the values of all records */
-    StormConsumer(
-            int number,
-            long seed,
-            String protocol,
-            String bootstrapServers,
-            Ownership ownership,
-            Set<String> processed) {
+    StormConsumer(int number, long seed, String protocol, Cluster cluster, Ownership ownership, Set<String> processed) {
         super(number, seed);
+        this.group = cluster.group(GroupStormIT.GROUP);
+        this.isClassic = protocol.equals("classic");
         this.ownership = ownership;
         this.processed = processed;
         this.settings = new HashMap<>(Map.of(
                 "bootstrap.servers",
-                bootstrapServers,
+                cluster.bootstrapServers(),
                 "group.id",
                 GroupStormIT.GROUP,
                 "group.protocol",
@@ -46,7 +47,7 @@ final class StormConsumer extends StormMember {
                 "earliest",
                 "enable.auto.commit",
                 "false"));
-        if (protocol.equals("classic")) {
+        if (isClassic) {
             settings.put("heartbeat.interval.ms", "200");
             // A crashed member of the classic protocol stays in the group for this time.
             settings.put("session.timeout.ms", "6000");
@@ -64,6 +65,7 @@ final class StormConsumer extends StormMember {
             consumer.subscribe(List.of(GroupStormIT.TOPIC), listener);
             while (stays(endNs)) {
                 consumer.poll(Duration.ofMillis(50)).forEach(record -> processed.add(record.value()));
+                listener.confirm(consumer);
                 commit(consumer);
             }
         } finally {
@@ -84,32 +86,58 @@ final class StormConsumer extends StormMember {
     }
 
     private final class Listener implements ConsumerRebalanceListener {
-        private final Set<TopicPartition> assigned = new HashSet<>();
+        private final Map<TopicPartition, Ownership.Claim> assigned = new HashMap<>();
+        private final Set<TopicPartition> unconfirmed = new HashSet<>();
         private boolean isCrashing;
 
         @Override
         public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
-            assigned.addAll(partitions);
-            ownership.onAssigned(name, partitions);
+            for (TopicPartition partition : partitions) {
+                Ownership.Claim claim = ownership.onAssigned(name, partition);
+                assigned.put(partition, claim);
+                if (isClassic) {
+                    ownership.onConfirmed(claim);
+                } else {
+                    unconfirmed.add(partition);
+                }
+            }
+        }
+
+        void confirm(KafkaConsumer<String, String> consumer) {
+            if (unconfirmed.isEmpty()) {
+                return;
+            }
+            // This request follows all earlier heartbeats on their connection.
+            consumer.committed(unconfirmed);
+            List<String> byCoordinator = group.snapshot().members().stream()
+                    .filter(member ->
+                            member.memberId().equals(consumer.groupMetadata().memberId()))
+                    .flatMap(member -> member.assigned().stream())
+                    .toList();
+            unconfirmed.stream()
+                    .filter(partition -> byCoordinator.contains(partition.toString()))
+                    .map(assigned::get)
+                    .forEach(ownership::onConfirmed);
+            unconfirmed.clear();
         }
 
         @Override
         public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
-            // A consumer that closes also revokes partitions that it has not yet told its listener of.
-            Set<TopicPartition> revoked = new HashSet<>(partitions);
-            revoked.retainAll(assigned);
-            assigned.removeAll(revoked);
-            if (isCrashing) {
-                ownership.onLost(name, revoked);
-            } else {
-                ownership.onRevoked(name, revoked);
-            }
+            end(partitions, !isCrashing);
         }
 
         @Override
         public void onPartitionsLost(Collection<TopicPartition> partitions) {
-            partitions.forEach(assigned::remove);
-            ownership.onLost(name, partitions);
+            end(partitions, false);
+        }
+
+        /** A consumer that closes also revokes partitions that it has not yet told its listener of. */
+        private void end(Collection<TopicPartition> partitions, boolean isRevoked) {
+            unconfirmed.removeAll(partitions);
+            partitions.stream()
+                    .map(assigned::remove)
+                    .filter(Objects::nonNull)
+                    .forEach(claim -> ownership.onEnded(claim, isRevoked));
         }
     }
 }
