@@ -178,14 +178,9 @@ record ClusterDeclaration(
         if (!annotation.bootstrapServers().isEmpty()) {
             builder.bootstrapServers(annotation.bootstrapServers());
         }
-        // The defaults leave the numbers to the configs.
-        if (annotation.brokers() != 1) {
-            builder.brokers(annotation.brokers());
-        }
-        if (annotation.controllers() != 1) {
-            builder.controllers(annotation.controllers());
-        }
-        builder.combined(annotation.combined())
+        builder.brokers(annotation.brokers())
+                .controllers(annotation.controllers())
+                .combined(annotation.combined())
                 .listeners(annotation.listeners())
                 .security(annotation.security())
                 .racks(annotation.racks())

@@ -70,7 +70,7 @@ public @interface KafkaCluster {
      */
     String bootstrapServers() default "";
 
-    /** The number of brokers. Their ids are 1, 2, 3 and so on. With 1, the configs of a larger cluster may give more. */
+    /** The number of brokers. Their ids are 1, 2, 3 and so on. */
     int brokers() default 1;
 
     /**
