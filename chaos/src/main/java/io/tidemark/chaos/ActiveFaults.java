@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -28,6 +29,7 @@ final class ActiveFaults {
     private final FaultSet toHeal;
     private final long startNanos = System.nanoTime();
     private final Set<Integer> refusing = ConcurrentHashMap.newKeySet();
+    private final Set<Integer> evicted = ConcurrentHashMap.newKeySet();
     private final List<LinkFault> linkFaults = new ArrayList<>();
     private final List<RequestFault> requestFaults = new ArrayList<>();
     private final DeclaredFaults declared = new DeclaredFaults();
@@ -116,6 +118,16 @@ final class ActiveFaults {
                 nodeId, FaultClaims.CLOCK, inject, () -> cluster.clock().skew(nodeId, Duration.ZERO));
     }
 
+    void evict(int nodeId, String topic, int partition) {
+        cluster.partition(topic, partition).pageCache(nodeId).drop();
+        evicted.add(nodeId);
+        remember("evict", topic + "-" + partition + " of node " + nodeId);
+    }
+
+    boolean hasEvicted(int nodeId) {
+        return evicted.contains(nodeId);
+    }
+
     /** Injects a disk fault that has an effect at once. */
     void diskFault(String kind, int nodeId, Runnable doIt) {
         fault(kind, nodeId, node -> doIt.run());
@@ -125,12 +137,12 @@ final class ActiveFaults {
     }
 
     /** Injects a disk fault that has an effect only when the node uses its disk. */
-    void waitingDiskFault(String kind, int nodeId, boolean isState, Runnable doIt) {
+    void waitingDiskFault(String kind, int nodeId, BooleanSupplier isState, Runnable doIt) {
         NodeDisk disk = cluster.node(nodeId).disk();
         long before = disk.triggerCount();
         diskFault(kind, nodeId, doIt);
         declared.add(DeclaredFault.of(kind + " of node " + nodeId, () -> disk.triggerCount() - before)
-                .state(isState));
+                .stateIf(isState));
     }
 
     synchronized void linkFault(String kind, String target, Function<ClusterLinks, LinkFault> doIt) {

@@ -20,13 +20,11 @@ import java.time.Duration;
 public final class ChaosDisk {
     private final Chaos chaos;
     private final int nodeId;
-    private final Cluster cluster;
     private final NodeDisk disk;
 
     ChaosDisk(Chaos chaos, int nodeId, Cluster cluster) {
         this.chaos = chaos;
         this.nodeId = nodeId;
-        this.cluster = cluster;
         this.disk = cluster.node(nodeId).disk();
     }
 
@@ -35,10 +33,7 @@ public final class ChaosDisk {
      * nothing to heal. See {@link io.tidemark.ReplicaPageCache#drop}.
      */
     public ChaosDisk evict(String topic, int partition) {
-        chaos.activeFaults().action("evict", topic + "-" + partition + " of node " + nodeId, () -> cluster.partition(
-                        topic, partition)
-                .pageCache(nodeId)
-                .drop());
+        chaos.activeFaults().evict(nodeId, topic, partition);
         return this;
     }
 
@@ -98,7 +93,13 @@ public final class ChaosDisk {
 
     /** Delays fetches of what {@link #evict} has dropped. Records that were written or read since then stay fast. */
     public ChaosDisk slowColdReads(Duration by) {
-        return waiting("slow cold reads of the disk by " + by.toMillis() + " ms", () -> disk.slowColdReads(by));
+        ActiveFaults faults = chaos.activeFaults();
+        faults.waitingDiskFault(
+                "slow reads of evicted records by " + by.toMillis() + " ms on the disk",
+                nodeId,
+                () -> faults.hasEvicted(nodeId),
+                () -> disk.slowColdReads(by));
+        return this;
     }
 
     /**
@@ -125,7 +126,7 @@ public final class ChaosDisk {
 
     /** @param isState false if the fault names a partition that does not exist, so that it has to be triggered */
     private ChaosDisk waiting(String kind, boolean isState, Runnable doIt) {
-        chaos.activeFaults().waitingDiskFault(kind, nodeId, isState, doIt);
+        chaos.activeFaults().waitingDiskFault(kind, nodeId, () -> isState, doIt);
         return this;
     }
 

@@ -25,7 +25,7 @@ public final class DeclaredFault {
     private final Supplier<String> whom;
     private final BooleanSupplier maybe;
     private volatile boolean mayMiss;
-    private volatile boolean isState;
+    private volatile BooleanSupplier isState = () -> false;
 
     private DeclaredFault(String name, LongSupplier triggerCount, Supplier<String> whom, BooleanSupplier maybe) {
         this.name = name;
@@ -72,13 +72,17 @@ public final class DeclaredFault {
 
     /** Sets whether the fault is a state, such as a cut, which was in force even if nothing has met it. */
     DeclaredFault state(boolean newState) {
-        isState = newState;
+        return stateIf(() -> newState);
+    }
+
+    DeclaredFault stateIf(BooleanSupplier condition) {
+        isState = condition;
         return this;
     }
 
     /** Returns true if the fault had to be triggered, and was not. */
     boolean isInVain() {
-        return !isState && !isMaybe() && triggerCount() == 0;
+        return !isState.getAsBoolean() && !isMaybe() && triggerCount() == 0;
     }
 
     void maybe() {
@@ -89,7 +93,7 @@ public final class DeclaredFault {
     @Override
     public String toString() {
         long times = triggerCount();
-        if (times == 0 && isState) {
+        if (times == 0 && isState.getAsBoolean()) {
             return name + " was in force, and nothing met it";
         }
         return name

@@ -7,15 +7,18 @@ import static org.awaitility.Awaitility.await;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,6 +34,7 @@ class SlowDiskIT {
     private final Cluster cluster = Cluster.builder()
             .brokers(2)
             .config("log.dirs", "a,b")
+            .config("tidemark.share.auto.offset.reset", "earliest")
             .config("replica.lag.time.max.ms", "1000")
             .config("min.insync.replicas", "1")
             .config("transaction.state.log.min.isr", "1")
@@ -161,6 +165,46 @@ class SlowDiskIT {
 
         chaos.heal();
         assertThat(cluster.partition("orders", 0)).hasIsr(1, 2).hasLogEndOffset(2, 2);
+    }
+
+    @Test
+    void aShareConsumerWaitsForColdData() throws Exception {
+        send(0, "old").get();
+        chaos.disk(1).evict("orders", 0).slowColdReads(HUNG);
+        Map<String, Object> config = Map.of("bootstrap.servers", cluster.bootstrapServers(), "group.id", "workers");
+        try (var worker = new KafkaShareConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+            worker.subscribe(List.of("orders"));
+            List<String> values = new ArrayList<>();
+            Runnable poll = () -> worker.poll(Duration.ofMillis(200)).forEach(record -> values.add(record.value()));
+            await("the fetch waits")
+                    .pollInSameThread()
+                    .atMost(Duration.ofSeconds(30))
+                    .until(() -> {
+                        poll.run();
+                        return cluster.node(1).disk().triggerCount() > 0;
+                    });
+            poll.run();
+            assertThat(values).isEmpty();
+
+            chaos.heal();
+
+            await("the record")
+                    .pollInSameThread()
+                    .atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> {
+                        poll.run();
+                        assertThat(values).containsExactly("old");
+                    });
+        }
+    }
+
+    @Test
+    void slowColdReadsWithoutAnEvictionShowNothing() {
+        chaos.disk(1).slowColdReads(HUNG).evict("orders", 0);
+        chaos.disk(2).slowColdReads(HUNG);
+
+        assertThat(chaos.declared()).extracting(DeclaredFault::isInVain).containsExactly(false, true);
+        chaos.maybe();
     }
 
     /** Each write has its own connection, on which no other waits before it. */

@@ -5,6 +5,7 @@ import io.tidemark.account.ClientProfile;
 import io.tidemark.account.ErrorSeen;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.names.FixtureClients;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -70,7 +71,7 @@ final class ClientCauses {
                         && client.hasSent(ApiKey.METADATA)
                         && client.topics().isEmpty()
                         && !client.hasSent(ApiKey.PRODUCE, ApiKey.ADD_OFFSETS_TO_TXN, ApiKey.END_TXN)
-                        && !client.id().startsWith("tidemark-"))
+                        && !FixtureClients.includes(client.id()))
                 .map(
                         client -> Cause.hint(
                                 client.lastSeen(),

@@ -9,6 +9,7 @@ import io.tidemark.account.When;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.effects.Application.Role;
+import io.tidemark.names.FixtureClients;
 import io.tidemark.state.NodeState;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
@@ -103,7 +104,9 @@ final class Redeliveries {
                                     .run(stateOf(delivery).orElseThrow(), last.get())) {
                         leaveOut(delivery, "it did not fetch and commit the record again in time");
                     } else if (last.isPresent() && findings.harms.size() == harms) {
-                        Unjudged.earlierRecords(account(), start, delivery).ifPresent(findings.unchecked::add);
+                        Unjudged.earlierRecords(
+                                        account(), start, delivery, last.get().offset())
+                                .ifPresent(findings.unchecked::add);
                     }
                     awaitListeners();
                 });
@@ -157,7 +160,8 @@ final class Redeliveries {
                                         ApiKey.OFFSET_COMMIT)
                         && !isListener(delivery))) {
             // Tests look at a topic like this, but so does an application that stores its offsets itself.
-            return !delivery.clientId().startsWith("tidemark-") && leaveOut(delivery, "it commits no offsets to Kafka");
+            return !FixtureClients.includes(delivery.clientId())
+                    && leaveOut(delivery, "it commits no offsets to Kafka");
         }
         if (isTransactional(delivery)) {
             return false;

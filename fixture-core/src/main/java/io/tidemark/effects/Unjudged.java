@@ -38,7 +38,7 @@ final class Unjudged {
     }
 
     /** An earlier record cannot come again alone, and not at all after its own commit has succeeded. */
-    static Optional<String> earlierRecords(Account account, When start, Delivery last) {
+    static Optional<String> earlierRecords(Account account, When start, Delivery last, long lastOffset) {
         Map<TopicPartition, Long> fromOffsets = account.deliveries().stream()
                 .filter(each -> start.isBefore(each.when())
                         && each.groupId().equals(last.groupId())
@@ -53,7 +53,14 @@ final class Unjudged {
                         .limit(2)
                         .count()
                 > 1;
-        return areSeveral
+        // The account lacks the writes of a saved folder.
+        long firstOffset = fromOffsets.getOrDefault(last.partition(), lastOffset);
+        boolean areUnknown = firstOffset < lastOffset
+                && account.writes().stream()
+                        .noneMatch(write -> write.isAcknowledged()
+                                && write.partition().equals(last.partition())
+                                && write.baseOffset() <= firstOffset);
+        return areSeveral || areUnknown
                 ? Optional.of("Only the last record of " + last.partition().topic() + " came again to group ["
                         + last.groupId() + "]. The earlier ones may have other effects.")
                 : Optional.empty();

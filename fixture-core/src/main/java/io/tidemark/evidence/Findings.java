@@ -2,6 +2,7 @@ package io.tidemark.evidence;
 
 import io.tidemark.diagnosis.Cause.Weight;
 import io.tidemark.html.Html;
+import io.tidemark.names.FixtureClients;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TimelineEvent.Kind;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,10 +35,6 @@ final class Findings {
     private static final int LONGEST_FAULT = 160;
     /** A cluster remembers no more clients than these. */
     private static final int MOST_CLIENTS = 1_000;
-
-    /** The ids that {@code Clients} and the backends give to their clients. */
-    private static final Pattern FIXTURE_CLIENT =
-            Pattern.compile("tidemark-(fixture|(producer|consumer|share-consumer|admin)-\\p{XDigit}+)");
 
     private final Evidence evidence;
     private final List<TimelineEvent> events;
@@ -136,7 +132,7 @@ final class Findings {
         if (eventsOf(Kind.CONNECTION).stream().anyMatch(event -> event.text().equals(FaultLog.TAKES_ADDRESS))
                 && eventsOf(Kind.REFUSAL).isEmpty()
                 && evidence.clients().size() < MOST_CLIENTS
-                && evidence.clients().stream().allMatch(FIXTURE_CLIENT.asMatchPredicate())) {
+                && evidence.clients().stream().allMatch(FixtureClients::includes)) {
             found.add("No client of an application has ever connected to this cluster"
                     + (evidence.clients().isEmpty() ? "" : ", only those that the fixture made for the test")
                     + ". If the test has an application, it does not run or uses another address: check its"

@@ -1,10 +1,7 @@
 package io.tidemark.names;
 
 import io.tidemark.broker.config.BrokerConfigs;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.PrintStream;
-import java.nio.charset.Charset;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
@@ -76,10 +73,8 @@ public final class RunProperties {
     }
 
     private static void print(String line) {
-        // Gradle hides System.err, and shows the stream of the process, which must stay open.
-        PrintStream console = System.getProperty("org.gradle.test.worker") == null
-                ? System.err
-                : new PrintStream(new FileOutputStream(FileDescriptor.err), true, Charset.defaultCharset());
+        PrintStream console =
+                System.getProperty("org.gradle.test.worker") == null ? System.err : ProcessConsole.stream();
         console.println(line);
     }
 }

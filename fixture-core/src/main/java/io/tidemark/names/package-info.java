@@ -1,5 +1,5 @@
 /**
- * Internal: suggests existing names in messages about misspelled ones, see {@link io.tidemark.names.KnownNames}.
+ * Internal: the names of settings and of the fixture's clients, and messages about misspelled names.
  *
  * <p>All types are immutable.
  */

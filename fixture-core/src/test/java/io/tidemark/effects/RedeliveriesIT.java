@@ -6,9 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.ClusterHabits;
+import io.tidemark.account.Account;
+import io.tidemark.account.When;
 import io.tidemark.effects.Application.Role;
 import io.tidemark.settings.Habit;
 import io.tidemark.waiting.Wait;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,6 +32,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -190,9 +194,37 @@ class RedeliveriesIT {
     }
 
     @Test
+    void earlierRecordsOfASavedFolderAreUnchecked(@TempDir Path folder) {
+        producer.send(new ProducerRecord<>("orders", "6", "coffee"));
+        producer.send(new ProducerRecord<>("orders", "7", "tea"));
+        producer.flush();
+        habits.close();
+        cluster.saveTo(folder);
+        try (Cluster saved = Cluster.builder().from(folder).start()) {
+            When start = ClusterAccount.now(saved);
+            Consumer<String, String> billing = saved.clients().consumer(String.class, String.class);
+            billing.subscribe(List.of("orders"));
+            await("the orders").pollInSameThread().atMost(Duration.ofMinutes(1)).until(() -> !billing.poll(
+                            Duration.ofMillis(50))
+                    .isEmpty());
+            Account account = ClusterAccount.of(saved);
+
+            assertThat(Unjudged.earlierRecords(
+                            account, start, account.deliveries().get(0), 1))
+                    .isPresent();
+            assertThat(Unjudged.earlierRecords(
+                            account, start, account.deliveries().get(0), 0))
+                    .isEmpty();
+        }
+    }
+
+    @Test
     void consumerWithOffsetsOfItsOwnIsUnchecked() {
         Consumer<String, String> ledger = cluster.clients()
-                .consumer(String.class, String.class, Map.of("client.id", "ledger", "enable.auto.commit", "false"));
+                .consumer(
+                        String.class,
+                        String.class,
+                        Map.of("client.id", "tidemark-demo", "enable.auto.commit", "false"));
         ledger.assign(List.of(new org.apache.kafka.common.TopicPartition("orders", 0)));
         onOrder(ledger, this::bill);
 

@@ -1,10 +1,7 @@
 package io.tidemark.junit5.manners;
 
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
+import io.tidemark.names.ProcessConsole;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -16,11 +13,8 @@ import java.util.Optional;
 final class ReportOutput {
     private ReportOutput() {}
 
-    /** Bypasses {@code System.err}, which Gradle hides and Surefire may redirect to a file. Both show the stream of the process. */
     static void print(String text) {
-        // Not closed, because that would close the stream of the process.
-        PrintStream console = new PrintStream(new FileOutputStream(FileDescriptor.err), true, Charset.defaultCharset());
-        console.print(("\n" + text + "\n").replace("\n", System.lineSeparator()));
+        ProcessConsole.stream().print(("\n" + text + "\n").replace("\n", System.lineSeparator()));
     }
 
     /** Writes a page beside those of other JVMs and earlier runs. Returns a line with its address, or with why there is none. */

@@ -7,6 +7,7 @@ import io.netty.buffer.Unpooled;
 import io.tidemark.broker.disk.PageCacheAction;
 import io.tidemark.broker.disk.PageResidency;
 import io.tidemark.broker.disk.RemoteAccess;
+import io.tidemark.broker.disk.Residencies;
 import io.tidemark.broker.faults.control.BrokerCommand;
 import io.tidemark.broker.faults.control.BrokerCommand.AppendUnverified;
 import io.tidemark.broker.faults.control.BrokerCommand.CallApi;
@@ -240,6 +241,15 @@ class WireEncodingTest {
         ApiMessage response = new HeartbeatResponse().setErrorCode(ErrorCode.REBALANCE_IN_PROGRESS.code());
         assertThat(roundTrip(CommandEncoding.replyTo(new CallApi(new HeartbeatRequest())), response))
                 .isEqualTo(response);
+    }
+
+    @Test
+    void residencyStaysMeasuredOrModelled() {
+        var reply = CommandEncoding.replyTo(new ControlPageCache(ORDERS, PageCacheAction.LOOK));
+        for (boolean isMeasured : List.of(true, false)) {
+            assertThat(Residencies.areMeasured(roundTrip(reply, Residencies.of(isMeasured, Map.of()))))
+                    .isEqualTo(isMeasured);
+        }
     }
 
     @Test
