@@ -26,6 +26,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -316,8 +317,12 @@ public final class LogDirectory {
                     "Directory " + path + " has no copy of " + partition + " to put into service, or has it already");
         }
         checkpoints.onCreate(partition);
-        Path folder = path.resolve(partition.toString());
-        future.moveTo(folder);
+        if (future.compaction().cleanedTo() != LogCompaction.NEVER_CLEANED) {
+            // Recovery needs this entry to accept the gaps that the next compaction leaves.
+            checkpoints.writeCleanerOffsets(
+                    Stream.concat(logs.values().stream(), Stream.of(future)).toList());
+        }
+        future.moveTo(path.resolve(partition.toString()));
         disk.forceDirectory(path);
         futureReplicas.remove(partition);
         logs.put(partition, future);

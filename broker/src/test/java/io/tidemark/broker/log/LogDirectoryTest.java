@@ -286,6 +286,22 @@ class LogDirectoryTest {
     }
 
     @Test
+    void aMovedPartitionIsKnownAsCompactedInItsNewDirectory() throws IOException {
+        try (LogBench bench = LogBench.in(folder, "cleanup.policy", "delete")) {
+            bench.directory.deletePartition(ORDERS);
+            bench.log = bench.directory.futureReplicas().create(ORDERS, ORDERS_ID, bench.config(), NOW);
+            bench.append("a");
+            bench.log.compaction().cleanedTo(1);
+
+            bench.directory.promoteFutureReplica(ORDERS);
+
+            assertThat(bench.directory.path().resolve("cleaner-offset-checkpoint"))
+                    .content()
+                    .contains("orders 0 1");
+        }
+    }
+
+    @Test
     void anOrderlyCloseLeavesNothingToRecoverAndNoOpenFile() throws IOException {
         try (LogBench bench = LogBench.in(folder, "index.interval.bytes", "0")) {
             bench.append("a");
