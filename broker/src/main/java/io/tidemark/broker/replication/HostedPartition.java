@@ -389,7 +389,8 @@ public final class HostedPartition {
         events.onDiskFailure(this, attempt + " in " + topicPartition(), cause);
     }
 
-    boolean isOffline() {
+    /** Returns true if the log directory has failed. The replica then serves nothing, and may be left halfway through a change. */
+    public boolean isOffline() {
         return isOffline;
     }
 

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Calls the share coordinators over the network, also the one on this node. A call whose coordinator is moving or
- * loading is repeated until it succeeds or its time is over. Repeating is harmless: coordinators merge the same change
- * only once, and members read a partition only after its state was created.
+ * loading is repeated until it succeeds or its time is over. Coordinators merge the same change only once.
+ * As in Kafka, an initialization that arrives late a second time resets the state, so that records may be delivered again.
  */
 public final class SharePersister {
     private static final String PURPOSE = "share-persister";

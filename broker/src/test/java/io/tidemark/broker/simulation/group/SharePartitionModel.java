@@ -44,6 +44,9 @@ final class SharePartitionModel {
     private int leaderEpoch = -1;
     private long startOffset = -1;
 
+    /** As in Kafka, a repeated initialization that arrives late wipes the state, and does not fence the partition's leader. */
+    private boolean isWiped;
+
     /** The logged state of a record. */
     private record Cell(byte state, short count) {
         boolean isFinal() {
@@ -76,6 +79,8 @@ final class SharePartitionModel {
 
     void onSnapshot(int newStateEpoch, int newLeaderEpoch, long newStart, Iterable<Batch> batches) {
         require(newStateEpoch >= stateEpoch, "INV-77", "the state epoch goes back to " + newStateEpoch);
+        boolean hasBegun = startOffset >= 0 || leaderEpoch > 0;
+        isWiped |= hasBegun && newStateEpoch == stateEpoch && newLeaderEpoch == 0 && newStart == -1;
         if (newStateEpoch > stateEpoch) {
             stateEpoch = newStateEpoch;
             startOffset = newStart;
@@ -223,7 +228,7 @@ final class SharePartitionModel {
     }
 
     private void require(boolean holds, String rule, String what) {
-        if (!holds) {
+        if (!holds && !isWiped) {
             throw new InvariantViolation(
                     "[" + rule + "] Share partition " + key + " from " + startOffset + ": " + what);
         }

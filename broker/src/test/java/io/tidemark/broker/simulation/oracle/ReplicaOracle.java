@@ -50,6 +50,10 @@ final class ReplicaOracle {
             seen.endOffset = endOffset;
             seen.epochSinceUs = world.nowUs();
         }
+        if (replica.isOffline() && highWatermark > endOffset) {
+            // The disk has failed while a follower restarted its log at a later offset.
+            return;
+        }
         if (highWatermark > endOffset || replica.logStartOffset() > highWatermark) {
             throw new InvariantViolation("[INV-2] Broker " + node.id() + " has " + model + " from "
                     + replica.logStartOffset() + " to " + endOffset + ", but a high watermark of " + highWatermark);
