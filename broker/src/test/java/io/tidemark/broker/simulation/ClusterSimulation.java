@@ -355,7 +355,7 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
     /** Returns what has not recovered yet, or an empty text. */
     private String missing() {
         for (SimulatedNode node : cluster.nodes()) {
-            if (!node.isUp()) {
+            if (!node.isUp() || node.isStopping()) {
                 return "node " + node.id() + " is down";
             }
         }

@@ -71,6 +71,7 @@ class ClusterSimulationTest {
         "7351902468375, a controller that commits and halts in one task",
         "8830419273227+COMPACTION+DELETION+COMPRESSION+TIERING, a deletion of remote records while a replica is away",
         "16485764569660+COMPACTION+OLDER_RELEASE, a share partition that is initialized twice",
+        "16485764580136+COMPACTION, a controller that still shuts down at the heal",
         "16485764565991+COMPACTION+DELETION+COMPRESSION+DIRECTORIES+OLDER_RELEASE, a disk that fails during a truncation"
     })
     void whatKafkaAllowsIsNoViolation(String run, String what) {

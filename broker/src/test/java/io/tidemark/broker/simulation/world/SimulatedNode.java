@@ -113,6 +113,10 @@ public final class SimulatedNode {
         return isPaused;
     }
 
+    public boolean isStopping() {
+        return isStopping;
+    }
+
     /** Returns the number of the current incarnation: how often the node was started. */
     public int incarnation() {
         return incarnation;
