@@ -36,11 +36,12 @@ public final class DropIn {
 
     /**
      * Returns the only cluster of the running test, for example that of Spring's global broker, which a test cannot reach.
+     * Quarkus' Dev Service counts only if there is no other.
      *
      * @throws IllegalStateException if the test has no cluster, or several
      */
     public static Cluster cluster() {
-        List<StandIn> found = StandIns.ofRunningTest();
+        List<StandIn> found = StandIns.preferredByRunningTest();
         if (found.size() != 1) {
             throw new IllegalStateException("Expected one cluster for this test, but it has [" + found.size() + "]."
                     + (found.isEmpty() ? WHEN : " Select one with DropIn.clusterOf(fixture)"));
