@@ -7,6 +7,7 @@ import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.RequestHeader;
 import io.tidemark.broker.protocol.message.ShareFetchRequest;
+import io.tidemark.broker.types.Uuid;
 import io.tidemark.chaos.gateway.service.ServiceRequest;
 import io.tidemark.chaos.gateway.sql.Statements;
 import java.util.Objects;
@@ -106,6 +107,11 @@ public final class Exchange {
     /** Returns the {@code client.id}; empty if there is none. */
     public String clientId() {
         return Objects.requireNonNullElse(header.clientId(), "");
+    }
+
+    /** Returns the name of a topic that the request gives by its name or by its id. */
+    public String topicName(String name, Uuid topicId) {
+        return gateway.all().topicName(name, topicId);
     }
 
     /** Returns the request to a broker while it is intercepted; null if it is invalid. */

@@ -7,16 +7,23 @@ import io.tidemark.Cluster;
 import io.tidemark.chaos.exactlyonce.Application.Body;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that {@link KillTest} finds exactly the kills after which an application loses or repeats records. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -62,6 +69,60 @@ class KillTestIT {
                         "killed after OFFSET_COMMIT 1: lost order-0 and order-1 in bills",
                         "killed after PRODUCE 1: lost order-1 in bills");
         assertThat(verdict.leftOut()).isEmpty();
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void commitsAfterEmptyPollsDoNotTakeTheKill(boolean inTransactions) throws Exception {
+        AtomicInteger runs = new AtomicInteger();
+        KillVerdict verdict = KillTest.on(cluster)
+                .sameRecordsIn("bills")
+                .timeLimit(Duration.ofMinutes(10))
+                .verdict(application -> {
+                    AtomicBoolean isIdle = new AtomicBoolean(runs.incrementAndGet() > 1);
+                    bill(cluster, application, life -> {
+                        Consumer<String, String> consumer = life.consumer(LONG_SESSION);
+                        Producer<String, String> producer = life.producer(Map.of());
+                        Producer<String, String> transactions =
+                                inTransactions ? life.producer(Map.of("transactional.id", "billing")) : null;
+                        if (inTransactions) {
+                            transactions.initTransactions();
+                        }
+                        while (!life.isOver()) {
+                            ConsumerRecords<String, String> orders = life.poll(consumer);
+                            if (!orders.isEmpty()) {
+                                if (isIdle.getAndSet(false)) {
+                                    commit(
+                                            consumer,
+                                            transactions,
+                                            Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0)));
+                                }
+                                commit(consumer, transactions, life.after(orders));
+                                for (ConsumerRecord<String, String> order : orders) {
+                                    producer.send(life.processed(order)).get();
+                                }
+                            }
+                        }
+                    });
+                });
+
+        assertThat(verdict.findings())
+                .as(verdict.report())
+                .extracting(Throwable::getMessage)
+                .contains("killed after " + (inTransactions ? "END_TXN" : "OFFSET_COMMIT")
+                        + " 1: lost order-0 and order-1 in bills");
+    }
+
+    private static void commit(
+            Consumer<?, ?> consumer, Producer<?, ?> transactions, Map<TopicPartition, OffsetAndMetadata> offsets) {
+        if (transactions == null) {
+            consumer.commitSync(offsets);
+            return;
+        }
+        transactions.beginTransaction();
+        transactions.sendOffsetsToTransaction(offsets, consumer.groupMetadata());
+        transactions.commitTransaction();
     }
 
     @Test

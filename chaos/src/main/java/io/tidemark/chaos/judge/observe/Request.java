@@ -11,10 +11,13 @@ import org.jspecify.annotations.Nullable;
  * @param name for example {@code PRODUCE 1} or {@code the 2nd request to ledger-db (COMMIT)}
  */
 public record Request(Kind kind, int number, String name) {
-    /** @param apiKey null for another service than Kafka */
+    /**
+     * @param apiKey null for another service than Kafka
+     * @param statement what tells the requests of one service or API apart; may be empty
+     */
     public record Kind(@Nullable ApiKey apiKey, String service, String statement, boolean isChange) {
-        static Kind of(Exchange exchange) {
-            return new Kind(exchange.apiKey(), exchange.service(), exchange.statement(), exchange.isChange());
+        static Kind of(Exchange exchange, String statement) {
+            return new Kind(exchange.apiKey(), exchange.service(), statement, exchange.isChange());
         }
     }
 }

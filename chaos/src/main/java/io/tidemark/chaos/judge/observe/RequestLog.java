@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Numbers the changes that an application sends to Kafka, and its requests to other services. Thread-safe. */
 public final class RequestLog implements Interceptor {
     private final String clientId;
+    private final IdleCommits idleCommits = new IdleCommits();
     private final List<Request> requests = new ArrayList<>();
     private final Map<Kind, Integer> byKind = new HashMap<>();
     private final Map<String, Integer> byService = new HashMap<>();
@@ -35,6 +36,7 @@ public final class RequestLog implements Interceptor {
     /** Returns null for an answer, and for a request that does not count. */
     public synchronized @Nullable Request add(Exchange exchange) {
         boolean isKafka = exchange.apiKey() != null;
+        boolean isIdle = !exchange.isAnswered() && idleCommits.read(exchange);
         if (exchange.isAnswered() || (isKafka && !exchange.isChange())) {
             return null;
         }
@@ -49,13 +51,13 @@ public final class RequestLog implements Interceptor {
                 return null;
             }
         }
-        Kind kind = Kind.of(exchange);
+        Kind kind = Kind.of(exchange, isIdle ? " without progress" : exchange.statement());
         int number = byKind.merge(kind, 1, Integer::sum);
         Request request = new Request(
                 kind,
                 number,
                 isKafka
-                        ? exchange.apiKey() + " " + number
+                        ? exchange.apiKey() + " " + number + kind.statement()
                         : exchange.describe(byService.merge(exchange.service(), 1, Integer::sum)));
         requests.add(request);
         return request;

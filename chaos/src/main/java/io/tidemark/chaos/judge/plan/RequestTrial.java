@@ -39,14 +39,15 @@ public record RequestTrial(StepFault fault, Request request, String name) {
     }
 
     private static boolean isTried(ClientFault kind, Request request) {
+        if (!request.kind().statement().isEmpty() && request.number() > MOST_OF_A_STATEMENT) {
+            return false;
+        }
         ApiKey api = request.kind().apiKey();
         if (api != null) {
             // Which fetches carry acknowledgements differs from run to run.
             return api != ApiKey.SHARE_FETCH;
         }
         // These two are faults of requests to Kafka.
-        return kind != ClientFault.REBALANCE
-                && kind != ClientFault.FAILED_SEND
-                && (request.kind().statement().isEmpty() || request.number() <= MOST_OF_A_STATEMENT);
+        return kind != ClientFault.REBALANCE && kind != ClientFault.FAILED_SEND;
     }
 }
