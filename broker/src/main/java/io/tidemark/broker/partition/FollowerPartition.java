@@ -77,12 +77,17 @@ public final class FollowerPartition {
             return new FollowerEffect.Truncate(leaderEndOffset);
         }
         if (leaderStartOffset > logEndOffset) {
-            // The start offset counts as committed. Otherwise this replica, once it is the leader, would return
-            // offsets below its log.
-            highWatermark = leaderStartOffset;
-            return new FollowerEffect.TruncateFully(leaderStartOffset);
+            return restartAt(leaderStartOffset);
         }
         return new FollowerEffect.ContinueFetching();
+    }
+
+    /** Gives up the local log, and continues at the leader's log start offset. */
+    public FollowerEffect restartAt(long leaderStartOffset) {
+        // The start offset counts as committed. Otherwise this replica, once it is the leader, would return
+        // offsets below its log.
+        highWatermark = leaderStartOffset;
+        return new FollowerEffect.TruncateFully(leaderStartOffset);
     }
 
     /**

@@ -7,8 +7,11 @@ import io.tidemark.broker.partition.FollowerEffect;
 import io.tidemark.broker.partition.FollowerPartition;
 import io.tidemark.broker.partition.LeaderEpochEnd;
 import io.tidemark.broker.record.CorruptBatchException;
+import io.tidemark.broker.record.RecordBatch;
+import io.tidemark.broker.record.RecordBatches;
 import io.tidemark.broker.time.Clock;
 import java.io.IOException;
+import java.util.Iterator;
 
 /** Appends a leader's records to a follower's log, and truncates the log where it diverges from the leader's. */
 final class FollowerLog {
@@ -35,6 +38,11 @@ final class FollowerLog {
      * @throws CorruptBatchException if the records are corrupt; nothing was appended
      */
     boolean append(ByteBuf batches, long leaderHighWatermark, long leaderLogStartOffset) {
+        if (leaderLogStartOffset == log.logEndOffset()
+                && mayHaveDiverged(batches)
+                && !perform(follower.restartAt(leaderLogStartOffset))) {
+            return false;
+        }
         try {
             boolean isGrown = batches.isReadable()
                     && log.appendAsFollower(batches, follower.leaderEpoch(), clock.wallTimeMs())
@@ -53,6 +61,19 @@ final class FollowerLog {
             partition.failed("append what the leader sent", e);
             return false;
         }
+    }
+
+    /**
+     * Returns whether a log that ends where the leader's starts may have records that the leader never had. The leader's
+     * epochs do not reach below its start, so it reports no divergence there.
+     */
+    private boolean mayHaveDiverged(ByteBuf nextBatches) {
+        long end = log.logEndOffset();
+        boolean hasUncommittedTail =
+                follower.highWatermark() < end && log.latestEpoch().orElse(-1) < follower.leaderEpoch();
+        Iterator<RecordBatch> next = RecordBatches.of(nextBatches).iterator();
+        return hasUncommittedTail
+                || (log.sizeInBytes() > 0 && next.hasNext() && next.next().baseOffset() < end);
     }
 
     /** Truncates the log at the offset where it diverges from the leader's log. Returns false if the disk failed. */

@@ -10,10 +10,12 @@ import io.tidemark.broker.log.LogConfig;
 import io.tidemark.broker.log.LogDirectory;
 import io.tidemark.broker.log.PartitionLog;
 import io.tidemark.broker.metadata.ConfigResource;
+import io.tidemark.broker.metadata.ImageRecords;
 import io.tidemark.broker.metadata.MetadataDelta;
 import io.tidemark.broker.metadata.MetadataImage;
 import io.tidemark.broker.metadata.MetadataListener;
 import io.tidemark.broker.metadata.PartitionRegistration;
+import io.tidemark.broker.metadata.RecordFormat;
 import io.tidemark.broker.metadata.TopicImage;
 import io.tidemark.broker.metrics.ReplicaMetrics;
 import io.tidemark.broker.partition.IsrProposal;
@@ -340,6 +342,9 @@ public final class HostedPartitions implements MetadataListener {
         }
         if (partition == null) {
             partition = host(id, registration);
+        } else if (image.featureLevel(ImageRecords.METADATA_VERSION) >= RecordFormat.WITH_DIRECTORIES) {
+            // Older metadata has no directories, so each report would cause the next.
+            logs.onRegistration(partition, registration);
         }
         if (partition != null) {
             boolean wasLeader = partition.isLeader();

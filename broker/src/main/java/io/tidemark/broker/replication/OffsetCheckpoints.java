@@ -22,7 +22,12 @@ final class OffsetCheckpoints {
     OffsetCheckpoints(List<LogDirectory> directories) throws IOException {
         this.directories = directories;
         for (LogDirectory directory : directories) {
-            inherited.putAll(directory.readHighWatermarks());
+            directory.readHighWatermarks().forEach((partition, offset) -> {
+                // An entry without a log can belong to a deleted topic of the same name.
+                if (directory.partition(partition) != null) {
+                    inherited.merge(partition, offset, Math::min);
+                }
+            });
         }
     }
 

@@ -98,11 +98,24 @@ final class ReplicaLogs {
             directory.health().fail("open the log of " + id.topicPartition(), e);
             return null;
         }
+        report(id, registration, directory);
+        return log;
+    }
+
+    /** Reports the directory of an open replica if the metadata lacks it, as after two reassignments in quick succession. */
+    void onRegistration(HostedPartition replica, PartitionRegistration registration) {
+        for (LogDirectory directory : directories) {
+            if (isIn(directory, replica)) {
+                report(replica.id(), registration, directory);
+            }
+        }
+    }
+
+    private void report(TopicIdPartition id, PartitionRegistration registration, LogDirectory directory) {
         Uuid directoryId = DirectoryChoice.idOf(directory);
         if (directoryId != null && !directoryId.equals(registration.directory(brokerId))) {
             assigner.assign(id, directoryId);
         }
-        return log;
     }
 
     /** Deletes the log of a replica, and its copy if it is being moved. */

@@ -32,6 +32,7 @@ import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.broker.verification.TransactionSupport;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -132,11 +133,13 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
             return;
         }
         List<ByteBuf> kept = new ArrayList<>();
-        List<TransactionVerification.Part> parts = transactionalParts(context, request, kept);
+        Map<TopicPartition, AppendPermission> led = new HashMap<>();
+        List<TransactionVerification.Part> parts = transactionalParts(context, request, kept, led);
         TransactionSupport support = TransactionSupport.ofProduce(context.apiVersion());
         verification.verify(transactionalId, support, parts, permissions -> {
             try {
-                produce(context, request, permissions);
+                led.putAll(permissions);
+                produce(context, request, led);
             } finally {
                 kept.forEach(ByteBuf::release);
             }
@@ -148,13 +151,20 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
      * {@link #produce}.
      *
      * @param kept receives all records, retained, because their frame is released before the verification has finished
+     * @param led receives the partitions that this node leads now
      */
     private List<TransactionVerification.Part> transactionalParts(
-            RequestContext context, ProduceRequest request, List<ByteBuf> kept) {
+            RequestContext context,
+            ProduceRequest request,
+            List<ByteBuf> kept,
+            Map<TopicPartition, AppendPermission> led) {
         List<TransactionVerification.Part> parts = new ArrayList<>();
         for (ProduceRequest.TopicProduceData topic : request.topicData()) {
             for (ProduceRequest.PartitionProduceData data : topic.partitionData()) {
                 Target target = target(context, topic, data.index());
+                if (target.partition != null && target.partition.isLeader()) {
+                    led.put(target.partition.topicPartition(), AppendPermission.UNVERIFIED);
+                }
                 Records records = data.records();
                 if (records == null) {
                     continue;
@@ -228,6 +238,11 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
                     name,
                     ErrorCode.INVALID_TOPIC_EXCEPTION,
                     "Topic " + name.topic() + " is internal; clients cannot write to it");
+            return;
+        }
+        if (request.transactionalId() != null && partition.isLeader() && !permissions.containsKey(name)) {
+            // This node became the leader while other partitions were verified. No marker would end these records.
+            operation.fail(answer, name, ErrorCode.NOT_LEADER_OR_FOLLOWER, null);
             return;
         }
         AppendPermission permission =
