@@ -72,9 +72,31 @@ class ClusterSimulationTest {
         "8830419273227+COMPACTION+DELETION+COMPRESSION+TIERING, a deletion of remote records while a replica is away",
         "16485764569660+COMPACTION+OLDER_RELEASE, a share partition that is initialized twice",
         "16485764580136+COMPACTION, a controller that still shuts down at the heal",
-        "16485764565991+COMPACTION+DELETION+COMPRESSION+DIRECTORIES+OLDER_RELEASE, a disk that fails during a truncation"
+        "16485764565991+COMPACTION+DELETION+COMPRESSION+DIRECTORIES+OLDER_RELEASE, a disk that fails during a truncation",
+        "16485764601788+COMPACTION+OLDER_RELEASE, a last delivery that no member has got",
+        "16485764606685+DIRECTORIES, a sequence that a replaced leader does not know",
+        "16485764609067+COMPACTION+DELETION+COMPRESSION+OLDER_RELEASE, an error in place of the tasks of a member",
+        "16485764613740+DELETION+SLOW_DISK, an unclean leader whose log starts within a batch",
+        "16485764616520+DELETION+OLDER_RELEASE, a share partition that is initialized in two epochs",
+        "16485764619295+COMPACTION+COMPRESSION, a late commit to a group that was created again"
     })
     void whatKafkaAllowsIsNoViolation(String run, String what) {
+        ClusterSimulation.Outcome outcome = new ClusterSimulation(run).run();
+
+        assertThat(outcome.isSound()).as("%s: %s", what, outcome.report()).isTrue();
+    }
+
+    @Tag("slow")
+    @ParameterizedTest(name = "{1}")
+    @CsvSource({
+        "16485764615206+DELETION+OLDER_RELEASE+SLOW_DISK, metadata that stores no directories",
+        "16485764612886, a broker that becomes leader while it verifies a transaction",
+        "16485764611223+COMPACTION+DELETION+OLDER_RELEASE, an open transaction below the start of the leader",
+        "16485764612908+DELETION, a follower that ends within the first batch of the leader",
+        "16485764605447+COMPRESSION+DIRECTORIES+OLDER_RELEASE, a replica that is removed and added in one step",
+        "16485764616838+COMPACTION+COMPRESSION+DIRECTORIES, the high watermark of a deleted topic in another directory"
+    })
+    void everyRuleHoldsInRareRaces(String run, String what) {
         ClusterSimulation.Outcome outcome = new ClusterSimulation(run).run();
 
         assertThat(outcome.isSound()).as("%s: %s", what, outcome.report()).isTrue();

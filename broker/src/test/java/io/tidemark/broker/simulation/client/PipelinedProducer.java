@@ -193,11 +193,11 @@ public final class PipelinedProducer extends SimulatedClient {
                                     producerEpoch,
                                     sent.firstSequence)),
                     VERSION,
-                    response -> onAnswer(sent, (ProduceResponse) response),
+                    response -> onAnswer(sent, leader, (ProduceResponse) response),
                     () -> again(sent));
         }
 
-        private void onAnswer(Batch sent, ProduceResponse response) {
+        private void onAnswer(Batch sent, int leader, ProduceResponse response) {
             if (!underWay.contains(sent)) {
                 return;
             }
@@ -214,7 +214,7 @@ public final class PipelinedProducer extends SimulatedClient {
                 again(sent);
             } else if (error == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER) {
                 if (sent == underWay.peek()) {
-                    oracle.onOutOfOrder(machine.id(), sent.topic.id, partition, sent.values);
+                    oracle.onOutOfOrder(machine.id(), leader, sent.topic.id, partition, sent.values);
                     giveUp();
                 } else {
                     again(sent);

@@ -247,7 +247,7 @@ public final class SimulatedProducer extends SimulatedClient {
                     again(sent);
                 }
                 case OUT_OF_ORDER_SEQUENCE_NUMBER -> {
-                    oracle.onOutOfOrder(machine.id(), sent.topic.id, partition, sent.values);
+                    oracle.onOutOfOrder(machine.id(), leader, sent.topic.id, partition, sent.values);
                     settle(sent);
                 }
                 default -> {

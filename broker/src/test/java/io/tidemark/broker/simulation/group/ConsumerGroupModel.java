@@ -7,7 +7,6 @@ import io.tidemark.broker.protocol.group.StreamsGroupCurrentMemberAssignmentValu
 import io.tidemark.broker.protocol.group.StreamsGroupCurrentMemberAssignmentValue.TaskIds;
 import io.tidemark.broker.simulation.world.InvariantViolation;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,7 +25,7 @@ final class ConsumerGroupModel {
     private static final int FIRST_TARGET_EPOCH = 1;
 
     private final String id;
-    private final Set<Ownership> everOwned = new HashSet<>();
+    private final Set<Ownership> everOwned;
     private final Map<String, Member> members = new TreeMap<>();
     private int epoch = -1;
     private int targetEpoch = -1;
@@ -52,7 +51,9 @@ final class ConsumerGroupModel {
         }
     }
 
-    ConsumerGroupModel(String id) {
+    /** @param everOwned outlives the group, because a member can join a new group of that name with its old id */
+    ConsumerGroupModel(String id, Set<Ownership> everOwned) {
+        this.everOwned = everOwned;
         this.id = id;
     }
 
@@ -143,7 +144,7 @@ final class ConsumerGroupModel {
         return wasEmpty;
     }
 
-    private record Ownership(String memberId, int memberEpoch, Slot slot) {}
+    record Ownership(String memberId, int memberEpoch, Slot slot) {}
 
     /** Checks the group after all records of a batch. */
     void check() {

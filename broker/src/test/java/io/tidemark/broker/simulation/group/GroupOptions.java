@@ -125,9 +125,6 @@ public final class GroupOptions {
         properties.put("group.share.initialize.retry.interval.ms", "1000");
         properties.put("share.coordinator.state.topic.num.partitions", Integer.toString(statePartitions));
         properties.put("share.coordinator.snapshot.update.records.per.snapshot", Integer.toString(updatesPerSnapshot));
-        // A failed write would allow a lower delivery count than before. But a call to a node that has lost its
-        // power waits for this time, which must be less than that for the recovery.
-        properties.put("share.coordinator.write.timeout.ms", "25000");
         return properties;
     }
 

@@ -33,7 +33,9 @@ import io.tidemark.broker.simulation.world.World;
 import io.tidemark.broker.types.TopicPartition;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +65,7 @@ final class GroupOracle implements ClusterOracle.BrokerCheck {
     private final CommittedRecords groupRecords = new CommittedRecords(GroupRecordTypes.INSTANCE, new GroupRecords());
     private final CommittedRecords shareRecords;
     private final Map<String, ConsumerGroupModel> consumerGroups = new TreeMap<>();
+    private final Set<ConsumerGroupModel.Ownership> everOwned = new HashSet<>();
     private final Map<String, ClassicGroupModel> classicGroups = new TreeMap<>();
     private final Map<String, CommittedOffsets> offsets = new TreeMap<>();
     private final Map<String, FailoverCheck> failoverChecks = new TreeMap<>();
@@ -94,7 +97,7 @@ final class GroupOracle implements ClusterOracle.BrokerCheck {
 
     /** Records that a member owns a partition in an epoch, which is its group's generation for the classic protocol. */
     void onOwned(String groupId, String identity, int epoch, Iterable<TopicPartition> partitions) {
-        int beginning = beginnings.getOrDefault(groupId, 0);
+        int beginning = beginning(groupId);
         for (TopicPartition partition : partitions) {
             String key = groupId + "/" + beginning + "/" + epoch + "/" + partition;
             String other = owners.putIfAbsent(key, identity);
@@ -103,6 +106,11 @@ final class GroupOracle implements ClusterOracle.BrokerCheck {
                         + other + " and " + identity);
             }
         }
+    }
+
+    /** Returns how often the epochs of a group have started anew. */
+    int beginning(String groupId) {
+        return beginnings.getOrDefault(groupId, 0);
     }
 
     /** Returns whether the committed log has a member in a consumer group or streams group. */
@@ -265,7 +273,7 @@ final class GroupOracle implements ClusterOracle.BrokerCheck {
         }
 
         private ConsumerGroupModel model(String groupId) {
-            return consumerGroups.computeIfAbsent(groupId, ConsumerGroupModel::new);
+            return consumerGroups.computeIfAbsent(groupId, id -> new ConsumerGroupModel(id, everOwned));
         }
 
         private void onGeneration(String groupId, @Nullable GroupMetadataValue value) {

@@ -18,6 +18,7 @@ abstract class HeartbeatMember extends CommittingMember {
 
     private final Set<TopicPartition> assigned = new TreeSet<>();
     private int epoch;
+    private int askedBeginning;
     private boolean isRevoking;
     private boolean hasNews;
     private @Nullable Question heartbeat;
@@ -86,11 +87,12 @@ abstract class HeartbeatMember extends CommittingMember {
         Question question =
                 question(LATEST_VERSION, () -> request(now, isWhole || heartbeat.isUnanswered), this::errorOf, 0);
         heartbeat = question;
+        askedBeginning = groupOracle.beginning(groupId);
         hasNews = false;
         Set<TopicPartition> told = new TreeSet<>(owned);
         askInThisLife(question, (error, response) -> {
             reported = question.isUnanswered ? null : told;
-            if (question.isUnanswered && now != JOIN && error == ErrorCode.NONE && !isAssignmentRepeated()) {
+            if (question.mayBeDone && now != JOIN && error == ErrorCode.NONE && !isAssignmentRepeated()) {
                 joinAgain();
             } else {
                 onAnswer(error, response);
@@ -140,7 +142,10 @@ abstract class HeartbeatMember extends CommittingMember {
             epoch = answer.memberEpoch;
             note("IS ASSIGNED " + assigned);
         }
-        groupOracle.onOwned(groupId, identity(), epoch, assigned);
+        // A late answer can come from an earlier group of this name.
+        if (askedBeginning == groupOracle.beginning(groupId)) {
+            groupOracle.onOwned(groupId, identity(), epoch, assigned);
+        }
         Set<TopicPartition> leaving = new TreeSet<>(owned);
         leaving.removeAll(assigned);
         if (leaving.isEmpty()) {

@@ -22,6 +22,9 @@ final class SharePartitionModel {
     private static final byte ACKNOWLEDGED = 2;
     private static final byte ARCHIVED = 4;
 
+    /** A leader repeats a write for 15 s on its own clock. After that it cannot tell whether the write was stored. */
+    private static final long SHORTEST_FAILED_WRITE_US = 14_500 * World.MS;
+
     private final ShareKey key;
     private final World world;
     private final int deliveryLimit;
@@ -29,7 +32,9 @@ final class SharePartitionModel {
     private final TreeMap<Long, Cell> cells = new TreeMap<>();
     private final Set<Long> acceptAsked = new HashSet<>();
     private final Set<Long> rejectAsked = new HashSet<>();
-    private final Map<Long, Long> acceptedAtUs = new HashMap<>();
+    private final Map<Long, Moment> acceptances = new HashMap<>();
+    private final Map<Long, Long> firstAskedUs = new HashMap<>();
+    private final Map<Long, Integer> highestCounts = new HashMap<>();
     private final Set<String> deliveries = new HashSet<>();
 
     /** The members that have sent any acknowledgement of an offset, as {@code offset/member}. */
@@ -38,14 +43,17 @@ final class SharePartitionModel {
     /** For the records that a member has received for the last time: the earliest time at which that lock can end. */
     private final Map<Long, Long> lastLockEndUs = new HashMap<>();
 
-    private final Map<Long, Archival> archivals = new HashMap<>();
+    private final Map<Long, Moment> archivals = new HashMap<>();
 
     private int stateEpoch = -1;
     private int leaderEpoch = -1;
     private long startOffset = -1;
 
-    /** As in Kafka, a repeated initialization that arrives late wipes the state, and does not fence the partition's leader. */
+    /** As in Kafka, a repeated initialization that arrives late wipes the state, while the partition's leader still uses it. */
     private boolean isWiped;
+
+    /** The leader may have read the state of an earlier epoch. Its first write is then fenced, and it starts anew. */
+    private boolean isInitializedAgain;
 
     /** The logged state of a record. */
     private record Cell(byte state, short count) {
@@ -58,14 +66,24 @@ final class SharePartitionModel {
         }
     }
 
-    /** When a record was logged as archived, and by the leader of which epoch. */
-    private record Archival(long atUs, int leaderEpoch) {}
+    /** When a record became final, and under the leader of which epoch. */
+    private record Moment(long atUs, int leaderEpoch) {}
 
     /** A batch of offsets with the same logged state; {@code lastOffset} is inclusive. */
     record Batch(long firstOffset, long lastOffset, byte state, short count) {}
 
-    /** Deliveries from one leader epoch on one broker have counts that rise; null if the epoch is not certain. */
-    record Delivery(String memberId, @Nullable Integer leaderEpoch, long askedUs, short count) {}
+    /**
+     * Deliveries from one leader epoch on one broker have counts that rise.
+     *
+     * @param leaderEpoch null if it is not certain
+     * @param askedEpoch the epoch in which the broker led when it was asked; null if it did not
+     */
+    record Delivery(
+            String memberId,
+            @Nullable Integer leaderEpoch,
+            @Nullable Integer askedEpoch,
+            long askedUs,
+            short count) {}
 
     SharePartitionModel(ShareKey key, GroupOptions options, World world) {
         this.key = key;
@@ -80,8 +98,10 @@ final class SharePartitionModel {
     void onSnapshot(int newStateEpoch, int newLeaderEpoch, long newStart, Iterable<Batch> batches) {
         require(newStateEpoch >= stateEpoch, "INV-77", "the state epoch goes back to " + newStateEpoch);
         boolean hasBegun = startOffset >= 0 || leaderEpoch > 0;
+        isWiped |= newStateEpoch > stateEpoch && !firstAskedUs.isEmpty();
         isWiped |= hasBegun && newStateEpoch == stateEpoch && newLeaderEpoch == 0 && newStart == -1;
         if (newStateEpoch > stateEpoch) {
+            isInitializedAgain = stateEpoch >= 0;
             stateEpoch = newStateEpoch;
             startOffset = newStart;
             cells.clear();
@@ -126,7 +146,18 @@ final class SharePartitionModel {
     }
 
     private boolean mayLastLockBeOver(long offset) {
-        return world.nowUs() >= lastLockEndUs.getOrDefault(offset, Long.MAX_VALUE);
+        return world.nowUs() >= lastLockEndUs(offset);
+    }
+
+    /** Returns the earliest end of a record's last lock. The answer with the last delivery may have been lost. */
+    private long lastLockEndUs(long offset) {
+        boolean mayBeLost = highestCounts.getOrDefault(offset, 0) >= deliveryLimit - 1;
+        return lastLockEndUs.getOrDefault(
+                offset, mayBeLost ? firstAskedUs.getOrDefault(offset, 0L) + shortestLockUs : Long.MAX_VALUE);
+    }
+
+    private boolean mayWriteHaveFailedSince(long sinceUs) {
+        return world.nowUs() - SHORTEST_FAILED_WRITE_US >= sinceUs;
     }
 
     /** Sets the state of a batch. A write that was overtaken may arrive later, and then changes nothing. */
@@ -138,14 +169,20 @@ final class SharePartitionModel {
             if (!now.isLaterThan(before)) {
                 continue;
             }
-            require(before == null || !before.isFinal(), "INV-77", offset + " is " + before + ", and then " + now);
+            require(
+                    before == null
+                            || !before.isFinal()
+                            || mayWriteHaveFailedSince(firstAskedUs.getOrDefault(offset, 0L)),
+                    "INV-77",
+                    offset + " is " + before + ", and then " + now);
             boolean mayBe = now.state == ACKNOWLEDGED
                     ? acceptAsked.contains(offset)
                     : now.state != ARCHIVED || rejectAsked.contains(offset) || now.count >= deliveryLimit;
             require(mayBe, "INV-77", "offset " + offset + " is " + now + ", which no member has asked for");
             cells.put(offset, now);
+            highestCounts.merge(offset, (int) now.count, Math::max);
             if (now.state == ARCHIVED) {
-                archivals.put(offset, new Archival(world.nowUs(), leaderEpoch));
+                archivals.put(offset, new Moment(world.nowUs(), leaderEpoch));
             }
         }
     }
@@ -158,12 +195,17 @@ final class SharePartitionModel {
             if (delivery.count == deliveryLimit) {
                 lastLockEndUs.merge(offset, delivery.askedUs + shortestLockUs, Math::min);
             }
-            Long acceptedUs = acceptedAtUs.get(offset);
+            firstAskedUs.putIfAbsent(offset, delivery.askedUs);
+            highestCounts.merge(offset, (int) delivery.count, Math::max);
+            // A replaced leader delivers from its own state until one of its writes is fenced.
+            Moment accepted = acceptances.get(offset);
             require(
-                    acceptedUs == null || acceptedUs > delivery.askedUs,
+                    accepted == null
+                            || accepted.atUs > delivery.askedUs
+                            || (delivery.askedEpoch != null && delivery.askedEpoch < accepted.leaderEpoch),
                     "INV-78",
                     "offset " + offset + " was accepted and is delivered again: " + delivery);
-            if (delivery.leaderEpoch != null) {
+            if (delivery.leaderEpoch != null && (startOffset >= 0 || !isInitializedAgain)) {
                 require(
                         deliveries.add(offset + "/" + delivery.leaderEpoch + "/" + delivery.count),
                         "INV-68",
@@ -179,7 +221,7 @@ final class SharePartitionModel {
     void onStillHeld(HeldRecords records, long atUs) {
         Delivery delivery = records.delivery();
         for (long offset = records.firstOffset(); offset <= records.lastOffset(); offset++) {
-            Archival archival = archivals.get(offset);
+            Moment archival = archivals.get(offset);
             // A late acknowledgement of an earlier delivery to the same member counts for this one.
             if (archival != null && !acknowledgers.contains(offset + "/" + delivery.memberId)) {
                 require(
@@ -207,7 +249,7 @@ final class SharePartitionModel {
     void onAccepted(long offset) {
         Cell cell = cells.get(offset);
         if (offset < startOffset || (cell != null && cell.state == ACKNOWLEDGED)) {
-            acceptedAtUs.putIfAbsent(offset, world.nowUs());
+            acceptances.putIfAbsent(offset, new Moment(world.nowUs(), leaderEpoch));
         } else {
             require(
                     (cell != null && cell.isFinal()) || mayLastLockBeOver(offset) || rejectAsked.contains(offset),

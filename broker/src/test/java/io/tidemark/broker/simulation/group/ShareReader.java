@@ -149,7 +149,7 @@ final class ShareReader {
                         partition,
                         range,
                         new SharePartitionModel.Delivery(
-                                member.memberId, isSameEpoch ? epoch : null, asked.atUs, range.deliveryCount()));
+                                member.memberId, isSameEpoch ? epoch : null, epoch, asked.atUs, range.deliveryCount()));
             }
             if (!data.acquiredRecords().isEmpty()) {
                 member.onRecords(partition, data);

@@ -171,11 +171,20 @@ public final class ClusterOracle {
         model(topicId, partition).refused.addAll(values);
     }
 
-    public void onOutOfOrder(int client, Uuid topicId, int partition, List<String> values) {
+    public void onOutOfOrder(int client, int broker, Uuid topicId, int partition, List<String> values) {
         PartitionModel model = model(topicId, partition);
         // A replica does not recognize the retry of a batch that is no longer in its log, as in Kafka.
         int offset = model.committed.indexOf(values.get(0));
         if (offset >= 0 && model.isRemoved(offset)) {
+            return;
+        }
+        // Nor does it know the sequence that follows a removed batch, and a replaced leader lacks the latest ones.
+        String producer = values.get(0).replaceFirst("\\d+$", "");
+        int last = model.committed.size() - 1;
+        while (last >= 0 && !model.committed.get(last).startsWith(producer)) {
+            last--;
+        }
+        if ((last >= 0 && model.isRemoved(last)) || (model.decided != null && model.decided.leader() != broker)) {
             return;
         }
         if (!model.hasLost() && !isDeleted(topicId)) {

@@ -220,13 +220,13 @@ public final class PartitionModel {
     List<String> values(HostedPartition replica, long from, long to) throws IOException {
         List<String> values = new ArrayList<>();
         long next = from;
-        while (next < to) {
+        while (next < Math.min(to, replica.logEndOffset())) {
             // After a loss of records, a high watermark may lie within a batch.
             ByteBuf bytes = read(replica, next, replica.logEndOffset());
             long before = next;
             for (RecordBatch batch : RecordBatches.of(bytes)) {
                 for (LogRecord record : records(batch)) {
-                    if (record.offset() >= next && record.offset() < to) {
+                    if (record.offset() >= next && record.offset() < Math.min(to, replica.logEndOffset())) {
                         values.add(text(record));
                         next = record.offset() + 1;
                     }
