@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -17,24 +18,26 @@ final class OffsetCheckpoints {
     private final List<LogDirectory> directories;
 
     /** The high watermarks from the checkpoint files, for partitions that have not been opened yet since the start. */
-    private final Map<TopicPartition, Long> inherited = new HashMap<>();
+    private final Map<LogDirectory, Map<TopicPartition, Long>> inherited = new HashMap<>();
 
     OffsetCheckpoints(List<LogDirectory> directories) throws IOException {
         this.directories = directories;
         for (LogDirectory directory : directories) {
-            directory.readHighWatermarks().forEach((partition, offset) -> {
-                // An entry without a log can belong to a deleted topic of the same name.
-                if (directory.partition(partition) != null) {
-                    inherited.merge(partition, offset, Math::min);
-                }
-            });
+            inherited.put(directory, new HashMap<>(directory.readHighWatermarks()));
         }
     }
 
     /** Removes and returns the checkpointed high watermark of a partition, or returns 0 if there is none. */
     long take(TopicPartition partition) {
-        Long highWatermark = inherited.remove(partition);
-        return highWatermark == null ? 0 : highWatermark;
+        long highWatermark = 0;
+        for (LogDirectory directory : directories) {
+            Long offset = Objects.requireNonNull(inherited.get(directory)).remove(partition);
+            // An entry without a log can belong to a deleted topic of the same name.
+            if (offset != null && directory.partition(partition) != null) {
+                highWatermark = offset;
+            }
+        }
+        return highWatermark;
     }
 
     /**
@@ -47,7 +50,9 @@ final class OffsetCheckpoints {
             Map<TopicPartition, Long> highWatermarks = new TreeMap<>();
             for (TopicPartition partition : directory.partitions().keySet()) {
                 Long now = hosted.apply(partition);
-                Long known = now == null ? inherited.get(partition) : now;
+                Long known = now == null
+                        ? inherited.getOrDefault(directory, Map.of()).get(partition)
+                        : now;
                 if (known != null) {
                     highWatermarks.put(partition, known);
                 }

@@ -65,7 +65,7 @@ final class GroupOracle implements ClusterOracle.BrokerCheck {
     private final CommittedRecords groupRecords = new CommittedRecords(GroupRecordTypes.INSTANCE, new GroupRecords());
     private final CommittedRecords shareRecords;
     private final Map<String, ConsumerGroupModel> consumerGroups = new TreeMap<>();
-    private final Set<ConsumerGroupModel.Ownership> everOwned = new HashSet<>();
+    private final Map<String, Set<ConsumerGroupModel.Ownership>> everOwned = new TreeMap<>();
     private final Map<String, ClassicGroupModel> classicGroups = new TreeMap<>();
     private final Map<String, CommittedOffsets> offsets = new TreeMap<>();
     private final Map<String, FailoverCheck> failoverChecks = new TreeMap<>();
@@ -240,6 +240,10 @@ final class GroupOracle implements ClusterOracle.BrokerCheck {
                     model(group.groupId()).onEpoch(epoch.epoch());
                 } else {
                     ConsumerGroupModel old = consumerGroups.remove(group.groupId());
+                    if (old != null && !old.wasEmpty()) {
+                        // A downgrade hands the assignment on, so it excuses no later commit.
+                        everOwned.remove(group.groupId());
+                    }
                     onRemoved(group.groupId(), old == null || old.wasEmpty());
                 }
             } else if (key instanceof ConsumerGroupTargetAssignmentMetadataKey group
@@ -273,7 +277,8 @@ final class GroupOracle implements ClusterOracle.BrokerCheck {
         }
 
         private ConsumerGroupModel model(String groupId) {
-            return consumerGroups.computeIfAbsent(groupId, id -> new ConsumerGroupModel(id, everOwned));
+            return consumerGroups.computeIfAbsent(
+                    groupId, id -> new ConsumerGroupModel(id, everOwned.computeIfAbsent(id, none -> new HashSet<>())));
         }
 
         private void onGeneration(String groupId, @Nullable GroupMetadataValue value) {

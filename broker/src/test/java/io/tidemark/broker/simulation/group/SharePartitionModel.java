@@ -49,7 +49,7 @@ final class SharePartitionModel {
     private int leaderEpoch = -1;
     private long startOffset = -1;
 
-    /** As in Kafka, a repeated initialization that arrives late wipes the state, while the partition's leader still uses it. */
+    /** As in Kafka, a repeated initialization that arrives late wipes the state, and does not fence the partition's leader. */
     private boolean isWiped;
 
     /** The leader may have read the state of an earlier epoch. Its first write is then fenced, and it starts anew. */
@@ -98,13 +98,14 @@ final class SharePartitionModel {
     void onSnapshot(int newStateEpoch, int newLeaderEpoch, long newStart, Iterable<Batch> batches) {
         require(newStateEpoch >= stateEpoch, "INV-77", "the state epoch goes back to " + newStateEpoch);
         boolean hasBegun = startOffset >= 0 || leaderEpoch > 0;
-        isWiped |= newStateEpoch > stateEpoch && !firstAskedUs.isEmpty();
         isWiped |= hasBegun && newStateEpoch == stateEpoch && newLeaderEpoch == 0 && newStart == -1;
         if (newStateEpoch > stateEpoch) {
             isInitializedAgain = stateEpoch >= 0;
             stateEpoch = newStateEpoch;
             startOffset = newStart;
             cells.clear();
+            deliveries.clear();
+            acceptances.clear();
         }
         TreeMap<Long, Cell> before = new TreeMap<>(cells);
         onUpdate(newLeaderEpoch, newStart, batches);
