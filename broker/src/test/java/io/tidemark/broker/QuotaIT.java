@@ -25,7 +25,6 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -122,20 +121,14 @@ class QuotaIT {
     void requestsThatTakeTooMuchTimeAreDelayedByOneWindowAtMost() throws Exception {
         set("request_percentage", 0.000_001);
         try (RawClient client = new RawClient(node.port())) {
-            long[] startNanos = new long[1];
-            // The broker measures whole milliseconds, which only some of these short requests use.
-            ConditionFactory often = await("a delay").pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(1));
-            often.atMost(Duration.ofSeconds(60)).until(() -> {
-                // Before the delay begins, because this thread may receive the response late.
-                startNanos[0] = System.nanoTime();
-                client.send(RawClient.wire(ApiKey.METADATA, 9, new MetadataRequest()));
-                int delayMs = ((MetadataResponse) client.read(ApiKey.METADATA, 9)).throttleTimeMs();
-                assertThat(delayMs).isBetween(0, 1000);
-                return delayMs > 0;
-            });
+            // Before the delay begins, because this thread may receive the response late.
+            long startNanos = System.nanoTime();
+            client.send(RawClient.wire(ApiKey.METADATA, 9, new MetadataRequest()));
+            assertThat(((MetadataResponse) client.read(ApiKey.METADATA, 9)).throttleTimeMs())
+                    .isEqualTo(1000);
             client.send(RawClient.wire(ApiKey.METADATA, 9, new MetadataRequest()));
             client.read(ApiKey.METADATA, 9);
-            assertThat(Duration.ofNanos(System.nanoTime() - startNanos[0])).isGreaterThan(Duration.ofMillis(500));
+            assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThan(Duration.ofMillis(500));
         }
     }
 

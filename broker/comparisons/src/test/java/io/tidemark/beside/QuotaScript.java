@@ -230,12 +230,8 @@ final class QuotaScript {
 
     private String isDelayedBy(String key, double limit, Delayed request) throws Exception {
         change(key, limit);
-        // Tidemark measures the time of requests in whole milliseconds, which only some of the short ones use.
-        await("a delay")
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(1))
-                .atMost(60, SECONDS)
-                .until(() -> isDelayed(request).equals("delayed"));
+        // Kafka can describe a quota before it applies it.
+        await("a delay").atMost(20, SECONDS).until(() -> isDelayed(request).equals("delayed"));
         change(key, null);
         return "delayed";
     }

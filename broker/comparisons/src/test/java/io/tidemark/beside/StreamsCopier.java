@@ -7,7 +7,6 @@ import java.util.Properties;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
-import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import org.apache.kafka.streams.kstream.Consumed;
 import org.apache.kafka.streams.kstream.Produced;
 
@@ -34,7 +33,7 @@ final class StreamsCopier implements AutoCloseable {
         settings.put("consumer.heartbeat.interval.ms", "200");
         settings.put("consumer.auto.offset.reset", "earliest");
         streams = new KafkaStreams(builder.build(), settings);
-        streams.setUncaughtExceptionHandler(fault -> StreamThreadExceptionResponse.REPLACE_THREAD);
+        streams.setUncaughtExceptionHandler(fault -> StreamThreads.replaceCurrent());
         streams.start();
     }
 

@@ -12,7 +12,6 @@ import org.apache.kafka.streams.CloseOptions.GroupMembershipOperation;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.Topology;
-import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import org.apache.kafka.streams.kstream.Consumed;
 import org.apache.kafka.streams.kstream.Grouped;
 import org.apache.kafka.streams.kstream.JoinWindows;
@@ -70,7 +69,7 @@ final class WordCount implements AutoCloseable {
         streams = new KafkaStreams(topology(), settings);
         streams.setUncaughtExceptionHandler(fault -> {
             faults.add(fault);
-            return StreamThreadExceptionResponse.REPLACE_THREAD;
+            return StreamThreads.replaceCurrent();
         });
         streams.start();
     }

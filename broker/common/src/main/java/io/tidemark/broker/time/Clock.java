@@ -26,6 +26,11 @@ public interface Clock {
         return monotonicMs() - pushedMs();
     }
 
+    /** Nanoseconds since a fixed moment, to measure work that takes less than a millisecond. Not for timeouts. */
+    default long stopwatchNs() {
+        return elapsedMs() * 1_000_000;
+    }
+
     /** Returns for how many milliseconds the whole JVM has stood still. Only the wall time contains them. */
     default long frozenMs() {
         return 0;

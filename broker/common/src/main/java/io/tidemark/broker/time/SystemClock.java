@@ -45,6 +45,11 @@ public final class SystemClock implements Clock {
     }
 
     @Override
+    public long stopwatchNs() {
+        return System.nanoTime();
+    }
+
+    @Override
     public long frozenMs() {
         return running.frozenMs();
     }

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A request whose client is delayed after the response if it is above a quota. */
 final class MeasuredRequest extends WrappedRequest {
-    private static final double PERCENT_OF_A_SECOND_PER_MS = 0.1;
+    private static final double PERCENT_OF_A_SECOND_PER_NS = 1e-7;
 
     private final ClientQuotas quotas;
     private final QuotaUsage usage;
     private final Clock clock;
-    private final long startMs;
+    private final long startNs;
     private long producedBytes;
     private boolean isTimeRecorded;
 
@@ -28,7 +28,7 @@ final class MeasuredRequest extends WrappedRequest {
         this.quotas = quotas;
         this.usage = usage;
         this.clock = clock;
-        this.startMs = clock.monotonicMs();
+        this.startNs = clock.stopwatchNs();
     }
 
     void setProducedBytes(long bytes) {
@@ -54,14 +54,11 @@ final class MeasuredRequest extends WrappedRequest {
         recordTime(clock.monotonicMs());
     }
 
-    /**
-     * Records the time since the start, once. Most requests take less than a millisecond. Some of them begin in one
-     * millisecond of the clock and end in the next, so the sum is right.
-     */
+    /** Records the time since the start, once. */
     private long recordTime(long nowMs) {
-        long usedMs = isTimeRecorded ? 0 : nowMs - startMs;
+        long usedNs = isTimeRecorded ? 0 : clock.stopwatchNs() - startNs;
         isTimeRecorded = true;
-        return record(QuotaKey.REQUEST_PERCENTAGE, usedMs * PERCENT_OF_A_SECOND_PER_MS, nowMs);
+        return record(QuotaKey.REQUEST_PERCENTAGE, usedNs * PERCENT_OF_A_SECOND_PER_NS, nowMs);
     }
 
     private long record(QuotaKey key, double value, long nowMs) {

@@ -31,6 +31,11 @@ public record SkewedClock(Clock real, AtomicLong skewMs) implements Clock {
     }
 
     @Override
+    public long stopwatchNs() {
+        return real.stopwatchNs();
+    }
+
+    @Override
     public long frozenMs() {
         return real.frozenMs();
     }
