@@ -176,6 +176,33 @@ class TieredStorageIT extends TieredOrders {
     }
 
     @Test
+    void followerCatchesUpWithAnUncleanLeaderThatEndsWithinARemoteSegment() throws Exception {
+        use(builder(3)
+                .config("replica.lag.time.max.ms", "1000")
+                .topic("orders", topic -> topic.replicas(0, 1, 2, 3)
+                        .config("remote.storage.enable", "true")
+                        .config("min.insync.replicas", "1"))
+                .start());
+        // Only the replicas of the topic fall behind, so the remote metadata stays available.
+        Chaos chaos = Chaos.on(cluster);
+        chaos.replicationOf(3).partition("orders", 0).stall();
+        write(2);
+        assertThat(orders).eventually().hasLogEndOffset(2, 2);
+        chaos.replicationOf(2).partition("orders", 0).stall();
+        tiers.awaitCopied(write(2));
+        cluster.broker(1).stop();
+        cluster.leadership().electUnclean("orders", 0);
+        assertThat(orders).hasLeader(2).hasLogEndOffset(2, 2);
+        tiers.awaitTiered(1);
+
+        chaos.heal();
+
+        assertThat(orders).eventually().hasIsr(2, 3);
+        assertThat(orders.segments(3)).hasBaseOffsets(2);
+        assertThat(read(consumerAt(0), 2)).isEqualTo(written.subList(0, 2));
+    }
+
+    @Test
     void recordsAreCopiedEvictedAndDeletedAsTheyAge() throws Exception {
         start(1, "local.retention.ms", "86400000", "remote.copy.lag.ms", "36000000", "segment.ms", "600000");
         write(2);

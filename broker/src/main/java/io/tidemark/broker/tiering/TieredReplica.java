@@ -15,6 +15,7 @@ import io.tidemark.broker.replication.RemoteTier;
 import io.tidemark.broker.types.TierSnapshot;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
@@ -60,6 +61,20 @@ final class TieredReplica implements RemoteTier {
 
     private RemoteLog remoteLog() {
         return RemoteLog.of(partition.log(), segments());
+    }
+
+    /**
+     * Returns the offset below which local segments count as copied. A follower continues only after a remote segment whose
+     * every record is in the log, because it needs that segment's producers. An unclean election can cut the last one.
+     */
+    private long copiedEnd() {
+        RemoteLog remote = remoteLog();
+        Map<Integer, Long> epochStarts = partition.log().epochStarts();
+        return segments().stream()
+                .filter(segment -> segment.state() == State.COPY_FINISHED
+                        && segment.commonEndOffset(epochStarts, remote.endOffset()) == segment.endOffset())
+                .mapToLong(RemoteSegment::endOffset)
+                .reduce(remote.startOffset(), Math::max);
     }
 
     void onInterval() {
@@ -108,7 +123,7 @@ final class TieredReplica implements RemoteTier {
     /** Deletes local segments that are copied. Closes the active one if it is due, since only then can it be copied. */
     private void trimLocal(TierPolicy policy, long evictBelow) throws IOException {
         PartitionLog log = partition.log();
-        long copiedEnd = Math.min(remoteLog().endOffset(), partition.lastStableOffset());
+        long copiedEnd = Math.min(copiedEnd(), partition.lastStableOffset());
         long laterBytes = log.sizeInBytes();
         boolean isDue = true;
         for (Segment segment : log.localTier().segments()) {
@@ -127,7 +142,7 @@ final class TieredReplica implements RemoteTier {
     }
 
     private void copyNext(TierPolicy policy) throws IOException {
-        long copiedEnd = remoteLog().endOffset();
+        long copiedEnd = copiedEnd();
         long laterBytes = partition.log().sizeInBytes();
         for (Segment segment : partition.log().localTier().segments()) {
             laterBytes -= segment.sizeInBytes();
@@ -168,7 +183,7 @@ final class TieredReplica implements RemoteTier {
         return new TierSnapshot(
                 isReady(),
                 partition.logStartOffset(),
-                remoteLog().endOffset(),
+                copiedEnd(),
                 Tiering.baseOffsets(partition),
                 (int) segments().stream()
                         .filter(segment -> segment.state() == State.COPY_STARTED)
