@@ -88,7 +88,7 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
      * @param virtualMs the virtual duration in milliseconds
      * @param shortcuts those that the run has taken
      * @param coverage the effects of features that the run has had
-     * @param uncheckedCount the partitions whose records were not checked to the end, after an allowed loss
+     * @param uncheckedCount the logs and share partitions that were not checked to the end, after an allowed loss
      */
     public record Outcome(
             long seed,
@@ -238,8 +238,9 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
                 world.trace().shortcuts(),
                 world.trace().coverage(),
                 oracle.existingPartitions().stream()
-                        .filter(PartitionModel::isUnchecked)
-                        .count());
+                                .filter(PartitionModel::isUnchecked)
+                                .count()
+                        + (groups == null ? 0 : groups.uncheckedCount()));
     }
 
     private void boot() {

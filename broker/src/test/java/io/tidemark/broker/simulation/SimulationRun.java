@@ -82,7 +82,7 @@ public final class SimulationRun {
         System.out.println(summary());
         System.out.println("Runs with each effect: " + coverage);
         System.out.println(
-                "Runs in which an allowed loss ended the comparison of a compacted or cut log: " + uncheckedRuns);
+                "Runs in which an allowed loss ended the checks of a log or share partition: " + uncheckedRuns);
         if (!failedSeeds.isEmpty()) {
             throw new InvariantViolation(
                     "The seeds " + failedSeeds + " violated an invariant; their reports are above");

@@ -198,10 +198,12 @@ final class GroupOracle implements ClusterOracle.BrokerCheck {
         try {
             for (HostedPartition replica : hosted.partitions()) {
                 String topic = replica.topicPartition().topic();
-                if (replica.isLeader() && topic.equals(OFFSETS_TOPIC)) {
+                // A leader may commit and lose its directory in one task.
+                boolean mayHaveCommitted = replica.isLeader() || replica.isOffline();
+                if (mayHaveCommitted && topic.equals(OFFSETS_TOPIC)) {
                     groupRecords.read(replica);
                     checkFailover(node, replica);
-                } else if (replica.isLeader() && topic.equals(SHARE_TOPIC)) {
+                } else if (mayHaveCommitted && topic.equals(SHARE_TOPIC)) {
                     shareRecords.read(replica);
                 }
             }
@@ -214,7 +216,7 @@ final class GroupOracle implements ClusterOracle.BrokerCheck {
 
     private void checkFailover(SimulatedNode node, HostedPartition leader) {
         TopicImage topic = oracle.decided().topics().topic(OFFSETS_TOPIC);
-        if (topic == null) {
+        if (topic == null || leader.isOffline()) {
             return;
         }
         int count = topic.partitions().size();

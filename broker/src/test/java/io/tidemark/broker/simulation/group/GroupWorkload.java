@@ -117,6 +117,11 @@ public final class GroupWorkload {
         return free.isEmpty() ? "" : free + " have no owner in group " + ofGroup;
     }
 
+    /** Returns how many share partitions are no longer checked, because a late initialization has wiped their state. */
+    public long uncheckedCount() {
+        return groupOracle.shares().wipedCount();
+    }
+
     public String summary() {
         return groupOracle.summary();
     }

@@ -40,6 +40,10 @@ final class ShareOracle implements CommittedRecords.Listener {
         return partitions.computeIfAbsent(key, each -> new SharePartitionModel(each, options, world));
     }
 
+    long wipedCount() {
+        return partitions.values().stream().filter(SharePartitionModel::isWiped).count();
+    }
+
     // --- the log of the share coordinators
 
     @Override

@@ -93,6 +93,10 @@ final class SharePartitionModel {
         this.shortestLockUs = options.lockMs * World.MS * 97 / 100;
     }
 
+    boolean isWiped() {
+        return isWiped;
+    }
+
     // --- what is logged
 
     void onSnapshot(int newStateEpoch, int newLeaderEpoch, long newStart, Iterable<Batch> batches) {

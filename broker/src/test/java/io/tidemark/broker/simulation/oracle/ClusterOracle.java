@@ -173,9 +173,11 @@ public final class ClusterOracle {
 
     public void onOutOfOrder(int client, int broker, Uuid topicId, int partition, List<String> values) {
         PartitionModel model = model(topicId, partition);
-        // A replica does not recognize the retry of a batch that is no longer in its log, as in Kafka.
+        // A replica does not recognize the retry of a batch that is no longer on its disk, as in Kafka.
         int offset = model.committed.indexOf(values.get(0));
-        if (offset >= 0 && model.isRemoved(offset)) {
+        HostedPartition replica = replica(broker, model);
+        long localStart = replica == null ? 0 : replica.log().localStartOffset();
+        if (offset >= 0 && (model.isRemoved(offset) || offset < localStart)) {
             return;
         }
         // Nor does it know the sequence that follows a removed batch, and a replaced leader lacks the latest ones.

@@ -155,7 +155,6 @@ final class ControllerOracle {
             MetadataImage image) {
         Set<Integer> eligible = new LinkedHashSet<>(old.isr());
         eligible.addAll(old.elr());
-        eligible.remove(model.revertedTo);
         // A broker that has just registered a new incarnation may be removed from both sets because of that.
         eligible.removeIf(member ->
                 before.cluster().brokerEpoch(member) != image.cluster().brokerEpoch(member)
@@ -167,6 +166,7 @@ final class ControllerOracle {
             // When the last new replica has joined the ISR, the reassignment ends and may remove the leader itself.
             now.isr().stream().filter(old.replicas()::contains).forEach(eligible::add);
         }
+        eligible.remove(model.revertedTo);
         int leader = now.leader();
         if (!eligible.contains(leader)) {
             boolean isAllowed = isUnclean(model, image)
