@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Crash policy: written before an epoch's first record is appended, so that after a process crash the file has the
  * epoch of every batch. Not forced: after a power loss the file may be outdated or unreadable, but recovery reads the
  * batches that survived and restores their epochs. At most an epoch without records is lost, which does no harm. A
- * clean shutdown forces the file.
+ * clean shutdown forces the file. So does each write for a log that lacks batches, because of tiering or compaction.
  */
 final class LeaderEpochs {
     private static final NodeLog LOG = NodeLog.of(LeaderEpochs.class);
@@ -35,6 +35,7 @@ final class LeaderEpochs {
     private boolean isWritten = true;
 
     private boolean isDurable;
+    private boolean isCompacted;
     private boolean wasRewritten;
 
     private @Nullable IOException damage;
@@ -92,6 +93,11 @@ final class LeaderEpochs {
     /** Sets whether writes are forced. A tiered log needs that: recovery cannot read the epochs of its remote batches. */
     void writeDurably(boolean durably) {
         isDurable = durably;
+    }
+
+    /** Forces all later writes: recovery cannot find the start of an epoch whose first batches are removed. */
+    void onCompacted() {
+        isCompacted = true;
     }
 
     /** Returns whether the file was ever written without a force. */
@@ -247,7 +253,7 @@ final class LeaderEpochs {
         for (Map.Entry<Integer, Long> entry : startOffsets.entrySet()) {
             lines.add(entry.getKey() + " " + entry.getValue());
         }
-        if (isDurable) {
+        if (isDurable || isCompacted) {
             disk.replace(path, CheckpointFile.format(lines));
         } else {
             wasRewritten = true;

@@ -140,7 +140,7 @@ public final class LocalTier {
                 original.localTier().producersAt(start));
     }
 
-    private void forceProducersAt(long baseOffset) throws IOException {
+    void forceProducersAt(long baseOffset) throws IOException {
         log.producers().snapshots().writeDurably(baseOffset, producersAt(baseOffset));
     }
 

@@ -14,14 +14,24 @@ public final class LogCompaction {
     private final PartitionLog log;
     private final LogSegments segments;
     private final ProducerStates producers;
+    private final LeaderEpochs epochs;
     private long cleanedTo = NEVER_CLEANED;
     private @Nullable LogCleaning running;
 
-    LogCompaction(LogEnvironment environment, PartitionLog log, LogSegments segments, ProducerStates producers) {
+    /** Whether the running compaction has forced the leader epochs and the producer state. */
+    private boolean isStateForced;
+
+    LogCompaction(
+            LogEnvironment environment,
+            PartitionLog log,
+            LogSegments segments,
+            ProducerStates producers,
+            LeaderEpochs epochs) {
         this.environment = environment;
         this.log = log;
         this.segments = segments;
         this.producers = producers;
+        this.epochs = epochs;
     }
 
     /** Returns the first offset that compaction has not processed yet, or {@link #NEVER_CLEANED}. */
@@ -32,6 +42,9 @@ public final class LogCompaction {
     /** Records that compaction has processed the log up to an offset (exclusive). */
     public void cleanedTo(long offset) {
         cleanedTo = Math.min(offset, log.logEndOffset());
+        if (cleanedTo != NEVER_CLEANED) {
+            epochs.onCompacted();
+        }
     }
 
     /** Returns the current segments; the active one is the last. */
@@ -50,6 +63,7 @@ public final class LogCompaction {
         }
         LogCleaning started = new LogCleaning(environment, log, segments, producers);
         running = started;
+        isStateForced = false;
         return started;
     }
 
@@ -84,9 +98,15 @@ public final class LogCompaction {
 
     /**
      * Records durably that the log may have offset gaps from now on, so that the next start does not take them for
-     * damage.
+     * damage. Also forces the leader epochs and the producer state, which recovery cannot read from removed batches.
      */
     void beforeSegmentsAreReplaced() throws IOException {
+        if (!isStateForced) {
+            epochs.onCompacted();
+            epochs.write();
+            log.localTier().forceProducersAt(segments.active().baseOffset());
+            isStateForced = true;
+        }
         if (cleanedTo == NEVER_CLEANED) {
             cleanedTo = segments.first().baseOffset();
             environment.compactedLogs().write();

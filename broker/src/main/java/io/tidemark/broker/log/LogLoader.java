@@ -45,7 +45,7 @@ final class LogLoader {
         this.snapshots = new ProducerSnapshots(disk, directory);
         this.epochs = LeaderEpochs.load(disk, directory.resolve(LogFiles.LEADER_EPOCHS));
         this.epochsLost = epochs.isEmpty();
-        epochs.writeDurably(config.tiered());
+        epochs.writeDurably(config.tiered() || config.compact());
     }
 
     /** Opens the log, and recovers it if necessary. If this fails, all files are closed. */

@@ -54,7 +54,7 @@ public final class PartitionLog {
         this.segments = files.segments();
         this.reader = new LogReader(this, segments);
         this.producers = new LogProducers(partition, segments, files.snapshots());
-        this.compaction = new LogCompaction(environment, this, segments, producers.states());
+        this.compaction = new LogCompaction(environment, this, segments, producers.states(), epochs);
         this.durability = new LogDurability(environment, partition, segments, files);
         this.logStartOffset = files.logStartOffset();
         this.logEndOffset = files.logEndOffset();

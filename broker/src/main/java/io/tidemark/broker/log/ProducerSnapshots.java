@@ -190,6 +190,17 @@ public final class ProducerSnapshots {
         }
     }
 
+    /** Reads the newest intact snapshot above an offset, if there is one, and deletes the damaged ones after it. */
+    private List<ProducerState> readNewestAbove(long offset) throws IOException {
+        while (offsets.higher(offset) != null) {
+            Optional<List<ProducerState>> snapshot = read(offsets.last());
+            if (snapshot.isPresent()) {
+                return snapshot.get();
+            }
+        }
+        return List.of();
+    }
+
     private void replay(ProducerStates states, NavigableMap<Long, LogSegment> segments, long from) throws IOException {
         Replay replay = new Replay(states, from);
         Long floor = segments.floorKey(from);
@@ -205,11 +216,13 @@ public final class ProducerSnapshots {
         private final ProducerStates states;
         private final long from;
         private final long newest;
+        private final List<ProducerState> newestStates;
         private boolean isNewestApplied;
 
-        Replay(ProducerStates states, long from) {
+        Replay(ProducerStates states, long from) throws IOException {
             this.states = states;
             this.from = from;
+            this.newestStates = readNewestAbove(from);
             this.newest = offsets.isEmpty() ? from : offsets.last();
             this.isNewestApplied = newest <= from;
         }
@@ -243,9 +256,9 @@ public final class ProducerSnapshots {
             }
         }
 
-        void reach(long offset) throws IOException {
+        void reach(long offset) {
             if (!isNewestApplied && offset >= newest) {
-                ProducerSnapshots.this.read(newest).ifPresent(states::supplement);
+                states.supplement(newestStates);
                 isNewestApplied = true;
             }
         }
