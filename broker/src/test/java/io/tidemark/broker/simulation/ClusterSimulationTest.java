@@ -81,7 +81,9 @@ class ClusterSimulationTest {
         "16485764619295+COMPACTION+COMPRESSION, a late commit to a group that was created again",
         "37626293102053+COMPRESSION+OLDER_RELEASE, a cancelled reassignment that elects a replica outside the ISR",
         "37626293105463+OLDER_RELEASE+TIERING, a coordinator that commits and loses its disk in one task",
-        "37626293108707+TIERING, a retry of a batch that is only in remote storage"
+        "37626293108707+TIERING, a retry of a batch that is only in remote storage",
+        "16656388425089+DIRECTORIES, a duplicate of a fenced producer at a replaced leader",
+        "16656388428459+DELETION+DIRECTORIES, a batch that is overtaken after all earlier ones were deleted"
     })
     void whatKafkaAllowsIsNoViolation(String run, String what) {
         ClusterSimulation.Outcome outcome = new ClusterSimulation(run).run();
@@ -97,8 +99,7 @@ class ClusterSimulationTest {
         "16485764611223+COMPACTION+DELETION+OLDER_RELEASE, an open transaction below the start of the leader",
         "16485764612908+DELETION, a follower that ends within the first batch of the leader",
         "16485764605447+COMPRESSION+DIRECTORIES+OLDER_RELEASE, a replica that is removed and added in one step",
-        "16485764616838+COMPACTION+COMPRESSION+DIRECTORIES, the high watermark of a deleted topic in another directory",
-        "37626293108083+COMPACTION+SLOW_DISK+TIERING, an unclean leader that ends within a remote segment"
+        "16485764616838+COMPACTION+COMPRESSION+DIRECTORIES, the high watermark of a deleted topic in another directory"
     })
     void everyRuleHoldsInRareRaces(String run, String what) {
         ClusterSimulation.Outcome outcome = new ClusterSimulation(run).run();

@@ -23,6 +23,9 @@ final class ShareReader {
     private final int broker;
     private final SplittableRandom random;
     private final Set<TopicPartition> inSession = new TreeSet<>();
+    /** An acknowledgement adds its partition to the session too, so each of these may deliver records. */
+    private final Set<TopicPartition> everNamed = new TreeSet<>();
+
     private final List<HeldRecords> held = new ArrayList<>();
     private int sessionEpoch = OPEN;
     private long lastSentUs;
@@ -78,6 +81,7 @@ final class ShareReader {
         Set<TopicPartition> named = new TreeSet<>(led);
         named.removeIf(inSession::contains);
         named.addAll(done.keySet());
+        everNamed.addAll(named);
         for (TopicPartition partition : named) {
             ShareFetchRequest.FetchPartition part =
                     new ShareFetchRequest.FetchPartition().setPartitionIndex(partition.partition());
@@ -105,7 +109,7 @@ final class ShareReader {
         inSession.clear();
         inSession.addAll(led);
         long askedUs = member.nowUs();
-        Map<TopicPartition, Integer> leaderEpochs = leaderEpochs(led);
+        Map<TopicPartition, Integer> leaderEpochs = leaderEpochs(everNamed);
         member.send(
                 broker,
                 request,

@@ -182,17 +182,21 @@ public final class ClusterOracle {
         }
         // Nor does it know the sequence that follows a removed batch, and a replaced leader lacks the latest ones.
         String producer = values.get(0).replaceFirst("\\d+$", "");
-        int last = model.committed.size() - 1;
-        while (last >= 0 && !model.committed.get(last).startsWith(producer)) {
-            last--;
-        }
-        if ((last >= 0 && model.isRemoved(last)) || (model.decided != null && model.decided.leader() != broker)) {
+        int previous = model.committed.indexOf(
+                producer + (Integer.parseInt(values.get(0).substring(producer.length())) - 1));
+        if ((previous >= 0 && model.isRemoved(previous)) || isReplaced(broker, topicId, partition)) {
             return;
         }
         if (!model.hasLost() && !isDeleted(topicId)) {
             throw new InvariantViolation("[INV-30] Client " + client + " got OUT_OF_ORDER_SEQUENCE_NUMBER for " + values
                     + " of " + model + ", although no records were lost");
         }
+    }
+
+    /** Returns whether the controller has taken a partition from a broker, which may not know that yet. */
+    public boolean isReplaced(int broker, Uuid topicId, int partition) {
+        PartitionModel model = model(topicId, partition);
+        return model.decided != null && model.decided.leader() != broker;
     }
 
     public void onRecordRead(int client, Uuid topicId, int partition, long offset, String value, long expectedOffset) {
@@ -322,7 +326,8 @@ public final class ClusterOracle {
         model.isCompacted |=
                 world.has(Feature.COMPACTION) && replica.log().config().compact();
         deletions.look(node, model, replica);
-        if (model.isCompacted && !model.isUnchecked()) {
+        // An offline log may be left halfway through a truncation. It is checked again when it is opened.
+        if (model.isCompacted && !model.isUnchecked() && !replica.isOffline()) {
             PartitionModel.Seen seen = model.seenOn(node.id());
             if (seen.compaction == null) {
                 seen.compaction = new CompactionOracle(world, node, model);

@@ -241,7 +241,7 @@ final class TransactionalClient extends FenceableClient {
                                 .forEach(answer -> {
                                     Batch batch = pending.get(answer.index());
                                     if (batch != null) {
-                                        onWritten(batch, writing, sentUs, answer);
+                                        onWritten(batch, leader, writing, sentUs, answer);
                                     }
                                 });
                     }
@@ -252,12 +252,16 @@ final class TransactionalClient extends FenceableClient {
                 });
     }
 
-    private void onWritten(Batch batch, Owner writing, long sentUs, ProduceResponse.PartitionProduceResponse answer) {
+    private void onWritten(
+            Batch batch, int leader, Owner writing, long sentUs, ProduceResponse.PartitionProduceResponse answer) {
         ErrorCode error = ErrorCode.forCode(answer.errorCode());
         Part part = batch.part;
         switch (error) {
             case NONE -> {
-                transactionOracle.onSuccess(machine.id(), id, writing, sentUs, "writes " + part.values());
+                // A replaced leader lacks the marker that fences the producer, and still acknowledges a duplicate.
+                if (!batch.isUnanswered || !oracle.isReplaced(leader, topic(topic).id, part.partition())) {
+                    transactionOracle.onSuccess(machine.id(), id, writing, sentUs, "writes " + part.values());
+                }
                 oracle.onAcknowledged(
                         machine.id(),
                         topic(topic).id,
