@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.tidemark.Cluster;
 import io.tidemark.GroupHandle;
 import io.tidemark.state.GroupState;
+import io.tidemark.state.ReplicaRecord;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -13,9 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +38,7 @@ class GroupStormIT {
     static final String GROUP = "storm";
     static final String SHARE_GROUP = "storm-of-workers";
     static final String TOPIC = "orders";
+    private static final String DEAD_LETTERS = "dlq.orders";
 
     private static final int MEMBERS = Integer.getInteger("tidemark.storm.members", 10);
     private static final int PARTITIONS = Integer.getInteger("tidemark.storm.partitions", 16);
@@ -47,14 +55,16 @@ class GroupStormIT {
     private final List<Thread> threads = new ArrayList<>();
 
     @Test
-    void eachPartitionAndRecordHasOneOwnerAndNoRecordIsLost() throws InterruptedException {
+    void eachPartitionAndRecordHasOneOwnerAndNoRecordIsLost() throws Exception {
         try (Cluster cluster = Cluster.builder()
                 .brokers(3)
                 .topic(TOPIC, topic -> topic.partitions(PARTITIONS))
+                .topic(DEAD_LETTERS, topic -> topic.config("errors.deadletterqueue.group.enable", "true"))
                 .config("tidemark.share.auto.offset.reset", "earliest")
                 // A member may be stalled for longer than Kafka's default on a busy machine.
                 .config("group.share.record.lock.duration.ms", "60000")
                 .start()) {
+            keepDeadLetters(cluster);
             try {
                 startMembers(cluster);
                 produce(cluster);
@@ -65,7 +75,8 @@ class GroupStormIT {
                         .containsAll(produced));
                 await("records that the share group has not processed")
                         .atMost(LIMIT)
-                        .untilAsserted(() -> assertThat(deliveries.processed()).containsAll(produced));
+                        .untilAsserted(
+                                () -> assertThat(processedOrGivenUp(cluster)).containsAll(produced));
             } finally {
                 members.forEach(StormMember::end);
                 for (Thread thread : threads) {
@@ -76,6 +87,31 @@ class GroupStormIT {
         assertThat(ownership.violations()).isEmpty();
         assertThat(deliveries.violations()).isEmpty();
         assertThat(members).extracting(StormMember::failure).containsOnly("");
+    }
+
+    private static void keepDeadLetters(Cluster cluster) throws Exception {
+        List<AlterConfigOp> changes = Stream.of(
+                        new ConfigEntry("errors.deadletterqueue.topic.name", DEAD_LETTERS),
+                        new ConfigEntry("errors.deadletterqueue.copy.record.enable", "true"))
+                .map(entry -> new AlterConfigOp(entry, AlterConfigOp.OpType.SET))
+                .toList();
+        try (Admin admin = cluster.clients().admin()) {
+            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, SHARE_GROUP), changes))
+                    .all()
+                    .get();
+        }
+    }
+
+    /** Each member that leaves or crashes with a fetched record uses up one of its five deliveries. */
+    private Set<String> processedOrGivenUp(Cluster cluster) {
+        Set<String> values = new HashSet<>(deliveries.processed());
+        for (ReplicaRecord letter : cluster.topic(DEAD_LETTERS).committedRecords()) {
+            assertThat(letter.headers())
+                    .contains(new ReplicaRecord.Header(
+                            "__dlq.errors.delivery.count", "5".getBytes(StandardCharsets.UTF_8)));
+            values.add(letter.valueText());
+        }
+        return values;
     }
 
     private void startMembers(Cluster cluster) {
