@@ -82,6 +82,7 @@ class ClusterSimulationTest {
         "37626293102053+COMPRESSION+OLDER_RELEASE, a cancelled reassignment that elects a replica outside the ISR",
         "37626293105463+OLDER_RELEASE+TIERING, a coordinator that commits and loses its disk in one task",
         "37626293108707+TIERING, a retry of a batch that is only in remote storage",
+        "16656388421937+COMPACTION+DIRECTORIES+OLDER_RELEASE, a leader that has never had the first batches of an epoch",
         "16656388425089+DIRECTORIES, a duplicate of a fenced producer at a replaced leader",
         "16656388428459+DELETION+DIRECTORIES, a batch that is overtaken after all earlier ones were deleted"
     })

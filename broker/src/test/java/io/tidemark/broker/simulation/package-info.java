@@ -53,7 +53,8 @@
  *       ({@code RunName}).
  *   <li><b>Limits:</b> the topics of share groups are neither compacted nor cut, and no deletion reaches into an open
  *       transaction. After an allowed loss, the records of a compacted or cut log are no longer compared. Clients use
- *       the same API versions with every release.
+ *       the same API versions with every release. Replicas may diverge as in Kafka: a follower that copies a compacted log
+ *       does not learn where an epoch began whose first batches are gone, and as leader lets others truncate too little.
  *   <li><b>Mutations</b> test the simulation itself. Each mutation in a table removes one rule from the broker, and the
  *       simulation has to detect it.
  * </ul>

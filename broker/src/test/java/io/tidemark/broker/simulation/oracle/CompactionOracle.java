@@ -70,6 +70,7 @@ final class CompactionOracle {
             before.readOn();
             coverIf(before.offsets.nextClearBit((int) from) < before.endOffset, Coverage.COMPACTED_LOG_COPIED);
             checkFrom(from);
+            noteMisdated(log, from);
         } else if (!before.isCurrent()) {
             stored = new StoredLog(log, model::records);
             checkFrom(0);
@@ -93,6 +94,17 @@ final class CompactionOracle {
                 offset < stored.endOffset && !model.isUnchecked();
                 offset = stored.offsets.nextClearBit(offset + 1)) {
             checkMissing(offset, copiedFrom);
+        }
+    }
+
+    private void noteMisdated(PartitionLog log, long copiedFrom) {
+        for (int offset = stored.offsets.nextClearBit((int) copiedFrom);
+                offset < Math.min(stored.endOffset, committed.endOffset());
+                offset = stored.offsets.nextClearBit(offset + 1)) {
+            if (log.epochForOffset(offset).orElse(-1)
+                    < committed.at(offset).batch.partitionLeaderEpoch()) {
+                model.misdated.set(offset);
+            }
         }
     }
 

@@ -60,6 +60,9 @@ public final class PartitionModel {
     /** Those of them that are aborted or have a successor, so that any replica may lack them. */
     final BitSet superseded = new BitSet();
 
+    /** The offsets that a follower assigns to an earlier leader epoch, because they were compacted before it fetched. */
+    final BitSet misdated = new BitSet();
+
     /** The highest offset of any DeleteRecords request. */
     long deletableBelow;
 

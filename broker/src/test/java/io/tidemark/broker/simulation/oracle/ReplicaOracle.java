@@ -255,6 +255,13 @@ final class ReplicaOracle {
                 // After a loss, a follower may still have old records below its high watermark.
                 if ((isLeading || !model.hasLost())
                         && !model.committed.get(offset).equals(values.get(i))) {
+                    if (model.misdated.get(offset)) {
+                        // As in Kafka, a leader that has copied a compacted log reports the end of an epoch too late.
+                        excusedCount++;
+                        model.isForked = true;
+                        model.lineageEpoch = replica.leaderEpoch();
+                        return;
+                    }
                     throw new InvariantViolation("[INV-6] Broker " + node.id() + " has " + values.get(i) + " at offset "
                             + offset
                             + " of " + model + ", where " + model.at(offset) + " is committed; its high watermark is "
