@@ -86,6 +86,9 @@ class GroupStormIT {
         }
         assertThat(ownership.violations()).isEmpty();
         assertThat(deliveries.violations()).isEmpty();
+        assertThat(deliveries.processed().size())
+                .as("records that the share group has processed, and not given up")
+                .isGreaterThan(produced.size() * 9 / 10);
         assertThat(members).extracting(StormMember::failure).containsOnly("");
     }
 
