@@ -189,4 +189,18 @@ final class CompactionBench implements AutoCloseable {
     public void close() {
         logs.close();
     }
+
+    /** Commits a transaction in an empty log, deletes its data, and compacts twice, ten seconds apart. */
+    void commitAndRemoveTransaction() throws IOException {
+        putBy(9, true, "a", "1");
+        log().roll(nowMs);
+        endTransaction(9, true);
+        log().incrementLogStartOffset(1);
+        log().applyRetention(2, nowMs);
+        for (int i = 0; i < 2; i++) {
+            nowMs += 10_000;
+            rollWithFiller();
+            clean();
+        }
+    }
 }

@@ -43,16 +43,7 @@ class CompactionPowerLossTest {
         for (int seed = 0; seed < SEEDS; seed++) {
             SimulatedDisk disk = new SimulatedDisk();
             try (CompactionBench bench = open(disk)) {
-                bench.putBy(9, true, "a", "1");
-                bench.log().roll(bench.nowMs);
-                bench.endTransaction(9, true);
-                bench.log().incrementLogStartOffset(1);
-                bench.log().applyRetention(2, bench.nowMs);
-                for (int i = 0; i < 2; i++) {
-                    bench.nowMs += 10_000;
-                    bench.rollWithFiller();
-                    bench.clean();
-                }
+                bench.commitAndRemoveTransaction();
                 assertThat(bench.dataRecords()).isEmpty();
                 bench.rollWithFiller();
 

@@ -504,16 +504,7 @@ class CompactionTest {
     @Test
     void aRestartDoesNotReopenATransactionWhoseDataIsDeletedAndWhoseMarkerIsCompacted() throws IOException {
         try (CompactionBench bench = CompactionBench.in(folder, "delete.retention.ms", "1000")) {
-            bench.putBy(9, true, "a", "1");
-            bench.log().roll(bench.nowMs);
-            bench.endTransaction(9, true);
-            bench.log().incrementLogStartOffset(1);
-            bench.log().applyRetention(2, bench.nowMs);
-            for (int i = 0; i < 2; i++) {
-                bench.nowMs += 10_000;
-                bench.rollWithFiller();
-                bench.clean();
-            }
+            bench.commitAndRemoveTransaction();
             assertThat(bench.dataRecords()).isEmpty();
 
             bench.restart();
