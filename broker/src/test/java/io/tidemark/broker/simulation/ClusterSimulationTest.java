@@ -84,7 +84,10 @@ class ClusterSimulationTest {
         "37626293108707+TIERING, a retry of a batch that is only in remote storage",
         "16656388421937+COMPACTION+DIRECTORIES+OLDER_RELEASE, a leader that has never had the first batches of an epoch",
         "16656388425089+DIRECTORIES, a duplicate of a fenced producer at a replaced leader",
-        "16656388428459+DELETION+DIRECTORIES, a batch that is overtaken after all earlier ones were deleted"
+        "16656388428459+DELETION+DIRECTORIES, a batch that is overtaken after all earlier ones were deleted",
+        "16705469045922+COMPACTION+DELETION+SLOW_DISK, an append in the last task of a shutdown",
+        "16705469047672+COMPACTION+DELETION+TIERING, remote epochs that start after a deletion that the leader has lost",
+        "16705469048984+DIRECTORIES+SLOW_DISK, a disk that fails while a truncation rebuilds the producers"
     })
     void whatKafkaAllowsIsNoViolation(String run, String what) {
         ClusterSimulation.Outcome outcome = new ClusterSimulation(run).run();

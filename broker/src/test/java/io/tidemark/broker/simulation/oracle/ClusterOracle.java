@@ -16,6 +16,7 @@ import io.tidemark.broker.simulation.world.World;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.broker.types.Uuid;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -295,7 +296,11 @@ public final class ClusterOracle {
                 lookAtBroker(node, broker, fetchAskedUs);
             }
         } catch (IOException e) {
-            throw new InvariantViolation("Node " + place + ": its log cannot be read: " + e, e);
+            // A broker that shuts down may append in the task in which it closes its logs.
+            if (!node.isStopping() || !(e.getCause() instanceof ClosedChannelException)) {
+                throw new InvariantViolation("Node " + place + ": its log cannot be read: " + e, e);
+            }
+            NodeInsight.partitions(broker).partitions().forEach(replicas::onClosed);
         } finally {
             node.machine().diskFaults().suspendFaults(false);
         }

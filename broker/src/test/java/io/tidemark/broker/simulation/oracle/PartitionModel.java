@@ -42,6 +42,8 @@ public final class PartitionModel {
     /** By leader epoch: the end of what the leader of that epoch has committed. */
     private final TreeMap<Integer, Integer> committedIn = new TreeMap<>();
 
+    /** The high watermark of a leader that has shut down before its last records were added to {@link #committed}. */
+    long committedAtClose;
     /** The leader of each epoch. */
     final Map<Integer, Integer> leaders = new HashMap<>();
 
@@ -179,8 +181,7 @@ public final class PartitionModel {
         if (!mayLackRecords()) {
             return archive.read(replica, offset, bound);
         }
-        ByteBuf stored =
-                offset < replica.logStartOffset() ? Unpooled.EMPTY_BUFFER : archive.read(replica, offset, bound);
+        ByteBuf stored = offset < readableFrom(replica) ? Unpooled.EMPTY_BUFFER : archive.read(replica, offset, bound);
         int wholeBytes = 0;
         long next = offset;
         for (RecordBatch batch : RecordBatches.of(stored)) {
@@ -193,6 +194,16 @@ public final class PartitionModel {
         return wholeBytes == 0 && !isForked && offset < Math.min(bound, written.endOffset())
                 ? written.at(offset).batch.bytes()
                 : stored.slice(stored.readerIndex(), wholeBytes);
+    }
+
+    /**
+     * Returns the first offset that a replica can read. As in Kafka, a follower takes its log start offset from the leader,
+     * whose crash may have undone a deletion, and its epochs from a remote segment, which starts them after that deletion.
+     */
+    long readableFrom(HostedPartition replica) {
+        PartitionLog log = replica.log();
+        long firstEpochStart = log.epochStarts().values().stream().reduce(log.localStartOffset(), Math::min);
+        return isDeleted(firstEpochStart - 1) ? Math.max(firstEpochStart, log.logStartOffset()) : log.logStartOffset();
     }
 
     Seen seenOn(int broker) {

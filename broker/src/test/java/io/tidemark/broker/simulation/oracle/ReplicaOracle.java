@@ -66,10 +66,11 @@ final class ReplicaOracle {
         if (isNewEpoch) {
             seen.epochSinceUs = world.nowUs();
         }
-        if (endOffset != seen.endOffset || isNewEpoch) {
+        // An offline log may be left halfway through a truncation.
+        if ((endOffset != seen.endOffset || isNewEpoch) && !replica.isOffline()) {
             lookAtEnd(node, model, replica, seen, fetchAskedUs);
-            seen.endOffset = endOffset;
         }
+        seen.endOffset = endOffset;
         if (isLeading && (isNewEpoch || !seen.isLeading)) {
             onLeading(node, model, replica, leaderEpoch);
         } else if (isLeading && highWatermark < seen.highWatermark) {
@@ -94,6 +95,13 @@ final class ReplicaOracle {
         seen.leaderEpoch = leaderEpoch;
         seen.isLeading = isLeading;
         seen.highWatermark = highWatermark;
+    }
+
+    /** Notes what a leader has committed in the task in which it closed its log, so that the records cannot be read. */
+    void onClosed(HostedPartition replica) {
+        if (replica.isLeader()) {
+            models.model(replica.id().topicId(), replica.topicPartition()).committedAtClose = replica.highWatermark();
+        }
     }
 
     /** Checks that a leader returns no latest offset below the committed records (KIP-207). */
@@ -269,7 +277,9 @@ final class ReplicaOracle {
                 }
             } else if (isLeading) {
                 model.commit(values.get(i), replica.leaderEpoch());
-            } else if (!model.hasLost() && !node.machine().diskFaults().hasFailed()) {
+            } else if (offset >= model.committedAtClose
+                    && !model.hasLost()
+                    && !node.machine().diskFaults().hasFailed()) {
                 // With a failing disk, the broker may have been leader between two checks.
                 throw new InvariantViolation(
                         "[INV-4] Follower " + node.id() + " of " + model + " has a high watermark of " + highWatermark

@@ -86,7 +86,7 @@ public final class TierOracle {
         Set<Long> aborted = abortedBatches(model, replica);
         long end = Math.min(replica.log().localStartOffset(), replica.lastStableOffset());
         long limitUs = world.nowUs() + PATIENCE_US;
-        long next = replica.logStartOffset();
+        long next = model.readableFrom(replica);
         // A late reassignment or fault may still take the replica away.
         while (next < end && oracle.replica(broker, model) == replica) {
             FetchItem item = new FetchItem(
