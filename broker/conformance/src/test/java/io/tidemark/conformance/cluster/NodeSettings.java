@@ -17,7 +17,7 @@ final class NodeSettings {
     /**
      * Returns the settings of a case, and for all other configs what the fixture gives a cluster of that size.
      *
-     * @param defaultsOff the configs that keep Apache Kafka's behaviour
+     * @param defaultsOff the configs that keep Apache Kafka's behaviour, or get a value as {@code name=value}
      */
     static Map<String, String> withDefaults(Map<String, String> ofCase, int brokers, Set<String> defaultsOff) {
         Cluster.Builder fixture = Cluster.builder().brokers(Math.max(1, brokers));
@@ -28,6 +28,11 @@ final class NodeSettings {
         Map<String, String> withoutDepartures =
                 fixture.config("tidemark.departures", "off").spec().config();
         for (String name : defaultsOff) {
+            String[] assignment = name.split("=", 2);
+            if (assignment.length == 2) {
+                settings.put(assignment[0], assignment[1]);
+                continue;
+            }
             // Some of Tidemark's own configs are on unless they are set.
             settings.compute(name, (same, value) -> name.startsWith("tidemark.") ? withoutDepartures.get(name) : null);
         }

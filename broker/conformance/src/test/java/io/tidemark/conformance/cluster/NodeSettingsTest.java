@@ -27,6 +27,12 @@ class NodeSettingsTest {
     }
 
     @Test
+    void theListCanGiveADefaultAnotherValue() {
+        assertThat(NodeSettings.withDefaults(Map.of(), 3, Set.of(REPLICAS + "=2")))
+                .containsEntry(REPLICAS, "2");
+    }
+
+    @Test
     void theSettingsOfACaseWin() {
         assertThat(NodeSettings.withDefaults(Map.of(REPLICAS, "2"), 3, Set.of()))
                 .containsEntry(REPLICAS, "2");
