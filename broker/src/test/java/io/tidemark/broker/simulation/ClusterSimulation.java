@@ -335,6 +335,7 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
     /**
      * Repairs what Kafka leaves to an operator. A partition without a leader gets an unclean election if its ISR and
      * ELR are empty and no last known leader is left. A reassignment that both adds and removes a replica is cancelled.
+     * {@code min.insync.replicas} is lowered if it exceeds the number of replicas, which stops all writes before Kafka 3.7.
      */
     private void operate() {
         for (PartitionModel model : oracle.existingPartitions()) {
@@ -350,7 +351,23 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
                 model.isUncleanElectionAsked = true;
                 admin.electUncleanly(model.name.topic(), model.name.partition());
             }
+            if (world.has(Feature.OLDER_RELEASE) && decided != null && hasTooFewReplicas(model)) {
+                admin.configure(
+                        model.name.topic(),
+                        "min.insync.replicas",
+                        Integer.toString(decided.replicas().size()));
+            }
         }
+    }
+
+    private boolean hasTooFewReplicas(PartitionModel model) {
+        HostedPartition replica = oracle.replica(model.decided.leader(), model);
+        return replica != null
+                && replica.isLeader()
+                && replica.leader().isUnderMinIsr()
+                && replica.registration()
+                        .isr()
+                        .containsAll(replica.registration().replicas());
     }
 
     /** Returns what has not recovered yet, or an empty text. */

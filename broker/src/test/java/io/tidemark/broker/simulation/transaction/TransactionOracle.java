@@ -212,11 +212,19 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
 
     /** Returns whether a broker is the coordinator of a group. */
     boolean isCoordinator(int broker, String group) {
-        TopicImage offsets = oracle.decided().topics().topic(TransactionOptions.OFFSETS_TOPIC);
-        PartitionRegistration partition = offsets == null
+        return leads(broker, TransactionOptions.OFFSETS_TOPIC, group);
+    }
+
+    boolean isCoordinator(int broker, TransactionalId id) {
+        return leads(broker, TransactionOptions.STATE_TOPIC, id.name());
+    }
+
+    private boolean leads(int broker, String internalTopic, String key) {
+        TopicImage image = oracle.decided().topics().topic(internalTopic);
+        PartitionRegistration partition = image == null
                 ? null
-                : offsets.partition(
-                        CoordinatorPartition.of(group, offsets.partitions().size()));
+                : image.partition(
+                        CoordinatorPartition.of(key, image.partitions().size()));
         return partition != null && partition.leader() == broker;
     }
 

@@ -183,8 +183,7 @@ final class TransactionalClient extends FenceableClient {
         ask(question, (error, response) -> {
             switch (error) {
                 case NONE -> {
-                    transactionOracle.onSuccess(
-                            machine.id(), id, asking, question.sentUs, "adds partitions " + partitions);
+                    onAccepted(question, asking, "adds partitions " + partitions);
                     added.addAll(partitions);
                     produce();
                 }
@@ -197,6 +196,13 @@ final class TransactionalClient extends FenceableClient {
                 default -> unexpected("AddPartitionsToTxn", error);
             }
         });
+    }
+
+    /** A replaced coordinator knows no later epoch, and still accepts a request for which it need not write. */
+    private void onAccepted(Question question, Owner asking, String what) {
+        if (transactionOracle.isCoordinator(question.sentTo, id)) {
+            transactionOracle.onSuccess(machine.id(), id, asking, question.sentUs, what);
+        }
     }
 
     /** Sends all pending batches, with one request to each leader. */
@@ -355,7 +361,7 @@ final class TransactionalClient extends FenceableClient {
         ask(question, (error, response) -> {
             switch (error) {
                 case NONE -> {
-                    transactionOracle.onSuccess(machine.id(), id, asking, question.sentUs, "adds offsets");
+                    onAccepted(question, asking, "adds offsets");
                     commitOffset(current);
                 }
                 case REQUEST_TIMED_OUT -> askEnd(current, false);
@@ -434,7 +440,7 @@ final class TransactionalClient extends FenceableClient {
             switch (error) {
                 case NONE -> {
                     EndTxnResponse answer = (EndTxnResponse) response;
-                    transactionOracle.onSuccess(machine.id(), id, ending, question.sentUs, "ends " + current.name());
+                    onAccepted(question, ending, "ends " + current.name());
                     Owner next = options.hasImplicitPartitions()
                             ? new Owner(answer.producerId(), answer.producerEpoch())
                             : ending;
