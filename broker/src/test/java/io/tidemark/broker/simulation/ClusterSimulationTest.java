@@ -89,7 +89,8 @@ class ClusterSimulationTest {
         "16705469047672+COMPACTION+DELETION+TIERING, remote epochs that start after a deletion that the leader has lost",
         "16705469048984+DIRECTORIES+SLOW_DISK, a disk that fails while a truncation rebuilds the producers",
         "6421435872306+OLDER_RELEASE+SLOW_DISK, fewer replicas than min.insync.replicas before Kafka 3.7",
-        "6421435873854+COMPACTION+COMPRESSION+DIRECTORIES+OLDER_RELEASE+TIERING, an abort at a replaced coordinator"
+        "6421435873854+COMPACTION+COMPRESSION+DIRECTORIES+OLDER_RELEASE+TIERING, an abort at a replaced coordinator",
+        "6421435876480, a share fetch that fails after its member has crashed"
     })
     void whatKafkaAllowsIsNoViolation(String run, String what) {
         ClusterSimulation.Outcome outcome = new ClusterSimulation(run).run();

@@ -132,8 +132,8 @@ final class ShareMember extends GroupMember {
 
     /** Sends a request to a partition leader. The response is ignored if the member has left or crashed meanwhile. */
     void send(int broker, ApiMessage request, Consumer<ApiMessage> onResponse, Runnable onFailure) {
-        send(broker, request, LATEST_VERSION, inThisLife(onResponse), () -> inThisLife(lost -> onFailure.run())
-                .accept(request));
+        Consumer<ApiMessage> onLost = inThisLife(lost -> onFailure.run());
+        send(broker, request, LATEST_VERSION, inThisLife(onResponse), () -> onLost.accept(request));
     }
 
     void onSessionLost() {
