@@ -351,7 +351,7 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
                 model.isUncleanElectionAsked = true;
                 admin.electUncleanly(model.name.topic(), model.name.partition());
             }
-            if (world.has(Feature.OLDER_RELEASE) && decided != null && hasTooFewReplicas(model)) {
+            if (featureConfigs.isBefore("3.7") && decided != null && hasTooFewReplicas(model)) {
                 admin.configure(
                         model.name.topic(),
                         "min.insync.replicas",

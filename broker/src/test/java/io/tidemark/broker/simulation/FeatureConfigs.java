@@ -23,6 +23,11 @@ final class FeatureConfigs {
         features.stream().sorted().forEach(feature -> add(feature, feature.random(run.seed())));
     }
 
+    boolean isBefore(String release) {
+        return RELEASES.subList(0, RELEASES.indexOf(release))
+                .contains(ofNodes.getOrDefault("tidemark.kafka.release", ""));
+    }
+
     private void add(Feature feature, SplittableRandom random) {
         switch (feature) {
             case COMPACTION -> addCompaction(random);

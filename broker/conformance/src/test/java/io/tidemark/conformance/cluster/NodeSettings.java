@@ -30,7 +30,7 @@ final class NodeSettings {
         for (String name : defaultsOff) {
             String[] assignment = name.split("=", 2);
             if (assignment.length == 2) {
-                settings.put(assignment[0], assignment[1]);
+                settings.replace(assignment[0], assignment[1]);
                 continue;
             }
             // Some of Tidemark's own configs are on unless they are set.

@@ -28,8 +28,9 @@ class NodeSettingsTest {
 
     @Test
     void theListCanGiveADefaultAnotherValue() {
-        assertThat(NodeSettings.withDefaults(Map.of(), 3, Set.of(REPLICAS + "=2")))
-                .containsEntry(REPLICAS, "2");
+        assertThat(NodeSettings.withDefaults(Map.of(), 3, Set.of(REPLICAS + "=2", "no.default=1")))
+                .containsEntry(REPLICAS, "2")
+                .doesNotContainKey("no.default");
     }
 
     @Test

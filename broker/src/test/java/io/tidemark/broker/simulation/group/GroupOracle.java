@@ -2,7 +2,6 @@ package io.tidemark.broker.simulation.group;
 
 import io.tidemark.broker.coordinator.CoordinatorPartition;
 import io.tidemark.broker.coordinator.CoordinatorRecord;
-import io.tidemark.broker.metadata.PartitionRegistration;
 import io.tidemark.broker.metadata.TopicImage;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.group.ConsumerGroupCurrentMemberAssignmentKey;
@@ -149,12 +148,7 @@ final class GroupOracle implements ClusterOracle.BrokerCheck {
 
     /** Returns whether a broker is the coordinator of a group. A former one may not know of its successor yet. */
     boolean isCoordinator(int broker, String groupId) {
-        TopicImage topic = oracle.decided().topics().topic(OFFSETS_TOPIC);
-        PartitionRegistration partition = topic == null
-                ? null
-                : topic.partition(
-                        CoordinatorPartition.of(groupId, topic.partitions().size()));
-        return partition != null && partition.leader() == broker;
+        return oracle.isCoordinator(broker, OFFSETS_TOPIC, groupId);
     }
 
     void onUnexpected(int client, String what) {

@@ -2,7 +2,9 @@ package io.tidemark.broker.simulation.oracle;
 
 import io.tidemark.broker.Broker;
 import io.tidemark.broker.NodeInsight;
+import io.tidemark.broker.coordinator.CoordinatorPartition;
 import io.tidemark.broker.metadata.MetadataImage;
+import io.tidemark.broker.metadata.PartitionRegistration;
 import io.tidemark.broker.metadata.TopicImage;
 import io.tidemark.broker.replication.HostedPartition;
 import io.tidemark.broker.replication.HostedPartitions;
@@ -200,6 +202,16 @@ public final class ClusterOracle {
         return model.decided != null && model.decided.leader() != broker;
     }
 
+    /** Returns whether the controller has given a broker the partition of an internal topic that has a key. */
+    public boolean isCoordinator(int broker, String internalTopic, String key) {
+        TopicImage topic = decided().topics().topic(internalTopic);
+        PartitionRegistration partition = topic == null
+                ? null
+                : topic.partition(
+                        CoordinatorPartition.of(key, topic.partitions().size()));
+        return partition != null && partition.leader() == broker;
+    }
+
     public void onRecordRead(int client, Uuid topicId, int partition, long offset, String value, long expectedOffset) {
         shownCount++;
         PartitionModel model = model(topicId, partition);
@@ -297,7 +309,7 @@ public final class ClusterOracle {
             }
         } catch (IOException e) {
             // A broker that shuts down may append in the task in which it closes its logs.
-            if (!node.isStopping() || !(e.getCause() instanceof ClosedChannelException)) {
+            if (!node.isBroker() || !node.isStopping() || !(e.getCause() instanceof ClosedChannelException)) {
                 throw new InvariantViolation("Node " + place + ": its log cannot be read: " + e, e);
             }
             NodeInsight.partitions(broker).partitions().forEach(replicas::onClosed);

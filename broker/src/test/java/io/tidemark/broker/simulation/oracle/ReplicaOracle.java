@@ -66,11 +66,10 @@ final class ReplicaOracle {
         if (isNewEpoch) {
             seen.epochSinceUs = world.nowUs();
         }
-        // An offline log may be left halfway through a truncation.
-        if ((endOffset != seen.endOffset || isNewEpoch) && !replica.isOffline()) {
+        if (endOffset != seen.endOffset || isNewEpoch) {
             lookAtEnd(node, model, replica, seen, fetchAskedUs);
+            seen.endOffset = endOffset;
         }
-        seen.endOffset = endOffset;
         if (isLeading && (isNewEpoch || !seen.isLeading)) {
             onLeading(node, model, replica, leaderEpoch);
         } else if (isLeading && highWatermark < seen.highWatermark) {
@@ -149,7 +148,8 @@ final class ReplicaOracle {
             throw new InvariantViolation("[INV-8] Broker " + node.id() + " leads " + model + " in epoch "
                     + replica.leaderEpoch() + ", but its log has no start offset for that epoch: " + starts);
         }
-        if (isCut) {
+        // A log may go offline while a truncation rebuilds its producers.
+        if (isCut && !replica.isOffline()) {
             ProducerStateCheck.check(node, model, replica);
         }
     }

@@ -1,9 +1,6 @@
 package io.tidemark.broker.simulation.transaction;
 
-import io.tidemark.broker.coordinator.CoordinatorPartition;
 import io.tidemark.broker.metadata.MetadataImage;
-import io.tidemark.broker.metadata.PartitionRegistration;
-import io.tidemark.broker.metadata.TopicImage;
 import io.tidemark.broker.record.EndTransactionMarker;
 import io.tidemark.broker.replication.HostedPartition;
 import io.tidemark.broker.replication.HostedPartitions;
@@ -212,20 +209,11 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
 
     /** Returns whether a broker is the coordinator of a group. */
     boolean isCoordinator(int broker, String group) {
-        return leads(broker, TransactionOptions.OFFSETS_TOPIC, group);
+        return oracle.isCoordinator(broker, TransactionOptions.OFFSETS_TOPIC, group);
     }
 
     boolean isCoordinator(int broker, TransactionalId id) {
-        return leads(broker, TransactionOptions.STATE_TOPIC, id.name());
-    }
-
-    private boolean leads(int broker, String internalTopic, String key) {
-        TopicImage image = oracle.decided().topics().topic(internalTopic);
-        PartitionRegistration partition = image == null
-                ? null
-                : image.partition(
-                        CoordinatorPartition.of(key, image.partitions().size()));
-        return partition != null && partition.leader() == broker;
+        return oracle.isCoordinator(broker, TransactionOptions.STATE_TOPIC, id.name());
     }
 
     /** Returns the last acknowledged offset of a group, which a request that is sent now has to return. */
