@@ -231,10 +231,14 @@ public final class PartitionLog {
      * @throws CorruptBatchException if a batch is damaged or out of order; then none of them is appended
      */
     public AppendResult appendAsFollower(ByteBuf batches, int leaderEpoch, long nowMs) throws IOException {
-        ReplicatedBatches taken =
-                ReplicatedBatches.take(partition, batches, leaderEpoch, logEndOffset, segments.sizeInBytes() == 0);
+        boolean isEmpty = segments.sizeInBytes() == 0 || logStartOffset == logEndOffset;
+        ReplicatedBatches taken = ReplicatedBatches.take(partition, batches, leaderEpoch, logEndOffset, isEmpty);
         if (taken.startsBelow(logEndOffset)) {
             // The log is empty and the first batch begins below its start offset.
+            if (segments.sizeInBytes() > 0) {
+                // The deleted batches that are still in the files have diverged, and so have their producers.
+                truncateFullyAndStartAt(logEndOffset);
+            }
             compaction.end();
             segments.restartAt(directory, taken.batches().get(0).baseOffset(), config, nowMs);
         }

@@ -21,7 +21,7 @@ record ReplicatedBatches(List<RecordBatch> batches, int sizeInBytes) {
      * @param leaderEpoch the epoch of the leader that was fetched from; the first batch with a later epoch ends the
      *     selection
      * @param logEndOffset the follower's log end offset
-     * @param logIsEmpty whether the follower's log has no batch
+     * @param logIsEmpty whether the follower's log has no batch from its start offset on
      * @throws CorruptBatchException if a batch is damaged or out of order
      */
     static ReplicatedBatches take(

@@ -211,6 +211,23 @@ class PartitionLogTest {
     }
 
     @Test
+    void aFollowerWithOnlyDeletedRecordsMayEndInsideTheLeadersBatch() throws IOException {
+        try (LogBench bench = LogBench.in(folder)) {
+            bench.produce(9, 0, 0, 3);
+            bench.log.incrementLogStartOffset(3);
+            ByteBuf straddling = batch(NOW, "a", "b", "c", "d");
+            new RecordBatch(straddling, 0).stamp(1, 0);
+
+            bench.log.appendAsFollower(straddling, 0, NOW);
+
+            assertThat(bench.log.logStartOffset()).isEqualTo(3);
+            assertThat(bench.valuesFrom(3)).containsExactly("c", "d");
+            bench.crash();
+            assertThat(bench.valuesFrom(3)).containsExactly("c", "d");
+        }
+    }
+
+    @Test
     void aTopicMayWantAnotherCompressionThanItsProducers() throws IOException {
         try (LogBench bench = LogBench.in(folder, "compression.type", "gzip")) {
             bench.produce(9, 0, 0, 3);
