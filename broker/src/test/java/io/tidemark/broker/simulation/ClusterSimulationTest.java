@@ -90,7 +90,9 @@ class ClusterSimulationTest {
         "16705469048984+DIRECTORIES+SLOW_DISK, a disk that fails while a truncation rebuilds the producers",
         "6421435872306+OLDER_RELEASE+SLOW_DISK, fewer replicas than min.insync.replicas before Kafka 3.7",
         "6421435873854+COMPACTION+COMPRESSION+DIRECTORIES+OLDER_RELEASE+TIERING, an abort at a replaced coordinator",
-        "6421435876480, a share fetch that fails after its member has crashed"
+        "6421435876480, a share fetch that fails after its member has crashed",
+        "6421435880922+DELETION+DIRECTORIES+TIERING, a delivery count whose write has failed",
+        "6421435882612+COMPACTION+DIRECTORIES+TIERING, a transaction that ends during the remote reads"
     })
     void whatKafkaAllowsIsNoViolation(String run, String what) {
         ClusterSimulation.Outcome outcome = new ClusterSimulation(run).run();
@@ -106,7 +108,8 @@ class ClusterSimulationTest {
         "16485764611223+COMPACTION+DELETION+OLDER_RELEASE, an open transaction below the start of the leader",
         "16485764612908+DELETION, a follower that ends within the first batch of the leader",
         "16485764605447+COMPRESSION+DIRECTORIES+OLDER_RELEASE, a replica that is removed and added in one step",
-        "16485764616838+COMPACTION+COMPRESSION+DIRECTORIES, the high watermark of a deleted topic in another directory"
+        "16485764616838+COMPACTION+COMPRESSION+DIRECTORIES, the high watermark of a deleted topic in another directory",
+        "6421435878717+COMPACTION+DELETION+DIRECTORIES, a follower whose deleted records end within a batch of the leader"
     })
     void everyRuleHoldsInRareRaces(String run, String what) {
         ClusterSimulation.Outcome outcome = new ClusterSimulation(run).run();

@@ -35,7 +35,9 @@ final class SharePartitionModel {
     private final Map<Long, Moment> acceptances = new HashMap<>();
     private final Map<Long, Long> firstAskedUs = new HashMap<>();
     private final Map<Long, Integer> highestCounts = new HashMap<>();
-    private final Set<String> deliveries = new HashSet<>();
+
+    /** When each delivery was asked for, by {@code offset/leader epoch/count}. */
+    private final Map<String, Long> deliveries = new HashMap<>();
 
     /** The members that have sent any acknowledgement of an offset, as {@code offset/member}. */
     private final Set<String> acknowledgers = new HashSet<>();
@@ -211,8 +213,11 @@ final class SharePartitionModel {
                     "INV-78",
                     "offset " + offset + " was accepted and is delivered again: " + delivery);
             if (delivery.leaderEpoch != null && (startOffset >= 0 || !isInitializedAgain)) {
+                Long earlierUs =
+                        deliveries.put(offset + "/" + delivery.leaderEpoch + "/" + delivery.count, delivery.askedUs);
+                // A count whose write has failed is lost when the leader loads the state again, after the last session.
                 require(
-                        deliveries.add(offset + "/" + delivery.leaderEpoch + "/" + delivery.count),
+                        earlierUs == null || mayWriteHaveFailedSince(earlierUs + shortestLockUs),
                         "INV-68",
                         "offset " + offset + " has two holders: " + delivery);
             }

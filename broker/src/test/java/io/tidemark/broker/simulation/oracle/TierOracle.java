@@ -108,6 +108,10 @@ public final class TierOracle {
                     read.records() == null
                             ? Unpooled.EMPTY_BUFFER
                             : read.records().toByteBuf())) {
+                if (next >= end) {
+                    // The transactions from here on may have ended after the aborted batches were collected.
+                    break;
+                }
                 boolean isAborted = !batch.isControl()
                         && read.abortedTransactions().stream()
                                 .anyMatch(transaction -> transaction.producerId() == batch.producerId()
