@@ -144,6 +144,19 @@ class ControllerMembershipIT {
         }
     }
 
+    @Test
+    void brokersFindTheControllerThatIsLeftOfThree() throws Exception {
+        try (Cluster cluster = Cluster.builder().brokers(3).topic("orders").start()) {
+            cluster.removeController(cluster.addController().id());
+            cluster.addController();
+            cluster.removeController(1001);
+
+            cluster.reset();
+
+            assertThat(votersOf(cluster)).containsExactly(1001);
+        }
+    }
+
     private static List<Integer> votersOf(Cluster cluster) throws Exception {
         return cluster
                 .clients()

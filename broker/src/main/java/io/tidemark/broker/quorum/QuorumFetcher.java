@@ -45,6 +45,10 @@ final class QuorumFetcher {
 
     private @Nullable Peer peer;
     private @Nullable QuorumVoter target;
+
+    /** The voter that was last asked for the leader; null while a leader serves this node. */
+    private @Nullable QuorumVoter probed;
+
     private Loop.@Nullable Timer retry;
     private boolean isUnderWay;
     private boolean isProbe;
@@ -123,7 +127,14 @@ final class QuorumFetcher {
         int leaderId = raft.role() instanceof Follower follower ? follower.leaderId() : ElectionState.NO_NODE;
         QuorumVoter known = leaderId == ElectionState.NO_NODE ? addresses.leaderOrAny() : addresses.node(leaderId);
         QuorumVoter last = target;
-        return isProbe && last != null ? addresses.another(last) : known;
+        return isProbe && last != null ? nextProbe(last) : known;
+    }
+
+    /** Takes the other voters in turn, since several may be down or know no better leader. */
+    private QuorumVoter nextProbe(QuorumVoter last) {
+        QuorumVoter next = addresses.another(probed == null ? last : probed);
+        probed = next.equals(last) ? addresses.another(last) : next;
+        return probed;
     }
 
     private void send(QuorumVoter asked) {
@@ -213,6 +224,7 @@ final class QuorumFetcher {
         boolean isOfLeader = raft.role() instanceof Follower follower && follower.leaderEpoch() == askedEpoch;
         if (isServed && isOfLeader) {
             isProbe = false;
+            probed = null;
             take(from, partition);
         } else if (epochBefore != raft.role().leaderEpoch()) {
             next();
