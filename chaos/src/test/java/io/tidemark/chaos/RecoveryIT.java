@@ -198,6 +198,22 @@ class RecoveryIT {
         }
     }
 
+    @Test
+    void combinedNodeRestartsWhileItRefusesTheConnectionsOfItsOwnBroker() throws Exception {
+        try (Cluster cluster = Cluster.builder().combined(true).topic("orders").start();
+                Chaos outer = Chaos.on(cluster)) {
+            outer.refuseConnections(1);
+
+            try (Chaos inner = Chaos.on(cluster)) {
+                inner.stop(1);
+            }
+            outer.heal();
+
+            send(cluster, "after");
+            assertThat(cluster.topic("orders")).hasValues("after");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void nodesRestartOneByOneWithoutAQuorum(boolean isCombined) throws Exception {

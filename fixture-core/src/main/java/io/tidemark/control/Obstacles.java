@@ -124,6 +124,10 @@ public final class Obstacles {
         return fault instanceof RefuseConnections || fault instanceof InjectDiskFault;
     }
 
+    public boolean refusesConnections(int nodeId) {
+        return commands.lastingOn(nodeId).stream().anyMatch(RefuseConnections.class::isInstance);
+    }
+
     public boolean hasDiskFault(int nodeId) {
         return commands.lastingOn(nodeId).stream().anyMatch(InjectDiskFault.class::isInstance);
     }

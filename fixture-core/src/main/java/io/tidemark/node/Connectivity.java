@@ -13,8 +13,9 @@ public record Connectivity(ClusterNodes nodes) {
     /** Returns true if a node reaches the active controller, or during an election one that can become active. */
     public boolean isConnected(Node node) {
         List<Node> electable = electable(Connectivity::reaches);
-        List<Node> reached =
-                electable.stream().filter(leader -> reaches(node, leader)).toList();
+        List<Node> reached = electable.stream()
+                .filter(leader -> reaches(node, leader) && !refusesOwnBroker(node, leader))
+                .toList();
         if (reached.isEmpty() || reached.size() == electable.size()) {
             return !reached.isEmpty();
         }
@@ -52,6 +53,11 @@ public record Connectivity(ClusterNodes nodes) {
         return isActive(from)
                 && isActive(to)
                 && (from.equals(to) || !from.obstacles().blocks(from.id(), to.id(), ""));
+    }
+
+    /** The broker of a combined node connects to the controller's listener, as any other broker does. */
+    private static boolean refusesOwnBroker(Node node, Node leader) {
+        return node.equals(leader) && node.isBroker() && node.obstacles().refusesConnections(node.id());
     }
 
     private static boolean isActive(Node node) {
