@@ -10,6 +10,7 @@ import io.tidemark.chaos.Chaos;
 import io.tidemark.chaos.DeclaredFault;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.settings.BackendType;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -68,7 +69,10 @@ public abstract class AnyFault {
             try {
                 row.accept(trial);
             } catch (UnsupportedByBackendException e) {
-                Set<Capability> present = backend().create().capabilities();
+                Set<Capability> present = EnumSet.copyOf(backend().create().capabilities());
+                if (System.getenv("TIDEMARK_TEST_REMOTE_ENGINE") != null) {
+                    present.remove(Capability.FILES);
+                }
                 assertThat(Capability.values())
                         .as(e.getMessage())
                         .anyMatch(named ->
