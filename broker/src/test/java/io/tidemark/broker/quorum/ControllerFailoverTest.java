@@ -18,8 +18,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Three controllers and their brokers, in virtual time. */
+/** Controllers and their brokers, in virtual time. */
 class ControllerFailoverTest {
     private static final String SEGMENT = "00000000000000000000.log";
 
@@ -73,6 +75,25 @@ class ControllerFailoverTest {
         assertThat(harness.controller(active).image().cluster().controllers().keySet())
                 .as("registered controllers")
                 .containsExactlyElementsOf(harness.controllerIds());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4})
+    void aBrokerFindsTheLeaderWhenTwoOfFiveControllersAreDown(int distance) throws Exception {
+        harness.close();
+        harness = new QuorumHarness(folder.resolve("five"), 5);
+        harness.startControllers();
+        RunningBroker broker = harness.startBroker(1);
+        harness.time.runFor(5_000);
+        List<Integer> ids = harness.controllerIds();
+        int former = activeId();
+
+        harness.killController(ids.get((ids.indexOf(former) + distance) % ids.size()));
+        harness.killController(former);
+        harness.time.runFor(10_000);
+
+        assertThat(broker.quorum.metadata().image())
+                .isEqualTo(harness.controller(activeId()).image());
     }
 
     @Test
