@@ -260,16 +260,16 @@ final class ReplicaOracle {
         for (int i = 0; i < values.size(); i++) {
             int offset = (int) from + i;
             if (offset < model.committed.size()) {
+                boolean differs = !model.committed.get(offset).equals(values.get(i));
+                if (differs && model.misdated.get(offset)) {
+                    // As in Kafka, a leader that has copied a compacted log reports the end of an epoch too late.
+                    excusedCount++;
+                    model.isForked = true;
+                    model.lineageEpoch = replica.leaderEpoch();
+                    return;
+                }
                 // After a loss, a follower may still have old records below its high watermark.
-                if ((isLeading || !model.hasLost())
-                        && !model.committed.get(offset).equals(values.get(i))) {
-                    if (model.misdated.get(offset)) {
-                        // As in Kafka, a leader that has copied a compacted log reports the end of an epoch too late.
-                        excusedCount++;
-                        model.isForked = true;
-                        model.lineageEpoch = replica.leaderEpoch();
-                        return;
-                    }
+                if (differs && (isLeading || !model.hasLost())) {
                     throw new InvariantViolation("[INV-6] Broker " + node.id() + " has " + values.get(i) + " at offset "
                             + offset
                             + " of " + model + ", where " + model.at(offset) + " is committed; its high watermark is "
