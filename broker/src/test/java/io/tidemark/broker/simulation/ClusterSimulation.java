@@ -321,6 +321,9 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
                 throw new InvariantViolation(
                         "[progress] Not recovered " + patienceUs / World.SECOND + " s after healing: " + missing);
             }
+            if (transactions != null && world.nowUs() > limitUs - HEAL_US / 2) {
+                transactions.hurry();
+            }
             world.runFor(STEP_US);
             operate();
             missing = missing();

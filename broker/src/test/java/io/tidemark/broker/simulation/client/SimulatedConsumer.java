@@ -29,13 +29,15 @@ public final class SimulatedConsumer extends SimulatedClient {
 
     private final int number;
     private final String topic;
-    private final int maxWaitMs;
+
     private final @Nullable ReadCommittedView view;
     private final Map<Integer, Position> positions = new TreeMap<>();
     private @Nullable Topic known;
+    private int maxWaitMs;
     private int turn;
     private int rewinds;
     private boolean interruptsFetches;
+    private long longestPauseMs = 100;
 
     /** @param view collects the records of a read_committed consumer; null for a read_uncommitted one */
     public SimulatedConsumer(
@@ -71,6 +73,12 @@ public final class SimulatedConsumer extends SimulatedClient {
     /** Makes the consumer follow some fetches with a request that closes its fetch session, as one that closes does. */
     public void interruptFetches() {
         interruptsFetches = true;
+    }
+
+    /** Ends the pauses between requests, with which a long log of small segments takes minutes to read. */
+    public void hurry() {
+        longestPauseMs = 2;
+        maxWaitMs = 10;
     }
 
     private void poll() {
@@ -164,7 +172,7 @@ public final class SimulatedConsumer extends SimulatedClient {
                     if (asked == known) {
                         take((FetchResponse) response);
                     }
-                    later(random.nextLong(1, 100), this::poll);
+                    later(random.nextLong(1, longestPauseMs), this::poll);
                 },
                 this::afterFailure);
     }
@@ -295,7 +303,7 @@ public final class SimulatedConsumer extends SimulatedClient {
                     if (asked == known && !oracle.isDeleted(asked.id)) {
                         takeLatest((ListOffsetsResponse) response);
                     }
-                    later(random.nextLong(1, 100), this::poll);
+                    later(random.nextLong(1, longestPauseMs), this::poll);
                 },
                 this::afterFailure);
     }

@@ -88,6 +88,10 @@ public final class TransactionWorkload {
         ids.forEach(TransactionalId::end);
     }
 
+    public void hurry() {
+        readers.forEach(SimulatedConsumer::hurry);
+    }
+
     /** Returns what has not recovered yet, or an empty text. */
     public String missing() {
         if (!transactionOracle.isSound()) {
