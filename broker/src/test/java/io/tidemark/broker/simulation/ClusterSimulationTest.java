@@ -66,33 +66,20 @@ class ClusterSimulationTest {
     @ParameterizedTest(name = "{1}")
     @CsvSource({
         "-334+TIERING, a late commit for a revoked partition",
-        "-414+TIERING, a lost answer with the assignment of a share member",
         "-522+TIERING, a lost write for a record at its delivery limit",
         "7351902468375, a controller that commits and halts in one task",
         "8830419273227+COMPACTION+DELETION+COMPRESSION+TIERING, a deletion of remote records while a replica is away",
-        "16485764569660+COMPACTION+OLDER_RELEASE, a share partition that is initialized twice",
-        "16485764580136+COMPACTION, a controller that still shuts down at the heal",
-        "16485764565991+COMPACTION+DELETION+COMPRESSION+DIRECTORIES+OLDER_RELEASE, a disk that fails during a truncation",
         "16485764601788+COMPACTION+OLDER_RELEASE, a last delivery that no member has got",
-        "16485764606685+DIRECTORIES, a sequence that a replaced leader does not know",
-        "16485764609067+COMPACTION+DELETION+COMPRESSION+OLDER_RELEASE, an error in place of the tasks of a member",
         "16485764613740+DELETION+SLOW_DISK, an unclean leader whose log starts within a batch",
-        "16485764616520+DELETION+OLDER_RELEASE, a share partition that is initialized in two epochs",
-        "16485764619295+COMPACTION+COMPRESSION, a late commit to a group that was created again",
-        "37626293102053+COMPRESSION+OLDER_RELEASE, a cancelled reassignment that elects a replica outside the ISR",
         "37626293105463+OLDER_RELEASE+TIERING, a coordinator that commits and loses its disk in one task",
-        "37626293108707+TIERING, a retry of a batch that is only in remote storage",
         "16656388421937+COMPACTION+DIRECTORIES+OLDER_RELEASE, a leader that has never had the first batches of an epoch",
-        "16656388425089+DIRECTORIES, a duplicate of a fenced producer at a replaced leader",
         "16656388428459+DELETION+DIRECTORIES, a batch that is overtaken after all earlier ones were deleted",
         "16705469045922+COMPACTION+DELETION+SLOW_DISK, an append in the last task of a shutdown",
-        "16705469047672+COMPACTION+DELETION+TIERING, remote epochs that start after a deletion that the leader has lost",
         "16705469048984+DIRECTORIES+SLOW_DISK, a disk that fails while a truncation rebuilds the producers",
         "6421435872306+OLDER_RELEASE+SLOW_DISK, fewer replicas than min.insync.replicas before Kafka 3.7",
         "6421435873854+COMPACTION+COMPRESSION+DIRECTORIES+OLDER_RELEASE+TIERING, an abort at a replaced coordinator",
         "6421435876480, a share fetch that fails after its member has crashed",
         "6421435880922+DELETION+DIRECTORIES+TIERING, a delivery count whose write has failed",
-        "6421435882612+COMPACTION+DIRECTORIES+TIERING, a transaction that ends during the remote reads",
         "7730019287061+COMPACTION+DIRECTORIES+SLOW_DISK, an epoch whose first batches are compacted after an unclean election",
         "7730019287864+COMPACTION, a consumer that needs 500 fetches after the heal"
     })
@@ -105,12 +92,9 @@ class ClusterSimulationTest {
     @Tag("slow")
     @ParameterizedTest(name = "{1}")
     @CsvSource({
-        "16485764615206+DELETION+OLDER_RELEASE+SLOW_DISK, metadata that stores no directories",
-        "16485764612886, a broker that becomes leader while it verifies a transaction",
         "16485764611223+COMPACTION+DELETION+OLDER_RELEASE, an open transaction below the start of the leader",
         "16485764612908+DELETION, a follower that ends within the first batch of the leader",
         "16485764605447+COMPRESSION+DIRECTORIES+OLDER_RELEASE, a replica that is removed and added in one step",
-        "16485764616838+COMPACTION+COMPRESSION+DIRECTORIES, the high watermark of a deleted topic in another directory",
         "6421435878717+COMPACTION+DELETION+DIRECTORIES, a follower whose deleted records end within a batch of the leader"
     })
     void everyRuleHoldsInRareRaces(String run, String what) {

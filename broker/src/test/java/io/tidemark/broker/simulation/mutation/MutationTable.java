@@ -20,7 +20,7 @@ record MutationTable(Path file) {
     }
 
     static boolean isSeed(String run) {
-        return run.matches("\\d+(\\+[A-Z_]+)*");
+        return run.matches("-?\\d+(\\+[A-Z_]+)*");
     }
 
     /** Returns the runs by the names of their mutations. Mutations without a run are left out. */
