@@ -87,7 +87,9 @@ final class ReplicaOracle {
                 // After a loss of records, a new leader's high watermark may be above what is committed. It commits the
                 // records up to there.
                 long from = Math.min(Math.min(seen.highWatermark, highWatermark), model.committed.size());
-                onHighWatermark(node, model, replica, from, isLeading);
+                // A leader may commit records and lose its log directory in one task.
+                boolean hasJustLed = seen.isLeading && !isNewEpoch && replica.isOffline();
+                onHighWatermark(node, model, replica, from, isLeading || hasJustLed);
             }
         }
         checkLatest(node, model, replica);
