@@ -67,6 +67,7 @@ class ClusterSimulationTest {
     @CsvSource({
         "-334+TIERING, a late commit for a revoked partition",
         "-522+TIERING, a lost write for a record at its delivery limit",
+        "361, an epoch that is given out again after a loss of transaction state",
         "7351902468375, a controller that commits and halts in one task",
         "8830419273227+COMPACTION+DELETION+COMPRESSION+TIERING, a deletion of remote records while a replica is away",
         "16485764601788+COMPACTION+OLDER_RELEASE, a last delivery that no member has got",

@@ -268,13 +268,14 @@ final class TransactionalClient extends FenceableClient {
                 if (!batch.isUnanswered || !oracle.isReplaced(leader, topic(topic).id, part.partition())) {
                     transactionOracle.onSuccess(machine.id(), id, writing, sentUs, "writes " + part.values());
                 }
+                // A coordinator that has lost records gives out epochs again, whose batches then count as duplicates.
                 oracle.onAcknowledged(
                         machine.id(),
                         topic(topic).id,
                         part.partition(),
                         answer.baseOffset(),
                         part.values(),
-                        true,
+                        transactionOracle.isSound(),
                         true);
                 transactionOracle.onWritten(attempt, part.partition(), part.values());
                 sequences.put(
