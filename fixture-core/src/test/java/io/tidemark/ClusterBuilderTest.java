@@ -3,7 +3,6 @@ package io.tidemark;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.tidemark.settings.BackendType;
 import io.tidemark.settings.ClusterSpec;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -168,17 +167,6 @@ class ClusterBuilderTest {
                 builder.config("group.initial.rebalance.delay.ms", "3000").spec();
 
         assertThat(spec.config()).containsEntry("group.initial.rebalance.delay.ms", "3000");
-    }
-
-    @Test
-    void heartbeatsOfApacheKafkaFitTheSession() {
-        String interval = "broker.heartbeat.interval.ms";
-        String session = "broker.session.timeout.ms";
-        builder.backend(BackendType.APACHE_KAFKA);
-
-        assertThat(builder.spec().config()).containsEntry(interval, "1000");
-        assertThat(builder.config(session, "9000").spec().config()).containsEntry(interval, "1000");
-        assertThat(builder.config(session, "1000").spec().config()).containsEntry(interval, "200");
     }
 
     @Test

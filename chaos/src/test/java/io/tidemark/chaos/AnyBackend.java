@@ -69,6 +69,10 @@ abstract class AnyBackend extends ThreeBrokers {
 
     @Override
     Cluster.Builder configured(Cluster.Builder builder) {
+        if (backend() == BackendType.APACHE_KAFKA || backend() == BackendType.APACHE_KAFKA_CONTAINERS) {
+            // The interval is also Kafka's timeout of a heartbeat, and these tests run up to six of its nodes at once.
+            builder.config("broker.heartbeat.interval.ms", "1000");
+        }
         return builder.backend(backend()).controllers(3).combined(true);
     }
 

@@ -16,7 +16,7 @@ class ApacheKafkaBackendIT extends AnyBackend {
     }
 
     @Test
-    void aBrokerStartsWhileHeartbeatsAreAsSlowAsOnABusyMachine() {
+    void aBrokerStartsWhileHeartbeatsTakeMostOfTheirInterval() {
         String topic = topic();
         int broker = cluster.controller().id() % 3 + 1;
         try (Chaos chaos = Chaos.on(cluster)) {

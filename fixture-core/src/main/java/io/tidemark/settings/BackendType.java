@@ -56,7 +56,6 @@ public enum BackendType {
     /** The system property, and JUnit's configuration parameter, with the backend of a whole test run. */
     public static final String PROPERTY = "tidemark.backend";
 
-    private static final int SESSION_OF_PROCESSES_MS = 3_000;
     private static final Duration LEAST_FOR_PROCESSES = Duration.ofMinutes(2);
 
     private final String id;
@@ -108,25 +107,10 @@ public enum BackendType {
     Map<String, String> defaults() {
         return hasProcesses()
                 ? Map.of(
-                        BrokerConfigs.BROKER_SESSION_TIMEOUT_MS, String.valueOf(SESSION_OF_PROCESSES_MS),
+                        BrokerConfigs.BROKER_SESSION_TIMEOUT_MS, "3000",
                         BrokerConfigs.CONTROLLER_QUORUM_FETCH_TIMEOUT_MS, "2000",
                         BrokerConfigs.CONTROLLER_QUORUM_ELECTION_TIMEOUT_MS, "1000",
                         BrokerConfigs.CONTROLLER_QUORUM_ELECTION_BACKOFF_MAX_MS, "1000")
-                : Map.of();
-    }
-
-    /**
-     * Returns the default of the heartbeat interval, if it differs with this backend. Apache Kafka also uses the interval as
-     * the timeout of a heartbeat, so with a short one, brokers on a busy machine are fenced or never start.
-     *
-     * @param given the configs of the user; a shorter session than the default needs the short interval
-     */
-    Map<String, String> heartbeatDefaults(Map<String, String> given) {
-        String session =
-                given.getOrDefault(BrokerConfigs.BROKER_SESSION_TIMEOUT_MS, "").strip();
-        boolean isShort = session.matches("[0-9]{1,9}") && Integer.parseInt(session) < SESSION_OF_PROCESSES_MS;
-        return (this == APACHE_KAFKA || this == APACHE_KAFKA_CONTAINERS) && !isShort
-                ? Map.of(BrokerConfigs.BROKER_HEARTBEAT_INTERVAL_MS, String.valueOf(SESSION_OF_PROCESSES_MS / 3))
                 : Map.of();
     }
 

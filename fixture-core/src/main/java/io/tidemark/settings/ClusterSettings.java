@@ -462,7 +462,6 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
             all.putAll(FixtureDefaults.forTieredStorage(nodes.brokers()));
         }
         all.putAll(backend.defaults());
-        all.putAll(backend.heartbeatDefaults(onHost));
         Departures.apply(config, all);
         all.putAll(onHost);
         all.remove(Departures.SETTING);
