@@ -29,7 +29,6 @@ public final class SimulatedConsumer extends SimulatedClient {
 
     private final int number;
     private final String topic;
-
     private final @Nullable ReadCommittedView view;
     private final Map<Integer, Position> positions = new TreeMap<>();
     private @Nullable Topic known;

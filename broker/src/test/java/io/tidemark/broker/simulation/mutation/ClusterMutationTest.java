@@ -87,7 +87,9 @@ class ClusterMutationTest {
         try (MutantLoader mutant = MutantLoader.of(mutation, folder)) {
             int most = Mutations.ALL.contains(mutation) ? MOST_SEEDS : MOST_SEEDS_OF_SOME_RUNS;
             boolean isNoticed = Mutations.runsFor(mutation, known, most).stream()
-                    .anyMatch(run -> !mutant.failure(run).isEmpty());
+                    // Another test checks that the known run passes without a mutation.
+                    .anyMatch(run -> !mutant.failure(run).isEmpty()
+                            && (run.equals(known) || MutantLoader.passesWithoutMutation(run)));
 
             assertThat(isNoticed)
                     .as("mutant is detected by run %s, a scenario or one of the first %d seeds", known, most)

@@ -136,6 +136,13 @@ final class MutantLoader extends URLClassLoader {
         }
     }
 
+    /** Returns whether a run passes on the unchanged broker. Only then does its failure show a mutation. */
+    static boolean passesWithoutMutation(String name) {
+        return MutationTable.isSeed(name)
+                ? new ClusterSimulation(name).run().isSound()
+                : Scenario.valueOf(name).failure().isEmpty();
+    }
+
     static void delete(Path folder) {
         try (Stream<Path> files = Files.walk(folder)) {
             files.sorted(java.util.Comparator.reverseOrder())

@@ -44,7 +44,7 @@ public final class MutationHunt {
         try (MutantLoader mutant = MutantLoader.of(mutation, folder)) {
             for (String run : Mutations.runsFor(mutation, known, most)) {
                 String failure = mutant.failure(run);
-                if (!failure.isEmpty()) {
+                if (!failure.isEmpty() && MutantLoader.passesWithoutMutation(run)) {
                     return row(mutation, run, words(failure));
                 }
             }

@@ -276,6 +276,12 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
         return isVoid;
     }
 
+    /** Returns whether the coordinators have lost committed records. */
+    boolean hasLostState() {
+        return oracle.existingPartitions().stream()
+                .anyMatch(model -> model.name.topic().equals(TransactionOptions.STATE_TOPIC) && model.hasLost());
+    }
+
     private boolean isWatched(String name) {
         return isData(name) || name.equals(TransactionOptions.STATE_TOPIC);
     }

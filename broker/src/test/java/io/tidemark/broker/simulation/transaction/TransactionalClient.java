@@ -275,7 +275,7 @@ final class TransactionalClient extends FenceableClient {
                         part.partition(),
                         answer.baseOffset(),
                         part.values(),
-                        transactionOracle.isSound(),
+                        !transactionOracle.hasLostState(),
                         true);
                 transactionOracle.onWritten(attempt, part.partition(), part.values());
                 sequences.put(
