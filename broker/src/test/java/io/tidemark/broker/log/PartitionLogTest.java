@@ -222,8 +222,10 @@ class PartitionLogTest {
 
             assertThat(bench.log.logStartOffset()).isEqualTo(3);
             assertThat(bench.valuesFrom(3)).containsExactly("c", "d");
+            assertThat(bench.log.producers().states().all()).isEmpty();
             bench.crash();
             assertThat(bench.valuesFrom(3)).containsExactly("c", "d");
+            assertThat(bench.log.producers().states().all()).isEmpty();
         }
     }
 
