@@ -3,6 +3,7 @@ package io.tidemark.gallery.libraries;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
+import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.exactlyonce.ExactlyOnce;
 import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
 import io.tidemark.chaos.exactlyonce.Finding.Kind;
@@ -14,9 +15,15 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the verdicts on Parallel Consumer 0.5.3.3 and Reactor Kafka 1.3.23. */
 class LibrariesIT {
+    private static final int MOST_RUNS = 3;
+
     @Test
     void parallelConsumerRepeatsRecordsWithTwoInstances() throws Exception {
         ExactlyOnceVerdict verdict = verdict(2, ParallelBilling::new);
+        // After a rebalance, the library may leave a transaction open instead, which hides the output behind it.
+        for (int runs = 1; runs < MOST_RUNS && verdict.conclusion() == Conclusion.SHOWN_NOTHING; runs++) {
+            verdict = verdict(2, ParallelBilling::new);
+        }
 
         assertThat(verdict.kinds()).as("%s", verdict).contains(Kind.DUPLICATED);
     }
