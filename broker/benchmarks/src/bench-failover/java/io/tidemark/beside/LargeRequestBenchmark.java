@@ -120,9 +120,10 @@ final class LargeRequestBenchmark {
 
     private static ProduceRequest request() {
         RecordBatchBuilder batch = new RecordBatchBuilder();
+        long nowMs = System.currentTimeMillis();
         byte[] value = new byte[VALUE_BYTES];
         for (int bytes = 0; bytes < REQUEST_BYTES; bytes += VALUE_BYTES) {
-            batch.add(1_700_000_000_000L, null, value);
+            batch.add(nowMs, null, value);
         }
         ProduceRequest.TopicProduceData topic = new ProduceRequest.TopicProduceData().setName("large");
         topic.partitionData()

@@ -242,7 +242,7 @@ final class QuotaScript {
                 .add(new ProduceRequest.PartitionProduceData()
                         .setIndex(0)
                         .setRecords(new BufferRecords(new RecordBatchBuilder()
-                                .add(1_790_000_000_000L, null, new byte[RECORD_BYTES])
+                                .add(System.currentTimeMillis(), null, new byte[RECORD_BYTES])
                                 .build())));
         ProduceRequest request = new ProduceRequest().setAcks((short) 1).setTimeoutMs(20_000);
         request.topicData().add(topic);

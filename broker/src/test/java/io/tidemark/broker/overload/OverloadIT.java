@@ -204,9 +204,10 @@ class OverloadIT {
     private static byte[] produce(int bytes) throws IOException {
         int valueBytes = 10_000;
         RecordBatchBuilder batch = new RecordBatchBuilder();
+        long nowMs = System.currentTimeMillis();
         byte[] value = new byte[valueBytes];
         for (int i = 0; i < bytes / (valueBytes + 20); i++) {
-            batch.add(1_700_000_000_000L, null, value);
+            batch.add(nowMs, null, value);
         }
         ProduceRequest.PartitionProduceData data =
                 new ProduceRequest.PartitionProduceData().setIndex(0).setRecords(new BufferRecords(batch.build()));
