@@ -142,10 +142,12 @@ final class Backlog {
     }
 
     /** Waits like {@link #awaitEmpty}, and then a moment for the last commit. */
-    void awaitEnd() {
-        if (awaitEmpty() && !commits.committed().isEmpty()) {
+    boolean awaitEnd() {
+        boolean isComplete = awaitEmpty();
+        if (isComplete && !commits.committed().isEmpty()) {
             waits.until(QUIET, () -> commits.arePast(inputs));
         }
+        return isComplete;
     }
 
     /** Waits until the output is complete or a condition holds; returns false if neither happens. */

@@ -250,7 +250,10 @@ public final class ExactlyOnceRun implements AutoCloseable {
         if (isComplete) {
             progress.doing("processing the rest of the input");
             input.send(settings.records);
-            backlog.awaitEnd();
+            isComplete = backlog.awaitEnd();
+        }
+        if (!isComplete) {
+            output.reportOpenTransactions(coverage);
         }
         if (!settings.hasTrials()) {
             Stream.of(ClientFault.values()).forEach(kind -> coverage.notTried(kind.name(), "kills(0)"));

@@ -2,6 +2,7 @@ package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.PartitionHandle;
 import io.tidemark.chaos.judge.check.DeadLetters;
+import io.tidemark.chaos.judge.check.LongTransactions;
 import io.tidemark.chaos.judge.check.Observation.Content;
 import io.tidemark.chaos.judge.check.Observation.Input;
 import io.tidemark.chaos.judge.check.Observation.Output;
@@ -109,6 +110,13 @@ final class RunOutput implements AutoCloseable {
                 .collect(Collectors.groupingBy(
                         Map.Entry::getValue, Collectors.mapping(Map.Entry::getKey, Collectors.toList())))
                 .forEach((topic, numbers) -> coverage.setAside("in " + topic + ": " + numbers));
+    }
+
+    /** Reports the transactions that were open for most of a failed wait. Called before the application stops, which ends them. */
+    void reportOpenTransactions(Coverage coverage) {
+        LongTransactions.in(settings.cluster, settings.writtenTopics(), settings.patience.dividedBy(2))
+                .forEach(open -> coverage.suspect("an open transaction hid its own and all later records from"
+                        + " read_committed consumers (" + open + "). Its producer has to commit or abort it"));
     }
 
     /** Returns the part of the output that consumers with {@code read_committed} can read so far. */

@@ -21,7 +21,7 @@ class LibrariesIT {
     void parallelConsumerRepeatsRecordsWithTwoInstances() throws Exception {
         ExactlyOnceVerdict verdict = verdict(2, ParallelBilling::new);
         // After a rebalance, the library may leave a transaction open instead, which hides the output behind it.
-        for (int runs = 1; runs < MOST_RUNS && verdict.conclusion() == Conclusion.SHOWN_NOTHING; runs++) {
+        for (int runs = 1; runs < MOST_RUNS && hasLeftATransactionOpen(verdict); runs++) {
             verdict = verdict(2, ParallelBilling::new);
         }
 
@@ -43,6 +43,11 @@ class LibrariesIT {
     @Test
     void reactorKafkaHoldsWithTwoInstances() throws Exception {
         verdict(2, ReactorBilling::new).assertHolds();
+    }
+
+    private static boolean hasLeftATransactionOpen(ExactlyOnceVerdict verdict) {
+        return verdict.conclusion() == Conclusion.SHOWN_NOTHING
+                && verdict.report().contains("an open transaction hid");
     }
 
     private static ExactlyOnceVerdict verdict(int instances, BiFunction<String, Integer, AutoCloseable> application)
