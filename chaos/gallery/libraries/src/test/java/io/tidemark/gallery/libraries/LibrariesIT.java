@@ -3,7 +3,6 @@ package io.tidemark.gallery.libraries;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
-import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.exactlyonce.ExactlyOnce;
 import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
 import io.tidemark.chaos.exactlyonce.Finding.Kind;
@@ -15,15 +14,9 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the verdicts on Parallel Consumer 0.5.3.3 and Reactor Kafka 1.3.23. */
 class LibrariesIT {
-    private static final int MOST_RUNS = 3;
-
     @Test
     void parallelConsumerRepeatsRecordsWithTwoInstances() throws Exception {
         ExactlyOnceVerdict verdict = verdict(2, ParallelBilling::new);
-        // After a rebalance, the library may leave a transaction open instead, which hides the output behind it.
-        for (int runs = 1; runs < MOST_RUNS && hasLeftATransactionOpen(verdict); runs++) {
-            verdict = verdict(2, ParallelBilling::new);
-        }
 
         assertThat(verdict.kinds()).as("%s", verdict).contains(Kind.DUPLICATED);
     }
@@ -45,11 +38,6 @@ class LibrariesIT {
         verdict(2, ReactorBilling::new).assertHolds();
     }
 
-    private static boolean hasLeftATransactionOpen(ExactlyOnceVerdict verdict) {
-        return verdict.conclusion() == Conclusion.SHOWN_NOTHING
-                && verdict.report().contains("an open transaction hid");
-    }
-
     private static ExactlyOnceVerdict verdict(int instances, BiFunction<String, Integer, AutoCloseable> application)
             throws Exception {
         return verdict(instances, application, UnaryOperator.identity());
@@ -60,6 +48,8 @@ class LibrariesIT {
             throws Exception {
         try (Cluster cluster = Cluster.builder()
                 .brokers(2)
+                // Both instances join the first generation. A second rebalance can stall Parallel Consumer.
+                .config("group.initial.rebalance.delay.ms", "3000")
                 .startTimeout(Duration.ofMinutes(3))
                 .topic("orders", topic -> topic.partitions(2))
                 .topic("bills", topic -> topic.partitions(2))
