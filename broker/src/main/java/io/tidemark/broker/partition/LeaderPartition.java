@@ -91,13 +91,25 @@ public final class LeaderPartition {
     /**
      * Handles a follower's fetch that {@link #checkFollower} has accepted, from an offset in the log and without
      * divergence.
+     *
+     * <p>As in Kafka, the fetch brings a follower that has reached the high watermark into the ISR, however long it has
+     * lagged. Below min.insync.replicas the high watermark stands, so a follower that fetches and makes no progress
+     * returns after each removal. The exception is a removal that the metadata does not contain yet: Kafka would have
+     * advanced the high watermark past that follower already, see {@link #onIsrAccepted}.
      */
     public List<LeaderEffect> onFollowerFetch(FollowerProgress progress, long nowMs) {
         RemoteReplica before = followers.get(progress.brokerId());
         if (before == null) {
             return List.of();
         }
-        followers.put(progress.brokerId(), before.onFetch(progress, logEndOffset, nowMs));
+        RemoteReplica follower = before.onFetch(progress, logEndOffset, nowMs);
+        followers.put(progress.brokerId(), follower);
+        if (isr instanceof IsrState.Committed committed
+                && mayJoin(follower)
+                && !leaving.contains(follower.brokerId())) {
+            LeaderEffect expansion = propose(committed.expanding(List.of(follower.brokerId())));
+            return followedBy(advance(nowMs), expansion);
+        }
         return advanceAndExpand(nowMs);
     }
 
@@ -294,11 +306,12 @@ public final class LeaderPartition {
     private List<LeaderEffect> advanceAndExpand(long nowMs) {
         List<LeaderEffect> advanced = advance(nowMs);
         LeaderEffect expansion = expand(nowMs);
-        if (expansion == null) {
-            return advanced;
-        }
-        List<LeaderEffect> effects = new ArrayList<>(advanced);
-        effects.add(expansion);
+        return expansion == null ? advanced : followedBy(advanced, expansion);
+    }
+
+    private static List<LeaderEffect> followedBy(List<LeaderEffect> first, LeaderEffect last) {
+        List<LeaderEffect> effects = new ArrayList<>(first);
+        effects.add(last);
         return effects;
     }
 
@@ -330,23 +343,27 @@ public final class LeaderPartition {
                 || (isCaughtUp(follower, nowMs) && isEligible(follower));
     }
 
+    /**
+     * Proposes the followers that may join and do not lag, without waiting for their next fetch as Kafka does. One that
+     * lags may have stopped fetching, so only a fetch brings it back.
+     */
     private @Nullable LeaderEffect expand(long nowMs) {
         if (!(isr instanceof IsrState.Committed committed)) {
             return null;
         }
         List<Integer> joining = new ArrayList<>();
         for (RemoteReplica follower : followers.values()) {
-            if (!committed.committed().contains(follower.brokerId()) && isInSync(follower, nowMs)) {
+            if (mayJoin(follower) && isCaughtUp(follower, nowMs)) {
                 joining.add(follower.brokerId());
             }
         }
         return joining.isEmpty() ? null : propose(committed.expanding(joining));
     }
 
-    private boolean isInSync(RemoteReplica follower, long nowMs) {
+    private boolean mayJoin(RemoteReplica follower) {
         return follower.logEndOffset() >= highWatermark
                 && follower.logEndOffset() >= epochStartOffset
-                && isCaughtUp(follower, nowMs)
+                && !isr.committed().contains(follower.brokerId())
                 && isEligible(follower);
     }
 

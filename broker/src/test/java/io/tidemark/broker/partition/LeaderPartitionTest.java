@@ -210,6 +210,48 @@ class LeaderPartitionTest {
     }
 
     @Test
+    void laggardAtAStandingHighWatermarkRejoinsWithItsNextFetch() {
+        LeaderPartition leader = leaderThatHasRemovedALaggard(2);
+        leader.onRegistration(registration(List.of(1, 2, 3), List.of(1), PARTITION_EPOCH + 1), nowMs);
+
+        assertThat(leader.onFollowerFetch(fetch(2, 5), nowMs))
+                .containsExactly(propose(PARTITION_EPOCH + 1, member(1, 11), member(2, 12)));
+        leader.onIsrAccepted(List.of(1, 2), PARTITION_EPOCH + 2, nowMs);
+
+        assertThat(leader.checkAcksAll()).isEqualTo(ErrorCode.NONE);
+        assertThat(leader.onLagCheck(nowMs)).containsExactly(propose(PARTITION_EPOCH + 2, member(1, 11)));
+    }
+
+    @Test
+    void laggardAtAStandingHighWatermarkStaysOutWhileItDoesNotFetch() {
+        LeaderPartition leader = leaderThatHasRemovedALaggard(2);
+
+        assertThat(leader.onRegistration(registration(List.of(1, 2, 3), List.of(1), PARTITION_EPOCH + 1), nowMs))
+                .isEmpty();
+        assertThat(leader.reconsider(nowMs)).isEmpty();
+        assertThat(leader.onFollowerFetch(fetch(3, 0), nowMs)).isEmpty();
+    }
+
+    @Test
+    void laggardDoesNotRejoinAtAHighWatermarkThatOnlyWaitsForTheMetadataOfItsRemoval() {
+        LeaderPartition leader = leaderThatHasRemovedALaggard(1);
+
+        assertThat(leader.onFollowerFetch(fetch(2, 5), nowMs)).isEmpty();
+        assertThat(leader.onRegistration(registration(List.of(1, 2, 3), List.of(1), PARTITION_EPOCH + 1), nowMs))
+                .containsExactly(new LeaderEffect.HighWatermarkAdvanced(6));
+        assertThat(leader.onFollowerFetch(fetch(2, 5), nowMs)).isEmpty();
+    }
+
+    @Test
+    void replicaAtTheHighWatermarkJoinsAlthoughItHasNeverReachedTheLogEnd() {
+        LeaderPartition leader = leader(5, 5, 2, List.of(1, 2), List.of(1));
+        leader.onAppend(9, nowMs);
+
+        assertThat(leader.onFollowerFetch(fetch(2, 5), nowMs))
+                .containsExactly(propose(PARTITION_EPOCH, member(1, 11), member(2, 12)));
+    }
+
+    @Test
     void replicaBelowTheEpochsStartDoesNotJoin() {
         LeaderPartition leader = leader(10, 4, 2, List.of(1, 2), List.of(1));
 
@@ -379,6 +421,17 @@ class LeaderPartitionTest {
         assertThat(leader.reconsider(nowMs)).containsExactly(new LeaderEffect.HighWatermarkAdvanced(5));
         leader.onSettings(new LeaderSettings(2, LAG_MS));
         assertThat(leader.onAppend(6, nowMs)).isEmpty();
+    }
+
+    /** Replica 2 is at the high watermark 5 and lacks one record. The metadata does not contain its removal yet. */
+    private LeaderPartition leaderThatHasRemovedALaggard(int minIsr) {
+        LeaderPartition leader = leader(5, 5, minIsr, List.of(1, 2, 3), List.of(1, 2));
+        leader.onFollowerFetch(fetch(2, 5), nowMs);
+        leader.onAppend(6, nowMs);
+        nowMs += LAG_MS + 1;
+        assertThat(leader.onLagCheck(nowMs)).containsExactly(propose(PARTITION_EPOCH, member(1, 11)));
+        assertThat(leader.onIsrAccepted(List.of(1), PARTITION_EPOCH + 1, nowMs)).isEmpty();
+        return leader;
     }
 
     private LeaderPartition leader(
