@@ -98,6 +98,15 @@ public final class NodeDisk {
         return this;
     }
 
+    /**
+     * Delays a fetch for each partition of which it reads records, even those that were just written. If that takes longer
+     * than {@code replica.lag.time.max.ms}, a leader removes its healthy followers from the ISR (KIP-501).
+     */
+    public NodeDisk slowReads(Duration by) {
+        faults.inject(new DiskFault.SlowReads(by.toMillis()), "reads slower by " + by.toMillis() + " ms");
+        return this;
+    }
+
     /** Delays a fetch for each partition of which it reads records that {@link ReplicaPageCache#drop} has made cold. */
     public NodeDisk slowColdReads(Duration by) {
         faults.inject(new DiskFault.SlowColdReads(by.toMillis()), "cold reads slower by " + by.toMillis() + " ms");

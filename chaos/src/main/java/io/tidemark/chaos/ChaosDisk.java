@@ -91,6 +91,11 @@ public final class ChaosDisk {
                 () -> disk.slowLogDirectory(position, by));
     }
 
+    /** Delays every fetch of records, also those of followers. See {@link NodeDisk#slowReads}. */
+    public ChaosDisk slowReads(Duration by) {
+        return waiting("slow reads by " + by.toMillis() + " ms on the disk", () -> disk.slowReads(by));
+    }
+
     /** Delays fetches of what {@link #evict} has dropped. Records that were written or read since then stay fast. */
     public ChaosDisk slowColdReads(Duration by) {
         ActiveFaults faults = chaos.activeFaults();

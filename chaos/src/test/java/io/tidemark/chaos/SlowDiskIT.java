@@ -168,6 +168,18 @@ class SlowDiskIT {
     }
 
     @Test
+    void aLeaderWhoseReadsAreSlowDropsItsHealthyFollower() throws Exception {
+        chaos.disk(1).slowReads(HUNG);
+
+        send(0, "order").get();
+        assertThat(cluster.partition("orders", 0)).eventually().hasIsr(1).hasLogEndOffset(2, 0);
+        assertThat(cluster.partition("orders", 1)).hasIsr(1, 2);
+
+        chaos.heal();
+        assertThat(cluster.partition("orders", 0)).hasIsr(1, 2).hasLogEndOffset(2, 1);
+    }
+
+    @Test
     void aShareConsumerWaitsForColdData() throws Exception {
         send(0, "old").get();
         chaos.disk(1).evict("orders", 0).slowColdReads(HUNG);

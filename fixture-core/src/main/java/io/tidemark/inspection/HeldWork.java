@@ -125,6 +125,7 @@ record HeldWork(ClusterView view, ClusterControl control) {
                         .anyMatch(fault -> (fault instanceof DiskFault.FailingReads reads
                                         && List.of(DiskFault.ALL_BUT_METADATA, partition.name())
                                                 .contains(reads.folder()))
+                                || (fault instanceof DiskFault.SlowReads all && all.delayMs() > SHORT_DELAY_MS)
                                 || (fault instanceof DiskFault.SlowColdReads slow
                                         && slow.delayMs() > SHORT_DELAY_MS
                                         && hasReadColdData(leader)));

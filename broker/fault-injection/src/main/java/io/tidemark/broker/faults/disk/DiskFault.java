@@ -61,6 +61,14 @@ public sealed interface DiskFault {
         }
     }
 
+    /** Delays every fetch of bytes, whether they are in the page cache or not. */
+    record SlowReads(long delayMs) implements DiskFault {
+        @Override
+        public void injectInto(DiskFaults faults) {
+            faults.slowReads(delayMs);
+        }
+    }
+
     /** Delays every fetch of bytes that were dropped from the page cache. */
     record SlowColdReads(long delayMs) implements DiskFault {
         @Override

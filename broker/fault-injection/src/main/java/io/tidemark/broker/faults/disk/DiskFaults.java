@@ -29,6 +29,7 @@ public final class DiskFaults {
 
     private final List<Predicate<DiskOperation>> failing = new CopyOnWriteArrayList<>();
     private final List<Slowness> slow = new CopyOnWriteArrayList<>();
+    private final List<Slowness> slowWhenRead = new CopyOnWriteArrayList<>();
     private final List<Slowness> slowWhenCold = new CopyOnWriteArrayList<>();
     private final AtomicLong heals = new AtomicLong();
     private volatile BooleanSupplier isSpared = () -> false;
@@ -125,6 +126,7 @@ public final class DiskFaults {
         injected.clear();
         failing.clear();
         slow.clear();
+        slowWhenRead.clear();
         slowWhenCold.clear();
         heals.incrementAndGet();
         freeBytes = null;
@@ -148,6 +150,10 @@ public final class DiskFaults {
         }
     }
 
+    void slowReads(long delayMs) {
+        slowWhenRead.add(new Slowness(read -> true, delayMs));
+    }
+
     void slowColdReads(long delayMs) {
         slowWhenCold.add(new Slowness(read -> true, delayMs));
     }
@@ -158,6 +164,12 @@ public final class DiskFaults {
 
     DiskWait waitFor(DiskOperation operation) {
         return waitOf(slow, operation, () -> {});
+    }
+
+    DiskWait waitForRead(Path file, long position, long bytes) {
+        return slowWhenRead.isEmpty()
+                ? DiskWait.NONE
+                : waitOf(slowWhenRead, new DiskOperation(DiskOperation.Kind.READ, file, position, bytes), () -> {});
     }
 
     DiskWait waitForCold(DiskOperation read, Runnable onRead) {
@@ -217,7 +229,11 @@ public final class DiskFaults {
 
     /** Returns whether any fault is in force. */
     public boolean isActive() {
-        return !failing.isEmpty() || !slow.isEmpty() || !slowWhenCold.isEmpty() || isLimited();
+        return !failing.isEmpty()
+                || !slow.isEmpty()
+                || !slowWhenRead.isEmpty()
+                || !slowWhenCold.isEmpty()
+                || isLimited();
     }
 
     private boolean isFull() {

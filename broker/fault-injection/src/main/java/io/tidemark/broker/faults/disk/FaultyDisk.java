@@ -221,8 +221,9 @@ public final class FaultyDisk implements Disk {
     @Override
     public DiskWait beforeRead(Path file, long position, long bytes) {
         Runnable warming = cold.missOf(file, position, bytes);
+        DiskWait always = faults.waitForRead(file, position, bytes);
         return warming == null
-                ? DiskWait.NONE
-                : faults.waitForCold(new DiskOperation(Kind.READ, file, position, bytes), warming);
+                ? always
+                : always.plus(faults.waitForCold(new DiskOperation(Kind.READ, file, position, bytes), warming));
     }
 }

@@ -106,6 +106,7 @@ class WireEncodingTest {
                 new DiskFault.FailingReads(DiskFault.EVERY_FOLDER),
                 new DiskFault.SlowWrites(20),
                 new DiskFault.SlowFolder("a", 20),
+                new DiskFault.SlowReads(20),
                 new DiskFault.SlowColdReads(20),
                 new DiskFault.LimitedSpace(4_096));
     }
