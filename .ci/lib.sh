@@ -11,6 +11,16 @@ fail() {
   exit 1
 }
 
+# shellcheck source=.ci/budget.sh
+source "$scripts/budget.sh"
+
+# lacks WHAT   Ends a check that needs what this machine lacks. .ci/full lists it as not run; anywhere else it is a failure.
+lacks() {
+  [ -z "${LACKS_FILE:-}" ] || echo "it needs $*" > "$LACKS_FILE"
+  echo "NOT RUN: this check needs $*" >&2
+  exit 1
+}
+
 is_root() {
   [ "$(id -u)" = 0 ]
 }
@@ -23,7 +33,7 @@ installs_packages() {
 # need PROGRAM PACKAGE...   If the program is missing, root installs these packages, and anybody else is told their names.
 need() {
   command -v "$1" > /dev/null && return
-  installs_packages || fail "this check needs the program $1. On Debian and Ubuntu, install: ${*:2}"
+  installs_packages || lacks "the program $1. On Debian and Ubuntu, install: ${*:2}"
   echo "Installing ${*:2}" >&2
   apt-get -qq update
   DEBIAN_FRONTEND=noninteractive apt-get -qq -o DPkg::Lock::Timeout=300 install --no-install-recommends "${@:2}" > /dev/null
@@ -31,7 +41,7 @@ need() {
 
 # from_conda FOLDER ARGUMENT...   Installs packages of conda-forge in a folder.
 from_conda() {
-  command -v micromamba > /dev/null || fail "this check needs micromamba, to install: ${*:2}"
+  command -v micromamba > /dev/null || lacks "micromamba, to install: ${*:2}"
   micromamba create -y -q -p "$1" -c conda-forge --override-channels "${@:2}" > /dev/null
 }
 
@@ -89,4 +99,15 @@ linked_repository() {
       *) ln -s "$group" "$1/${group#"$usual"/}" ;;
     esac
   done
+}
+
+# repository_with_tidemark FOLDER MODULES   Creates such a repository, and installs these modules in it. If TIDEMARK_FROM names a
+# repository that has Tidemark already, installed or released, nothing is built.
+repository_with_tidemark() {
+  [ -d "$1" ] || linked_repository "$1"
+  if [ -n "${TIDEMARK_FROM:-}" ]; then
+    cp -R "$TIDEMARK_FROM/io/tidemark" "$1/io"
+  else
+    mvn -B -q -Pquick -pl "$2" -am -Dmaven.test.skip -Dmaven.antrun.skip "-Dmaven.repo.local=$1" install
+  fi
 }

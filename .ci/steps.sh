@@ -8,10 +8,12 @@ touch "$work/started"
 goes_on=${GO_ON:-}
 times=()
 failed=()
-left_out=()
+not_run=()
 foreground=
 background=
 engine=
+# Only .ci/full sets it, after these lines.
+unset LACKS_FILE
 
 clean_up() {
   local group
@@ -41,15 +43,20 @@ step() {
   foreground=
 }
 
-# step_of_root NAME COMMAND...   A step that only root can run. For anybody else, the report names it as left out.
+# step_of_root NAME COMMAND...   A step that only root can run. For anybody else, the report lists it as not run.
 step_of_root() {
-  if is_root; then step "$@"; else left_out+=("$1"); fi
+  if is_root; then step "$@"; else not_run+=("$1: it needs root"); fi
 }
 
 # await NAME PROCESS
 await() {
   local start=$SECONDS
   if ! wait "$2"; then
+    if [ -s "${LACKS_FILE:-}" ]; then
+      not_run+=("$1: $(cat "$LACKS_FILE")")
+      rm "$LACKS_FILE"
+      return
+    fi
     [ -n "$goes_on" ] || fail "$1"
     echo "FAILED: $1" >&2
     failed+=("$1")
@@ -125,7 +132,13 @@ copy_with_crlf() {
 report() {
   printf '\nThe steps took %d min:\n' $((SECONDS / 60))
   printf '%s\n' "${times[@]}"
-  [ ${#left_out[@]} = 0 ] || printf 'Left to CI, since it needs root: %s\n' "${left_out[@]}"
+  [ ${#not_run[@]} = 0 ] || printf 'NOT RUN: %s\n' "${not_run[@]}"
   [ ${#failed[@]} = 0 ] || fail "these steps:$(printf '\n  - %s' "${failed[@]}")"
-  echo "All steps passed"
+  if [ ${#not_run[@]} = 0 ]; then
+    echo "All steps passed"
+  elif [ -n "${MUST_RUN:-}" ]; then
+    fail "MUST_RUN is set, and ${#not_run[@]} steps were not run"
+  else
+    echo "The steps that ran have passed; ${#not_run[@]} were not run"
+  fi
 }

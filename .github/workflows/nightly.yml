@@ -18,7 +18,7 @@ jobs:
       - id: list
         run: echo "names=$(.ci/full list | jq -Rnc '[inputs]')" >> "$GITHUB_OUTPUT"
 
-  # Together, the parts take longer than one job may.
+  # With a job for each part, a failure names its part. A part that cannot run here fails.
   full:
     needs: parts
     strategy:
@@ -26,7 +26,7 @@ jobs:
       matrix:
         part: ${{ fromJSON(needs.parts.outputs.names) }}
     runs-on: ubuntu-latest
-    timeout-minutes: 360
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
         with:
@@ -43,7 +43,8 @@ jobs:
       # As root, the checks install what they need and start container engines.
       - run: |
           sudo git config --system --add safe.directory "$PWD"
-          sudo --set-home env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "JAVA_HOME_25=$JAVA_HOME_25_X64" CI=true .ci/full ${{ matrix.part }}
+          sudo --set-home env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "JAVA_HOME_25=$JAVA_HOME_25_X64" CI=true MUST_RUN=1 \
+            .ci/full ${{ matrix.part }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with:

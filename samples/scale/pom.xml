@@ -13,6 +13,7 @@
   <description>Two hundred tests with a cluster of their own each, beside five classes on Spring's embedded Kafka. Built by -Pscale only.</description>
 
   <properties>
+    <bench.pairs>3</bench.pairs>
     <module.name>io.tidemark.scale</module.name>
     <!-- Of 4.0.0 to 4.1.1, three embedded nodes did not come up: their controllers died when they told of themselves. -->
     <spring.kafka.version>3.3.10</spring.kafka.version>
@@ -87,6 +88,7 @@
                 <argument>io.tidemark.scale.ScaleComparison</argument>
                 <argument>${project.build.directory}/scale</argument>
                 <argument>${spring.kafka.version}</argument>
+                <argument>${bench.pairs}</argument>
               </arguments>
             </configuration>
           </execution>

@@ -1,5 +1,6 @@
 // Checks target/site in Chromium. Links are checked on all pages. Of the generated pages (source files and Javadoc), one
-// of each kind is opened, or all with ALL=1. SCREENSHOTS=folder keeps a picture of each. CHROMIUM names the browser.
+// of each kind is opened, or all with ALL=1; with TURNS=20 and TURN=7, the seventh of each twenty.
+// SCREENSHOTS=folder keeps a picture of each. CHROMIUM names the browser.
 import axe from 'axe-core';
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
@@ -21,8 +22,10 @@ const SCREENS = {
 const read = (path) => readFileSync(join(SITE, path), 'utf8');
 const pathOf = (url) => decodeURIComponent(new URL(url).pathname).replace('/tidemark/', '').replace(/(^|\/)$/, '$1index.html');
 const exists = (url) => url.startsWith(BASE) && existsSync(join(SITE, pathOf(url)));
-const isCheckedFully = (path) => Boolean(process.env.ALL) || ONE_OF_EACH_KIND.test(path);
 const pages = readdirSync(SITE, { recursive: true }).filter((path) => path.endsWith('.html')).sort();
+const turns = Number(process.env.TURNS ?? 1);
+const hasItsTurn = (path) => pages.indexOf(path) % turns === Number(process.env.TURN ?? 0) % turns;
+const isCheckedFully = (path) => (Boolean(process.env.ALL) && hasItsTurn(path)) || ONE_OF_EACH_KIND.test(path);
 
 const executablePath = process.env.CHROMIUM ?? process.env.PATH.split(delimiter).map((folder) => join(folder, 'chromium')).find(existsSync);
 assert.ok(executablePath, 'There is no chromium on the PATH. Install it, or set CHROMIUM to the path of a browser.');

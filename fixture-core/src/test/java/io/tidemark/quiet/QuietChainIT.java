@@ -19,7 +19,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Records pass through chains of one to five applications, which take random times and commit in different ways. The
- * cluster must never be quiet before the last application has finished. {@code .ci/soak quiet} does this 10,000 times.
+ * cluster must never be quiet before the last application has finished. {@code .ci/soak quiet} tries fresh seeds.
  */
 @Tag("slow")
 @EnabledIfSystemProperty(named = "tidemark.quiet.runs", matches = "\\d+")

@@ -20,7 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
@@ -36,11 +36,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * An opened cluster has the state that was seen at its instant. A seed chooses writes, commits, transactions and faults,
- * and there is one instant after each of them. {@code -Dtidemark.recording.instants=1000} tries more.
+ * and there is one instant after each of them. {@code .ci/soak instants} tries fresh seeds.
  */
 @Tag("slow")
 class RandomInstantsIT {
     private static final int INSTANTS = Integer.getInteger("tidemark.recording.instants", 25);
+    private static final long FIRST_SEED = Long.getLong("tidemark.recording.seed", 1);
     private static final int INSTANTS_OF_A_SEED = 25;
     private static final Duration SOON = Duration.ofSeconds(60);
 
@@ -50,14 +51,14 @@ class RandomInstantsIT {
     private OpenTransaction open;
     private ClusterNode down;
 
-    static IntStream seeds() {
-        return IntStream.rangeClosed(1, INSTANTS / INSTANTS_OF_A_SEED);
+    static LongStream seeds() {
+        return LongStream.range(FIRST_SEED, FIRST_SEED + INSTANTS / INSTANTS_OF_A_SEED);
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
     @Timeout(300)
-    void openedStateEqualsTheSnapshot(int seed, @TempDir Path folder) throws Exception {
+    void openedStateEqualsTheSnapshot(long seed, @TempDir Path folder) throws Exception {
         SplittableRandom random = new SplittableRandom(seed);
         Map<Instant, List<String>> snapshots = new TreeMap<>();
         ClusterRecording recording;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Tests that the exactly-once check finds no fault in the exactly-once modes of Kafka Streams and Spring, whose clients
- * log in. The build tries one seed for each, {@code .ci/soak verdict} tries 200.
+ * log in. The build tries one seed for each, {@code .ci/soak verdict} tries fresh ones.
  */
 @Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)

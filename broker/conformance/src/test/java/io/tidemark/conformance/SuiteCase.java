@@ -28,6 +28,8 @@ public record SuiteCase(String name, Result result, Set<String> defaultsOff, Str
 
     public enum Result {
         PASSED,
+        /** The case passes, but not every time, and neither does it on Apache Kafka. Only such a case is tried again. */
+        FLAKY,
         /** The case fails for a reason that is no fault of the broker. */
         EXCEPTION,
         LEFT_OUT
@@ -42,7 +44,7 @@ public record SuiteCase(String name, Result result, Set<String> defaultsOff, Str
     }
 
     static SuiteCase parse(String row) {
-        if (!row.matches("\\S+#\\S+\t(passed|(passed|exception|left out)\t\\S*\t.+)")) {
+        if (!row.matches("\\S+#\\S+\t(passed|(passed|flaky|exception|left out)\t\\S*\t.+)")) {
             throw new IllegalArgumentException("results.tsv has the row [" + row
                     + "]; expected a case and [passed], or else all four columns with a reason");
         }
@@ -57,6 +59,10 @@ public record SuiteCase(String name, Result result, Set<String> defaultsOff, Str
         String last = test.getUniqueIdObject().getLastSegment().getValue();
         String invocation = last.startsWith("#") ? "[" + last.substring(1) + "]" : "";
         return source.getClassName().substring(PACKAGE.length()) + "#" + source.getMethodName() + invocation;
+    }
+
+    boolean shouldPass() {
+        return result == Result.PASSED || result == Result.FLAKY;
     }
 
     String className() {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests correct clients under random schedules of all faults that must be survived. No record may be lost, duplicated
- * or reordered, and no verdict may report that. The build tries 3 seeds, the gate 25, {@code .ci/soak chaos-seeds} 1,000.
+ * or reordered, and no verdict may report that. The build tries 3 seeds, the gate 25, {@code .ci/soak chaos-seeds} fresh ones.
  * {@code -Dtidemark.chaos.seed=17} repeats a single one.
  */
 class ChaosSeedsIT {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Tests that the exactly-once check finds no fault in correct pipelines, whatever faults happen. The build tries one
- * seed for each pipeline; {@code .ci/soak verdict} tries 200, with all pipelines in parallel.
+ * seed for each pipeline; {@code .ci/soak verdict} tries fresh ones, with all pipelines in parallel.
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Order(2)

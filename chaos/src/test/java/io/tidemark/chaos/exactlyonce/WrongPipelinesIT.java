@@ -27,13 +27,14 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Tests that the exactly-once check finds the right fault in each of these wrong pipelines, with every seed. The build
- * tries one seed; {@code -Dtidemark.wrong.seeds} sets another number.
+ * tries one seed; {@code -Dtidemark.wrong.seeds} sets another number, and {@code -Dtidemark.wrong.seed} the first one.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(600)
 @Order(1)
 class WrongPipelinesIT {
     private static final int SEEDS = Integer.getInteger("tidemark.wrong.seeds", 1);
+    private static final long FIRST_SEED = Long.getLong("tidemark.wrong.seed", 1);
     private static final int RECORDS = 60;
     private static final int KILLS = 2;
     private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -274,7 +275,7 @@ class WrongPipelinesIT {
             List<Kind> kinds)
             throws Exception {
         ExactlyOnceVerdict verdict = new ExactlyOnceVerdict("no seed", 0, 0, List.of(), List.of());
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             String name = "run-" + runs.incrementAndGet();
             on.createTopic(name + "-in", topic -> topic.partitions(2));
             on.createTopic(name + "-out", topic -> topic.partitions(1));
