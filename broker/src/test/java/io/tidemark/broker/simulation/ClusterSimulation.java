@@ -375,10 +375,8 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
 
     /** Returns what has not recovered yet, or an empty text. */
     private String missing() {
-        for (SimulatedNode node : cluster.nodes()) {
-            if (!node.isUp() || node.isStopping()) {
-                return "node " + node.id() + " is down";
-            }
+        if (!cluster.missing().isEmpty()) {
+            return cluster.missing();
         }
         for (SimulatedProducer producer : producers) {
             if (!producer.isAtRest()) {

@@ -1,114 +1,56 @@
 package io.tidemark.broker.simulation;
 
-import io.tidemark.broker.simulation.client.SimulatedProducer;
-import io.tidemark.broker.simulation.oracle.PartitionModel;
-import io.tidemark.broker.simulation.transaction.AbortingClient;
-import io.tidemark.broker.simulation.world.SimulatedNode;
+import io.tidemark.broker.simulation.group.GroupScripts;
+import io.tidemark.broker.simulation.transaction.TransactionScripts;
+import io.tidemark.broker.simulation.world.Feature;
 import io.tidemark.broker.simulation.world.World;
-import java.util.List;
-import java.util.Map;
+import java.io.IOException;
 import java.util.Set;
 
-/** Scripted runs for orders of events that random faults hardly ever produce. The same oracles check them. */
+/**
+ * Scripted runs for orders of events that random faults hardly ever produce. The same oracles check them. Unlike a seed, a
+ * script fails if it no longer reaches its case.
+ */
+@SuppressWarnings("ImmutableEnumChecker") // The scripts have no state, and the sets cannot be changed.
 public enum Scenario {
-    /** A follower leaves the ISR for the ELR, while its leader does not know that min.insync.replicas was raised. */
-    UNSEEN_MIN_ISR {
-        @Override
-        void play(World world) {
-            Stage stage = new Stage(
-                    world,
-                    1,
-                    Map.of(
-                            "controller.quorum.fetch.timeout.ms",
-                            "20000",
-                            "controller.quorum.request.timeout.ms",
-                            "20000"));
-            PartitionModel partition = stage.create(TOPIC, List.of(1, 2, 3));
-            new SimulatedProducer(world, stage.oracle, stage.cluster.newClientMachine(), Stage.BROKERS, 1, TOPIC, 1)
-                    .start();
-            stage.await("a record is committed", () -> partition.committedCount() > 0);
-            stage.withholdMetadata(1);
-            stage.admin.configure(TOPIC, "min.insync.replicas", "3");
-            stage.fabric.block(1, 3, true);
-            stage.await("broker 3 is in the ELR", () -> partition.decided.elr().contains(3));
-            world.runFor(World.SECOND);
-            int committed = partition.committedCount();
-            stage.fabric.heal();
-            stage.await("more records are committed", () -> partition.committedCount() > committed);
-        }
-    },
+    UNSEEN_MIN_ISR(ReplicaScripts::unseenMinIsr),
+    NEW_QUORUM_LOSES_POWER(ReplicaScripts::newQuorumLosesPower),
+    SHUTDOWN_AT_THE_HEAL(ReplicaScripts::shutdownAtTheHeal),
+    DISK_FAILS_IN_TRUNCATION(ReplicaScripts::diskFailsInTruncation, Feature.DIRECTORIES),
+    CANCELLED_REASSIGNMENT(ReplicaScripts::cancelledReassignment),
+    METADATA_WITHOUT_DIRECTORIES(ReplicaScripts::metadataWithoutDirectories),
+    CHECKPOINT_OF_DELETED_TOPIC(ReplicaScripts::checkpointOfDeletedTopic, Feature.DIRECTORIES),
+    REMOTE_EPOCHS_AFTER_LOST_DELETION(ReplicaScripts::remoteEpochsAfterLostDeletion, Feature.TIERING),
+    SEQUENCE_AT_REPLACED_LEADER(ProducerScripts::sequenceAtReplacedLeader),
+    RETRY_OF_REMOTE_BATCH(ProducerScripts::retryOfRemoteBatch, Feature.TIERING),
+    ABORT_BEFORE_OFFSETS_TOPIC(TransactionScripts::abortBeforeOffsetsTopic),
+    EQUAL_ABORTS(TransactionScripts::equalAborts),
+    FENCED_DUPLICATE(TransactionScripts::fencedDuplicate),
+    ELECTION_DURING_VERIFICATION(TransactionScripts::electionDuringVerification),
+    ABORT_DURING_REMOTE_READS(TransactionScripts::abortDuringRemoteReads, Feature.TIERING),
+    LOST_SHARE_ASSIGNMENT(GroupScripts::lostShareAssignment),
+    ERROR_IN_PLACE_OF_TASKS(GroupScripts::errorInPlaceOfTasks),
+    COMMIT_TO_RECREATED_GROUP(GroupScripts::commitToRecreatedGroup),
+    SHARE_STATE_INITIALIZED_TWICE(GroupScripts::shareStateInitializedTwice),
+    SHARE_STATE_IN_TWO_EPOCHS(GroupScripts::shareStateInTwoEpochs);
 
-    /** All voters lose power right after their first election. */
-    NEW_QUORUM_LOSES_POWER {
-        @Override
-        void play(World world) {
-            Stage stage = new Stage(world, 5, Map.of());
-            stage.await("the quorum has a leader", () -> stage.cluster.activeController() != null);
-            stage.cluster
-                    .controllers()
-                    .forEach(voter -> voter.losePower(world.random().nextLong()));
-            stage.cluster.controllers().forEach(SimulatedNode::start);
-            stage.create(TOPIC, List.of(1, 2, 3));
-        }
-    },
+    private final Script script;
+    private final Set<Feature> features;
 
-    /** Transactions with offsets are aborted before the offsets topic exists, and before its leader knows of it. */
-    ABORT_BEFORE_OFFSETS_TOPIC {
-        @Override
-        void play(World world) {
-            Stage stage = new Stage(world, 1, TRANSACTIONS);
-            AbortingClient client = client(stage);
-            client.abortOffsets();
-            stage.await("the first abort is complete", client::isAtRest);
-            stage.withholdMetadata(2);
-            stage.create("__consumer_offsets", List.of(2));
-            world.runFor(100 * World.MS);
-            client.abortOffsets();
-            world.runFor(500 * World.MS);
-            stage.fabric.heal();
-            stage.await("the second abort is complete", client::isAtRest);
-        }
-    },
+    private interface Script {
+        void play(World world) throws IOException;
+    }
 
-    /** Two transactions without records are aborted in the same producer epoch, so that their markers are equal. */
-    EQUAL_ABORTS {
-        @Override
-        void play(World world) {
-            Stage stage = new Stage(world, 1, TRANSACTIONS);
-            stage.create(TOPIC, List.of(2, 3));
-            AbortingClient client = client(stage);
-            for (int i = 0; i < 2; i++) {
-                client.abortPartition();
-                stage.await("the abort is complete", client::isAtRest);
-            }
-        }
-    };
-
-    private static final String TOPIC = "topic-0";
-    private static final Map<String, String> TRANSACTIONS = Map.of(
-            "cluster.features",
-            "transaction.version=1",
-            "offsets.topic.num.partitions",
-            "1",
-            "transaction.state.log.num.partitions",
-            "1");
-
-    abstract void play(World world);
-
-    /** Returns a client whose coordinator is broker 1. */
-    private static AbortingClient client(Stage stage) {
-        stage.create("__transaction_state", List.of(1, 3));
-        AbortingClient client = new AbortingClient(stage.world, stage.oracle, stage.cluster, TOPIC);
-        client.start();
-        stage.await("the client has a producer id", client::isAtRest);
-        return client;
+    Scenario(Script script, Feature... features) {
+        this.script = script;
+        this.features = Set.of(features);
     }
 
     /** Runs the scenario. Returns the report if it fails, else an empty text. */
     public String failure() {
-        World world = new World(0, Set.of());
+        World world = new World(0, features);
         try {
-            play(world);
+            script.play(world);
             return "";
         } catch (Throwable e) {
             return new FailureReport(world, e).ofScenario(this);

@@ -46,7 +46,8 @@
  *       run.
  *   <li><b>Logs without files:</b> with half of these seeds, and with even seeds beyond 500 or -500, a log gets its
  *       files with its first record.
- *   <li><b>Scenarios</b> script orders of events that random faults rarely produce. The same oracles check them.
+ *   <li><b>Scenarios</b> script orders of events that random faults rarely produce. The same oracles check them, and
+ *       each script asserts that it has reached its case.
  *   <li><b>Features:</b> each seed draws some of compaction, DeleteRecords, compression, several log directories, an
  *       older release, slow disks and tiered storage ({@code Feature}). Each has its checks in {@code oracle}, and
  *       {@code Coverage} lists the effects that runs count. A test that depends on one run names its features

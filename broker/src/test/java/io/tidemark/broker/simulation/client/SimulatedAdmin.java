@@ -14,6 +14,7 @@ import io.tidemark.broker.simulation.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A simulated operator that creates, changes and deletes topics, reassigns partitions and triggers elections. */
@@ -39,18 +40,22 @@ public final class SimulatedAdmin extends SimulatedClient {
                 .setName(name)
                 .setNumPartitions(partitions)
                 .setReplicationFactor((short) replicationFactor);
-        configs.forEach((key, value) -> topic.configs()
-                .add(new CreateTopicsRequest.CreatableTopicConfig().setName(key).setValue(value)));
-        create(topic);
+        create(topic, configs);
     }
 
     /** Creates a topic with one partition on the given brokers, and retries until it exists. */
-    public void create(String name, List<Integer> replicas) {
+    public void create(String name, List<Integer> replicas, Map<String, String> configs) {
         CreateTopicsRequest.CreatableTopic topic = new CreateTopicsRequest.CreatableTopic()
                 .setName(name)
                 .setNumPartitions(-1)
                 .setReplicationFactor((short) -1);
         topic.assignments().add(new CreateTopicsRequest.CreatableReplicaAssignment().setBrokerIds(replicas));
+        create(topic, new TreeMap<>(configs));
+    }
+
+    private void create(CreateTopicsRequest.CreatableTopic topic, Map<String, String> configs) {
+        configs.forEach((key, value) -> topic.configs()
+                .add(new CreateTopicsRequest.CreatableTopicConfig().setName(key).setValue(value)));
         create(topic);
     }
 

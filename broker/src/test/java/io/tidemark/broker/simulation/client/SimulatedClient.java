@@ -64,7 +64,7 @@ public abstract class SimulatedClient {
         public final Map<Integer, Integer> leaders = new TreeMap<>();
         final Map<Integer, Integer> epochs = new TreeMap<>();
 
-        private Topic(Uuid id) {
+        Topic(Uuid id) {
             this.id = id;
         }
 

@@ -158,6 +158,16 @@ public final class SimulatedCluster {
         return nodes;
     }
 
+    /** Names a node that is down or shuts down; empty if there is none. */
+    public String missing() {
+        for (SimulatedNode node : nodes) {
+            if (!node.isUp() || node.isStopping()) {
+                return "node " + node.id() + " is down";
+            }
+        }
+        return "";
+    }
+
     public List<SimulatedMachine> clientMachines() {
         return clientMachines;
     }
