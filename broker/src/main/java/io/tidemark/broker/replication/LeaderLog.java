@@ -171,7 +171,7 @@ public final class LeaderLog {
         if (stale != ErrorCode.NONE) {
             return stale;
         }
-        if (partition.reader().isPrefix(item)) {
+        if (partition.reader().isPrefix(item) && !wouldJoinByFailedRead(reader, item)) {
             RemoteReplica before = leader.follower(reader.brokerId());
             if (before != null && before.logStartOffset() != item.logStartOffset()) {
                 events.onChanged(partition);
@@ -179,6 +179,17 @@ public final class LeaderLog {
             partition.perform(leader.onFollowerFetch(progress, clock.monotonicMs()));
         }
         return ErrorCode.NONE;
+    }
+
+    /**
+     * Kafka counts a fetch only after it has read the records, so a follower that gets errors stays out of the ISR. Here
+     * the read comes later, so it is tried first where the fetch could expand the ISR.
+     */
+    private boolean wouldJoinByFailedRead(Reader.Follower reader, FetchItem item) {
+        return item.fetchOffset() < partition.logEndOffset()
+                && item.fetchOffset() >= partition.highWatermark()
+                && !isInSync(reader.brokerId())
+                && partition.reader().read(reader, item, 1, true).error() != ErrorCode.NONE;
     }
 
     boolean isInSync(int replica) {

@@ -157,6 +157,23 @@ class DiskFailureTest {
     }
 
     @Test
+    void aFetchWhoseReadFailsDoesNotBringAFollowerBackIntoTheIsr() {
+        TopicPartition strict = new TopicPartition("strict", 0);
+        cluster.createTopic("strict", 1, List.of(1, 2), Map.of("min.insync.replicas", "2"));
+        cluster.time().runDue();
+        cluster.node(1).faults().failWhere(DiskMatch.of(Kind.READ));
+        produce(strict, "unreadable");
+
+        cluster.time().runFor(120_000);
+
+        assertThat(cluster.isrRequests()).hasSize(1);
+        assertThat(cluster.registration(strict).isr()).containsExactly(1);
+        cluster.node(1).faults().heal();
+        cluster.time().runFor(10_000);
+        assertThat(cluster.registration(strict).isr()).containsExactly(1, 2);
+    }
+
+    @Test
     void aCheckpointThatCannotBeWrittenTakesTheDirectoryOffline() {
         cluster.node(1).faults().failWhere(DiskMatch.of(Kind.RENAME));
 
