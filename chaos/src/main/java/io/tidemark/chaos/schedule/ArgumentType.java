@@ -27,6 +27,7 @@ enum ArgumentType {
     TOPIC("a topic", "[\\w.-]+"),
     PARTITION("a partition's number", "\\d{1,9}"),
     OFFSET("an offset", "\\d{1,18}"),
+    LOG_DIRECTORY("a log directory's position in log.dirs, from 0", "\\d{1,9}"),
     GROUP("a group's id without spaces", "\\S+"),
     TRANSACTIONAL_ID("a transactional id without spaces", "\\S+");
 

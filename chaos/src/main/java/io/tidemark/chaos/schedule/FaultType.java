@@ -346,7 +346,33 @@ public enum FaultType {
     HEAL_LINKS(
             "healLinks", FaultSeverity.NONE, false, context -> context.chaos().healLinks()),
     /** Heals all faults, and waits until every replica is in sync. */
-    HEAL("heal", FaultSeverity.NONE, false, context -> context.chaos().heal());
+    HEAL("heal", FaultSeverity.NONE, false, context -> context.chaos().heal()),
+
+    /** Delays the writes to one log directory of a node, given by its position in {@code log.dirs}, from 0. */
+    SLOW_LOG_DIRECTORY(
+            "slowLogDirectory",
+            FaultSeverity.BROKER,
+            true,
+            context -> context.chaos().disk(context.number(0)).slowLogDirectory(context.number(1), context.time(2)),
+            ArgumentType.NODE,
+            ArgumentType.LOG_DIRECTORY,
+            ArgumentType.TIME),
+    /** Delays every fetch of records from a broker, also those of its followers (KIP-501). */
+    SLOW_READS(
+            "slowReads",
+            FaultSeverity.BROKER,
+            true,
+            context -> context.chaos().disk(context.number(0)).slowReads(context.time(1)),
+            ArgumentType.NODE,
+            ArgumentType.TIME),
+    /** Delays the fetches of records that {@link #EVICT} has dropped from the page cache of a broker. */
+    SLOW_COLD_READS(
+            "slowColdReads",
+            FaultSeverity.BROKER,
+            true,
+            context -> context.chaos().disk(context.number(0)).slowColdReads(context.time(1)),
+            ArgumentType.NODE,
+            ArgumentType.TIME);
 
     private final String text;
     private final FaultSeverity severity;

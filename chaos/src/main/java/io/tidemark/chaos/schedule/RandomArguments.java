@@ -75,7 +75,7 @@ final class RandomArguments {
                             yield topic;
                         }
                         case PARTITION -> String.valueOf(random.nextInt(partitions));
-                        case OFFSET -> "0";
+                        case OFFSET, LOG_DIRECTORY -> "0";
                         case GROUP -> {
                             require(groups.isEmpty(), faultType, "group");
                             yield one(groups);
@@ -120,7 +120,7 @@ final class RandomArguments {
         return switch (faultType) {
             case ADVANCE_CLOCK -> SurvivableFaults.LONGEST_ADVANCE_MS;
             // These delay every request, so that the delays add up; a single request may wait longer.
-            case SLOW, SLOW_DISK -> SurvivableFaults.LONGEST_DELAY_MS / 10;
+            case SLOW, SLOW_DISK, SLOW_LOG_DIRECTORY, SLOW_READS -> SurvivableFaults.LONGEST_DELAY_MS / 10;
             default -> SurvivableFaults.LONGEST_DELAY_MS;
         };
     }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -97,10 +98,11 @@ public final class RandomSchedule {
 
     /**
      * Chooses every action that must be survived. Actions on topics, groups and transactional ids are included only if
-     * one was added before this call.
+     * one was added before this call. So that a seed keeps its schedule in every release, only {@link #with} chooses
+     * {@link FaultType#SLOW_LOG_DIRECTORY}, {@link FaultType#SLOW_READS} and {@link FaultType#SLOW_COLD_READS}.
      */
     public RandomSchedule withAll() {
-        return with(Arrays.stream(FaultType.values())
+        return with(EnumSet.range(FaultType.KILL, FaultType.HEAL).stream()
                 .filter(faultType ->
                         faultType.severity() == FaultSeverity.PASSING || faultType.severity() == FaultSeverity.BROKER)
                 .filter(faultType -> !randomArguments.topics.isEmpty()

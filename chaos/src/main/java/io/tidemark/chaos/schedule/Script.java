@@ -276,6 +276,21 @@ public final class Script {
             return add(FaultType.SLOW_DISK, node, ms(by));
         }
 
+        /** Delays the writes to one log directory of a node, given by its position in {@code log.dirs}, from 0. */
+        public Script slowLogDirectory(int node, int position, Duration by) {
+            return add(FaultType.SLOW_LOG_DIRECTORY, node, position, ms(by));
+        }
+
+        /** Delays every fetch of records from a broker, also those of its followers (KIP-501). */
+        public Script slowReads(int broker, Duration by) {
+            return add(FaultType.SLOW_READS, broker, ms(by));
+        }
+
+        /** Delays the fetches of records that {@link #evict} has dropped from the page cache of a broker. */
+        public Script slowColdReads(int broker, Duration by) {
+            return add(FaultType.SLOW_COLD_READS, broker, ms(by));
+        }
+
         /** Makes every write to the disk of a node fail. */
         public Script failWrites(int node) {
             return add(FaultType.FAIL_WRITES, node);

@@ -83,6 +83,8 @@ class ChaosSeedsIT {
         Arrays.stream(FaultType.values())
                 .filter(faultType ->
                         faultType.severity() == FaultSeverity.PASSING || faultType.severity() == FaultSeverity.BROKER)
+                // Only an eviction of unread records on the same broker triggers it, which is too rare.
+                .filter(faultType -> faultType != FaultType.SLOW_COLD_READS)
                 .filter(faultType -> !triggerCounts.containsKey(faultType))
                 .forEach(missing::add);
         return missing;

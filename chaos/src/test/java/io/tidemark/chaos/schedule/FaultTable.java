@@ -71,11 +71,10 @@ final class FaultTable {
                 after("addController 1002; removeController 1002", trial -> assertThat(voters(trial))
                         .containsOnly(1001));
             case EVICT -> FaultTable::segmentsAreEvicted;
-            case SLOW_DISK ->
-                after("slowDisk 1 5ms", trial -> {
-                    trial.leads(1);
-                    assertThat(trial.chaos().declared().get(0).triggerCount()).isPositive();
-                });
+            case SLOW_DISK -> after("slowDisk 1 5ms", FaultTable::aWriteIsSlow);
+            case SLOW_LOG_DIRECTORY -> after("slowLogDirectory 1 0 5ms", FaultTable::aWriteIsSlow);
+            case SLOW_READS -> after("slowReads 1 5ms", FaultTable::aReadIsSlow);
+            case SLOW_COLD_READS -> after("slowColdReads 1 5ms; evict 1 orders 0", FaultTable::aReadIsSlow);
             case FAIL_WRITES, FILL_DISK ->
                 after(fault + " 2", trial -> {
                     trial.onlyBroker3Replicates();
@@ -164,6 +163,16 @@ final class FaultTable {
                 .stream()
                 .map(voter -> voter.replicaId())
                 .toList();
+    }
+
+    private static void aWriteIsSlow(FaultTrial trial) {
+        trial.leads(1);
+        assertThat(trial.chaos().declared().get(0).triggerCount()).isPositive();
+    }
+
+    private static void aReadIsSlow(FaultTrial trial) {
+        assertThat(trial.consume()).isEqualTo("before");
+        assertThat(trial.chaos().declared().get(0).triggerCount()).isPositive();
     }
 
     private static void segmentsAreEvicted(FaultTrial trial) {

@@ -40,6 +40,32 @@ class ReleasedScheduleTest {
         }
     }
 
+    @Test
+    void textWithSlowReadsAndLogDirectoriesParsesToTheSameSteps() throws IOException {
+        Script script = Schedule.script();
+        script.at(ofMillis(10)).slowLogDirectory(2, 1, ofMillis(15));
+        script.at(ofMillis(20)).slowReads(1, ofMillis(40_000));
+        script.at(ofMillis(30)).maybe().slowColdReads(3, ofMillis(250));
+        try (InputStream file = getClass().getResourceAsStream("/released/schedule-slow-disks.txt")) {
+            assertThat(Schedule.parse(new String(file.readAllBytes(), UTF_8))).isEqualTo(script.build());
+        }
+    }
+
+    /** Commit 975964a3 wrote the file. */
+    @Test
+    void aSeedGeneratesTheSameScheduleOfAllFaults() throws IOException {
+        Schedule drawn = Schedule.random(42, 1, 2, 3)
+                .topic("orders", 2)
+                .groups("billing")
+                .transactionalIds("bills")
+                .withAll()
+                .lasting(ofMillis(30_000))
+                .build();
+        try (InputStream file = getClass().getResourceAsStream("/released/random-975964a3.txt")) {
+            assertThat(drawn).isEqualTo(Schedule.parse(new String(file.readAllBytes(), UTF_8)));
+        }
+    }
+
     private static Schedule everyFault() {
         Script script = Schedule.script();
         script.at(ofMillis(0)).kill(1);
