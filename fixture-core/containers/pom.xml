@@ -101,6 +101,7 @@
             <testInclude>io/tidemark/backend/*Contract*.java</testInclude>
             <testInclude>io/tidemark/backend/Abandoned*Containers*.java</testInclude>
             <testInclude>io/tidemark/chaos/AnyBackend.java</testInclude>
+            <testInclude>io/tidemark/chaos/BelowMinIsr.java</testInclude>
             <testInclude>io/tidemark/chaos/Needs.java</testInclude>
             <testInclude>io/tidemark/chaos/RefusedByName.java</testInclude>
             <testInclude>io/tidemark/chaos/ThreeBrokers.java</testInclude>

@@ -211,7 +211,8 @@ public final class Chaos implements AutoCloseable {
     /**
      * Holds the high watermark of a partition. The leader still appends, but the followers receive no records, so
      * nothing new is committed or visible to consumers. The high watermark advances again when the followers have left
-     * the ISR, after {@code replica.lag.time.max.ms}, or when the fault is healed.
+     * the ISR, after {@code replica.lag.time.max.ms}, if {@code min.insync.replicas} is 1; otherwise when the fault
+     * is healed.
      */
     public RequestFault holdHighWatermark(String topic, int partition) {
         int[] replicas = cluster.partition(topic, partition).snapshot().replicas().stream()

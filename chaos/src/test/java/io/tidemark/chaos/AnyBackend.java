@@ -412,6 +412,48 @@ abstract class AnyBackend extends ThreeBrokers {
     }
 
     @Test
+    @Needs({Capability.REQUEST_FAULTS, Capability.CUT_LINKS})
+    void belowTheMinimumIsrAStalledFollowerStaysOutAndOneThatOnlyGetsNoRecordsReturns() {
+        // A backend that lacks the capability must refuse before the second cluster starts.
+        cluster.requests().replicationOf(3).topic(topic()).stall().heal();
+        try (Cluster lagging = BelowMinIsr.configured(
+                                configured(Cluster.builder().brokers(3)))
+                        .start();
+                Chaos chaos = Chaos.on(lagging)) {
+            BelowMinIsr partition = new BelowMinIsr(lagging);
+            BelowMinIsr topic = new BelowMinIsr(lagging);
+            BelowMinIsr offset = new BelowMinIsr(lagging);
+            BelowMinIsr held = new BelowMinIsr(lagging);
+            BelowMinIsr fetching = new BelowMinIsr(lagging);
+            RequestFault ofPartition =
+                    chaos.replicationOf(3).partition(partition.topic, 0).stall();
+            RequestFault ofTopic = chaos.replicationOf(3).topic(topic.topic).stall();
+            RequestFault atOffset =
+                    chaos.replicationOf(3).partition(offset.topic, 0).stallAt(2);
+            RequestFault ofAll = chaos.holdHighWatermark(held.topic, 0);
+            chaos.requests().fromNodes(3).topic(fetching.topic).when(() -> true).withholdRecords();
+            offset.append();
+            assertThat(offset.partition).eventually().hasHighWatermark(2);
+            List.of(partition, topic, offset, held, fetching).forEach(BelowMinIsr::append);
+
+            fetching.assertTakesWritesAgain();
+            partition.assertStaysAt(ofPartition, 1, 2);
+            topic.assertStaysAt(ofTopic, 1, 2);
+            offset.assertStaysAt(atOffset, 1, 2);
+            held.assertStaysAt(ofAll, 1);
+            chaos.heal();
+            List.of(partition, topic, held).forEach(one -> one.assertHealed(2));
+            List.of(offset, fetching).forEach(one -> one.assertHealed(3));
+
+            chaos.stallReplication(3);
+            partition.append();
+            partition.assertRefusesWrites(1, 2);
+            chaos.heal();
+            partition.assertHealed(3);
+        }
+    }
+
+    @Test
     @Needs(Capability.REQUEST_FAULTS)
     void aClientIsCutOffFromOneBrokerAndAllAreFromAnother() throws Exception {
         String first = ledBy(1);

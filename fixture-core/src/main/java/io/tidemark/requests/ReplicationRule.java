@@ -8,7 +8,7 @@ import java.util.Arrays;
 /**
  * Stops the replication of selected partitions to a follower, from a chosen offset on. The follower continues to fetch,
  * gets answers without these records, and keeps its session with the controller. Its other partitions are still
- * replicated. Immutable and thread-safe.
+ * replicated. Once it has left the ISR, it stays out, also below {@code min.insync.replicas}. Immutable and thread-safe.
  *
  * <pre>{@code
  * RequestFault stalled = cluster.requests().replicationOf(3).partition("orders", 0).stallAt(100);

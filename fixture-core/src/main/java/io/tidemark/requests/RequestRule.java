@@ -388,7 +388,11 @@ public final class RequestRule {
         return on(ApiKey.FETCH).declare("delay records by " + by, new DeliveryAction.Late(by.toMillis()));
     }
 
-    /** Answers fetches without the records of the rule's topic or partition. Other partitions are not affected. */
+    /**
+     * Answers fetches without the records of the rule's topic or partition. Other partitions are not affected. For a
+     * follower, this is a {@linkplain #replicationOf stall}. With a trigger such as {@link #when}, however, the leader sees
+     * all its fetches, and takes it back into the ISR if the high watermark stands.
+     */
     public RequestFault withholdRecords() {
         return on(ApiKey.FETCH).declare("withhold records", new FetchAction.WithholdRecords(0));
     }

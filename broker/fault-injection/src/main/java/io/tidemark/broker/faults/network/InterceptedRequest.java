@@ -13,6 +13,7 @@ import io.tidemark.broker.protocol.message.RequestHeader;
 import io.tidemark.broker.time.Loop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,9 +33,12 @@ public final class InterceptedRequest {
     private @Nullable ApiMessage body;
     private @Nullable OutboundFrame answer;
     private @Nullable Object attachment;
+    private @Nullable Substitute substitute;
     private boolean isOwnFrame;
     private boolean isKept;
     private boolean isInHand;
+
+    private record Substitute(ByteBuf frame, Consumer<ApiMessage> changeAnswer) {}
 
     private InterceptedRequest(InterceptedLink link, ApiKey apiKey, RequestHeader header, ByteBuf frame) {
         this.link = link;
@@ -133,16 +137,24 @@ public final class InterceptedRequest {
      * the frame, so do not store them.
      */
     public @Nullable ApiMessage body() {
-        if (body == null && frame != null) {
-            try {
-                MessageReader in = new MessageReader(frame.slice());
-                RequestFrames.readHeader(in);
-                body = RequestFrames.readBody(in, apiKey, version());
-            } catch (InvalidMessageException e) {
-                return null;
-            }
+        if (body == null) {
+            body = copyOfBody();
         }
         return body;
+    }
+
+    /** Returns a copy of the {@linkplain #body body} that the caller may change. */
+    public @Nullable ApiMessage copyOfBody() {
+        if (frame == null) {
+            return null;
+        }
+        try {
+            MessageReader in = new MessageReader(frame.slice());
+            RequestFrames.readHeader(in);
+            return RequestFrames.readBody(in, apiKey, version());
+        } catch (InvalidMessageException e) {
+            return null;
+        }
     }
 
     boolean isInHand() {
@@ -151,7 +163,7 @@ public final class InterceptedRequest {
 
     /** Passes the request to the node. */
     public void pass() {
-        ByteBuf passing = frame;
+        ByteBuf passing = substitute == null ? frame : substitute.frame();
         if (!isOpen() || isInHand || passing == null) {
             return;
         }
@@ -164,6 +176,17 @@ public final class InterceptedRequest {
         link.handle(isKept ? Unpooled.copiedBuffer(passing) : passing);
     }
 
+    /**
+     * Passes another request to the node. Faults still see the original.
+     *
+     * @param changeAnswer adapts the node's response before any fault sees it, also if all faults are healed by then
+     */
+    public void passInstead(ApiMessage other, Consumer<ApiMessage> changeAnswer) {
+        byte[] bytes = RequestFrames.toBytes(apiKey, version(), header.correlationId(), header.clientId(), other);
+        substitute = new Substitute(Unpooled.wrappedBuffer(bytes), changeAnswer);
+        pass();
+    }
+
     /** Sends a response without passing the request to the node. */
     public void answer(ApiMessage response) {
         if (isOpen() && !isInHand) {
@@ -174,8 +197,13 @@ public final class InterceptedRequest {
     void answered(@Nullable OutboundFrame given) {
         isInHand = false;
         answer = given;
+        if (substitute != null && given != null) {
+            ApiMessage response = bodyOf(given);
+            substitute.changeAnswer().accept(response);
+            changeAnswer(response);
+        }
         if (link.faults().isActive()) {
-            link.faults().onAnswer(this, given);
+            link.faults().onAnswer(this, answer);
         } else {
             send();
         }

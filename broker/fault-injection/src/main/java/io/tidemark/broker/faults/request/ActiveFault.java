@@ -63,6 +63,11 @@ final class ActiveFault {
                 && action().canApply(pipeline);
     }
 
+    /** Returns true if the fault is in effect and applies to every request that it covers. */
+    boolean appliesAlways() {
+        return !isHealed() && spec.trigger().isUnlimited() && spec.trigger().mostOfEachClient() == 0;
+    }
+
     /** Decides whether the fault is applied to a request that it covers. */
     CompletableFuture<Boolean> decide(InterceptedRequest request) {
         if (isHealed() || isClientDone(request)) {

@@ -27,11 +27,14 @@ final class FaultPipeline {
 
     private final TopicNames topicNames;
     private final RefusedFirstBatches firstBatches;
+    private final StalledFollowers stalledFollowers;
     private final InterceptedRequest request;
     private final List<ActiveFault> faults;
     private final List<ActiveFault> triggered = new ArrayList<>();
     /** The faults that were reported. A request that is handled twice is reported once. */
     private final Set<ActiveFault> told = new HashSet<>();
+
+    private final Set<ActiveFault> hiding = new HashSet<>();
 
     private RequestFacts facts = NOTHING;
     private @Nullable OutboundFrame answer;
@@ -43,10 +46,12 @@ final class FaultPipeline {
     FaultPipeline(
             TopicNames topicNames,
             RefusedFirstBatches firstBatches,
+            StalledFollowers stalledFollowers,
             InterceptedRequest request,
             List<ActiveFault> faults) {
         this.topicNames = topicNames;
         this.firstBatches = firstBatches;
+        this.stalledFollowers = stalledFollowers;
         this.request = request;
         this.faults = faults;
     }
@@ -104,7 +109,14 @@ final class FaultPipeline {
                 return;
             }
         }
-        firstBatches.refusalOf(request).ifPresentOrElse(request::answer, request::pass);
+        firstBatches
+                .refusalOf(request)
+                .ifPresentOrElse(request::answer, () -> stalledFollowers.pass(request, triggered, hiding::add));
+    }
+
+    /** Returns true if the leader has not seen the fetch of a partition that this fault stalls. */
+    boolean isHiddenBy(ActiveFault fault) {
+        return hiding.contains(fault);
     }
 
     /** Adds a fault to the triggered ones and applies it, see {@link #applyIfTriggered}. */

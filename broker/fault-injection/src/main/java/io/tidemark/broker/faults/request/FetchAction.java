@@ -21,7 +21,7 @@ public sealed interface FetchAction extends FetchAnswerAction {
     /** Returns the batches to send for a partition, given those that the node has read from its log. */
     List<FetchedBatch> change(List<FetchedBatch> batches);
 
-    /** Leaves out every batch that contains this offset or a later one. */
+    /** Leaves out every batch that contains this offset or a later one. For followers, see {@link StalledFollowers}. */
     record WithholdRecords(long fromOffset) implements FetchAction {
         @Override
         public List<FetchedBatch> change(List<FetchedBatch> batches) {
@@ -43,7 +43,8 @@ public sealed interface FetchAction extends FetchAnswerAction {
 
     @Override
     default boolean after(FaultPipeline pipeline, ActiveFault fault) {
-        if (!(pipeline.request().answerBody() instanceof FetchResponse answer) || !isChanged(answer, pipeline, fault)) {
+        if (!(pipeline.request().answerBody() instanceof FetchResponse answer)
+                || !(isChanged(answer, pipeline, fault) || pipeline.isHiddenBy(fault))) {
             return false;
         }
         return pipeline.applyIfTriggered(

@@ -23,6 +23,7 @@ public final class NodeRequestFaults implements RequestFaults {
     private final NodeListener listener;
     private final TopicNames topicNames;
     private final RefusedFirstBatches firstBatches = new RefusedFirstBatches();
+    private final StalledFollowers stalledFollowers;
     private final List<ActiveFault> faults = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isRefusing = new AtomicBoolean();
     private volatile @Nullable InterceptingHost host;
@@ -33,6 +34,7 @@ public final class NodeRequestFaults implements RequestFaults {
     public NodeRequestFaults(NodeListener listener, Function<Uuid, @Nullable String> topicNameOf) {
         this.listener = listener;
         this.topicNames = new TopicNames(topicNameOf);
+        this.stalledFollowers = new StalledFollowers(topicNames);
     }
 
     /** Applies a fault from now on. */
@@ -46,6 +48,9 @@ public final class NodeRequestFaults implements RequestFaults {
         if (fault != null) {
             faults.remove(fault);
             fault.heal();
+        }
+        if (faults.isEmpty()) {
+            stalledFollowers.clear();
         }
     }
 
@@ -131,7 +136,8 @@ public final class NodeRequestFaults implements RequestFaults {
 
     @Override
     public void onRequest(InterceptedRequest request) {
-        FaultPipeline pipeline = new FaultPipeline(topicNames, firstBatches, request, List.copyOf(faults));
+        FaultPipeline pipeline =
+                new FaultPipeline(topicNames, firstBatches, stalledFollowers, request, List.copyOf(faults));
         request.attach(pipeline);
         pipeline.start();
     }
@@ -140,7 +146,7 @@ public final class NodeRequestFaults implements RequestFaults {
     public void onAnswer(InterceptedRequest request, @Nullable OutboundFrame answer) {
         FaultPipeline pipeline = request.attachment() instanceof FaultPipeline begun
                 ? begun
-                : new FaultPipeline(topicNames, firstBatches, request, List.of());
+                : new FaultPipeline(topicNames, firstBatches, stalledFollowers, request, List.of());
         request.attach(pipeline);
         pipeline.answered(answer, faults);
     }

@@ -26,6 +26,7 @@
  *   <li>Every link between nodes ends at the listener of one of them. The same rules, limited to requests from certain
  *       nodes, therefore simulate bad networks between nodes. {@code ReplicationRule} stalls the replication of a topic
  *       or partition: it removes records from the leader's responses to the follower's fetches.
+ *       {@code StalledFollowers} hides from the leader those fetches that would bring the follower back into the ISR.
  *   <li>A declared fault counts how often it was triggered. {@code Chaos} fails a test in which a fault that selects
  *       requests was never triggered, unless the test has marked it with {@code maybe()}.
  * </ul>
