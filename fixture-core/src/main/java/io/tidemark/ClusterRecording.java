@@ -11,6 +11,7 @@ import io.tidemark.recording.RecordingFile;
 import io.tidemark.recording.RecordingFile.Header;
 import io.tidemark.recording.RecordingWriter;
 import io.tidemark.secrets.SecretRule;
+import io.tidemark.secrets.Secrets;
 import io.tidemark.state.TimelineEvent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,7 +20,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -28,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A file with the history of a cluster. A new cluster can start from any instant of it, with the committed records, the
  * groups, the transactions and the leaders of that instant. A failed test leaves one in its evidence. It has the
- * records of applications, but no credentials and no configs that may be secret. Immutable.
+ * records of applications, but no credentials and no secrets of configs. Immutable.
  *
  * <pre>{@code
  * try (Cluster opened = ClusterRecording.read(Path.of("cluster.zip")).open(Duration.ofMillis(1240))) {
@@ -74,15 +77,18 @@ public final class ClusterRecording {
      */
     public static Optional<ClusterRecording> saveUpTo(long mostBytes, Cluster cluster, Path file) {
         cluster.require(Capability.RECORD);
-        RecordingWriter writer = new RecordingWriter(cluster.members(), cluster.journal(), ClusterSecrets.of(cluster));
+        Secrets secrets = ClusterSecrets.of(cluster);
+        RecordingWriter writer = new RecordingWriter(cluster.members(), cluster.journal(), secrets);
         long endMs = cluster.wallTimeMs();
         long startMs = cluster.timeline().stream()
                 .mapToLong(TimelineEvent::timestampMs)
                 .findFirst()
                 .orElse(endMs);
         Map<String, String> config = opened(cluster.running().spec().config());
-        config.entrySet().removeIf(entry -> SecretRule.hidesOfNode(entry.getKey(), entry.getValue()));
-        Header header = new Header(cluster.clusterId(), startMs, endMs, config);
+        Set<String> hidden = new TreeSet<>(config.keySet());
+        config.entrySet().removeIf(entry -> SecretRule.hidesOfNode(entry.getKey(), entry.getValue(), secrets));
+        hidden.removeAll(config.keySet());
+        Header header = new Header(cluster.clusterId(), startMs, endMs, config, hidden);
         try {
             return writer.write(header, file, mostBytes)
                     ? Optional.of(new ClusterRecording(file, header))
@@ -121,7 +127,8 @@ public final class ClusterRecording {
     /**
      * Starts a cluster with the state of an instant, whose clock continues from there. All its brokers run, it has one
      * controller and no security, and its leader epochs are higher. Records that were gone when the recording was saved
-     * are missing: the log and {@link Cluster#timeline()} have a warning for each such partition.
+     * are missing: the log and {@link Cluster#timeline()} have a warning for each such partition. They also name
+     * the settings of nodes and connectors that the recording has hidden as secrets.
      *
      * @param at the time since {@link #start}, up to {@link #length}
      * @throws IllegalArgumentException if the recording does not have this instant
@@ -149,10 +156,30 @@ public final class ClusterRecording {
             opened(header.config()).forEach(builder::config);
             // Clients have the system's time, which may be days later.
             builder.config("log.message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE));
-            return ready(start.apply(builder), instant);
+            return ready(started(builder, start), instant);
         } catch (IOException e) {
             throw new ClusterException("Cannot open the recording [" + file + "]: " + e.getMessage(), e);
         }
+    }
+
+    private Cluster started(Cluster.Builder builder, Function<Cluster.Builder, Cluster> start) {
+        try {
+            return start.apply(builder);
+        } catch (ClusterException e) {
+            // A remote store may have refused to start without its secret.
+            throw lackOfNodes(builder.spec().config())
+                    .map(lack -> new ClusterException(e.getMessage() + "\nThe opened cluster " + lack, e))
+                    .orElse(e);
+        }
+    }
+
+    private Optional<String> lackOfNodes(Map<String, String> config) {
+        Set<String> lacking = new TreeSet<>(header.hidden());
+        lacking.removeAll(config.keySet());
+        return lacking.isEmpty()
+                ? Optional.empty()
+                : Optional.of("lacks the configs " + lacking + ", which the recording has hidden as secrets."
+                        + " Give them to the builder in ClusterRecording.open(at, start)");
     }
 
     private RecordedInstant written(RecordingFile recording, Duration at, Path folder) throws IOException {
@@ -172,7 +199,7 @@ public final class ClusterRecording {
         return kept;
     }
 
-    private static Cluster ready(Cluster cluster, RecordedInstant instant) {
+    private Cluster ready(Cluster cluster, RecordedInstant instant) {
         try {
             Readiness.awaitNothing(
                     cluster.members(),
@@ -190,6 +217,18 @@ public final class ClusterRecording {
             LOG.warn("Partition {} may lack records of the opened instant: {}", partition, reason);
             cluster.warn(partition, "may lack records of the opened instant: " + reason);
         });
+        lackOfNodes(cluster.running().spec().config()).ifPresent(lack -> warn(cluster, "cluster", lack));
+        instant.hiddenSettings()
+                .forEach((connector, names) -> warn(
+                        cluster,
+                        "connector " + connector,
+                        "lacks the settings " + names + ", which the recording has hidden."
+                                + " Give it its whole config again, for example with ConnectorHandle.configure"));
         return cluster;
+    }
+
+    private static void warn(Cluster cluster, String subject, String text) {
+        LOG.warn("In the opened recording, the {} {}", subject, text);
+        cluster.warn(subject, text);
     }
 }

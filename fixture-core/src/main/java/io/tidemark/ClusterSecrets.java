@@ -29,6 +29,11 @@ public final class ClusterSecrets {
         cluster.faultLog().secrets().addAll(SecretRule.secretsIn(name, value));
     }
 
+    /** Remembers a setting that its plugin declares as a password, whatever its name is. */
+    public static void notePassword(Cluster cluster, String name, String value) {
+        cluster.faultLog().secrets().addAll(SecretRule.secretsInPassword(name, value));
+    }
+
     /** Returns the secrets until now. Of the files of a closed cluster, it has what an earlier call has found. */
     public static Secrets of(Cluster cluster) {
         BiConsumer<String, String> note = (name, value) -> note(cluster, name, value);

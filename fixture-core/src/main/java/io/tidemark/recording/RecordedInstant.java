@@ -13,6 +13,7 @@ import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.broker.types.Uuid;
 import io.tidemark.files.ClusterFolder;
 import io.tidemark.files.ReplicaFiles;
+import io.tidemark.secrets.StoredSecrets;
 import io.tidemark.settings.ClusterSpec;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
@@ -35,6 +37,7 @@ public final class RecordedInstant {
     private final RecordedMetadata metadata;
     private final SortedMap<String, Long> endOffsets = new TreeMap<>();
     private final SortedMap<String, String> missing = new TreeMap<>();
+    private final SortedMap<String, SortedSet<String>> hiddenSettings = new TreeMap<>();
 
     /** @param timeMs by the cluster's clock, in milliseconds since 1970 */
     public RecordedInstant(RecordingFile file, long timeMs, ClusterFolder target) throws IOException {
@@ -58,6 +61,11 @@ public final class RecordedInstant {
     /** Returns why partitions may lack records that they had at the instant, by their names. */
     public SortedMap<String, String> missing() {
         return missing;
+    }
+
+    /** Returns the names of the settings that the recording has hidden, by the names of their connectors. */
+    public SortedMap<String, SortedSet<String>> hiddenSettings() {
+        return hiddenSettings;
     }
 
     /** Writes the folders of the brokers and of one controller. */
@@ -106,6 +114,10 @@ public final class RecordedInstant {
             if (batch.nextOffset() <= highWatermark && batch.partitionLeaderEpoch() <= partition.leaderEpoch()) {
                 batches.add(batch);
             }
+        }
+        // The config topic of Kafka Connect has one partition.
+        if (topic.partitions().size() == 1) {
+            hiddenSettings.putAll(StoredSecrets.hiddenSettings(batches));
         }
         long lost = highWatermark
                 - batches.stream().mapToLong(RecordBatch::recordCount).sum();

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
@@ -32,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * The zip file of a recording, open for reading.
  *
  * <pre>
- * recording.properties     format, cluster.id, start.ms, end.ms, and config.NAME for the configs of the nodes
+ * recording.properties     format, cluster.id, start.ms, end.ms, config.NAME for the configs of the nodes, and
+ *                          hidden.NAME for those that are left out as secrets; early files have none of these
  * metadata.log             the batches of the metadata log, from offset 0
  * TOPIC_ID-N.log           the batches of partition N
  * TOPIC_ID-N.watermarks    its high watermarks over time
@@ -50,6 +52,7 @@ public final class RecordingFile implements Closeable {
 
     private static final String FORMAT = "1";
     private static final String CONFIG = "config.";
+    private static final String HIDDEN = "hidden.";
     private static final Pattern PARTITION_LOG = Pattern.compile("([\\w-]{22}-\\d+)\\.log");
 
     /** Well above what {@code HighWatermarks} keeps. */
@@ -63,8 +66,9 @@ public final class RecordingFile implements Closeable {
      *
      * @param startMs the time of the first event in the evidence, by the cluster's clock in milliseconds since 1970
      * @param endMs the time at which the recording was saved
+     * @param hidden the names of the configs that are left out as secrets
      */
-    public record Header(String clusterId, long startMs, long endMs, Map<String, String> config) {
+    public record Header(String clusterId, long startMs, long endMs, Map<String, String> config, Set<String> hidden) {
         void writeTo(OutputStream out) throws IOException {
             Properties all = new Properties();
             all.setProperty("format", FORMAT);
@@ -72,6 +76,7 @@ public final class RecordingFile implements Closeable {
             all.setProperty("start.ms", Long.toString(startMs));
             all.setProperty("end.ms", Long.toString(endMs));
             config.forEach((name, value) -> all.setProperty(CONFIG + name, value));
+            hidden.forEach(name -> all.setProperty(HIDDEN + name, ""));
             all.store(out, null);
         }
     }
@@ -90,13 +95,16 @@ public final class RecordingFile implements Closeable {
             throw new IOException("it has the format [" + all.get("format") + "], and this version reads " + FORMAT);
         }
         Map<String, String> config = new TreeMap<>();
+        Set<String> hidden = new TreeSet<>();
         all.forEach((name, value) -> {
             if (name.startsWith(CONFIG)) {
                 config.put(name.substring(CONFIG.length()), value);
+            } else if (name.startsWith(HIDDEN)) {
+                hidden.add(name.substring(HIDDEN.length()));
             }
         });
-        Header header =
-                new Header(all.getOrDefault("cluster.id", ""), time(all, "start.ms"), time(all, "end.ms"), config);
+        Header header = new Header(
+                all.getOrDefault("cluster.id", ""), time(all, "start.ms"), time(all, "end.ms"), config, hidden);
         if (header.clusterId().isBlank()) {
             throw damaged(PROPERTIES, "it has no cluster.id");
         }

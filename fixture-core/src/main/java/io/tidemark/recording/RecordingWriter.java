@@ -75,7 +75,7 @@ public final class RecordingWriter {
             header.writeTo(zip);
             List<ZipEntry> entries = new ArrayList<>();
             begin(RecordingFile.METADATA, zip, entries);
-            batches.forEach(batch -> write(StoredSecrets.hideInMetadata(batch), zip));
+            batches.forEach(batch -> write(StoredSecrets.hideInMetadata(batch, secrets), zip));
             for (TopicImage topic : topics) {
                 writeTopic(topic, zip, entries);
             }

@@ -5,6 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.tidemark.broker.record.LogRecord;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
@@ -17,11 +20,27 @@ import org.jspecify.annotations.Nullable;
 final class ConnectRecords {
     private static final Pattern SOURCE_PARTITION = Pattern.compile("\\[\"[^\"]++\",\\{.*}]");
 
+    private static final String CONNECTOR = "connector-";
+
     private ConnectRecords() {}
 
     static void forEachConfig(LogRecord record, BiConsumer<String, String> take) {
         if (isConfig(text(record.key()), record.value())) {
             JsonStrings.forEach(text(record.value()), take);
+        }
+    }
+
+    /** Updates the names of the hidden settings of each connector with the next record of a log. */
+    static void trackHidden(LogRecord record, Map<String, SortedSet<String>> byConnector) {
+        String key = text(record.key());
+        if (key.startsWith(CONNECTOR)) {
+            SortedSet<String> names = new TreeSet<>();
+            forEachConfig(record, (name, value) -> {
+                if (value.equals(SecretRule.HIDDEN)) {
+                    names.add(name);
+                }
+            });
+            byConnector.compute(key.substring(CONNECTOR.length()), (name, earlier) -> names.isEmpty() ? null : names);
         }
     }
 
@@ -31,7 +50,8 @@ final class ConnectRecords {
         ByteBuf value = record.value();
         BinaryOperator<String> asText = (name, text) -> secrets.hide(text);
         if (isConfig(key, value)) {
-            value = replace(value, (name, text) -> SecretRule.hidesOfConnector(name, text) ? SecretRule.HIDDEN : text);
+            value = replace(
+                    value, (name, text) -> SecretRule.hidesOfConnector(name, text, secrets) ? SecretRule.HIDDEN : text);
         } else if (key.equals("session-key") && text(value).contains("\"creation-timestamp\"")) {
             value = replace(value, (name, text) -> name.equals("key") ? SecretRule.HIDDEN : text);
         } else if (key.startsWith("status-") && text(value).contains("\"worker_id\"")) {
@@ -58,7 +78,7 @@ final class ConnectRecords {
     }
 
     private static boolean isConfig(String key, @Nullable ByteBuf value) {
-        return (key.startsWith("connector-") && text(value).contains("\"connector.class\""))
+        return (key.startsWith(CONNECTOR) && text(value).contains("\"connector.class\""))
                 || (key.startsWith("task-") && text(value).contains("\"task.class\""));
     }
 

@@ -3,6 +3,7 @@ package io.tidemark.secrets;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -16,10 +17,16 @@ public final class Secrets {
 
     private static final String NAME = "password=";
 
+    /** Separates a name from its value, and is part of no password. */
+    private static final String OF_SETTING = "\0";
+
+    private final Set<String> all;
     private final List<Pattern> known;
 
     public Secrets(Collection<String> values) {
-        known = values.stream()
+        all = Set.copyOf(values);
+        known = all.stream()
+                .filter(value -> !value.contains(OF_SETTING))
                 // The fixture's own key stores have the second one.
                 .filter(value -> value.length() >= SHORTEST && !value.equals("password") && !value.equals("tidemark"))
                 // A text may have been hidden by form before, which ends a value at its first space or comma.
@@ -29,6 +36,16 @@ public final class Secrets {
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .map(value -> Pattern.compile("(?<!\\p{Alnum})" + Pattern.quote(value) + "(?!\\p{Alnum})"))
                 .toList();
+    }
+
+    /** Returns an entry for the constructor that makes a value secret under one name, however short it is. */
+    static String setting(String name, String value) {
+        return name + OF_SETTING + value;
+    }
+
+    boolean isRepeatedIn(String name, String value) {
+        return all.contains(setting(name, value))
+                || known.stream().anyMatch(secret -> secret.matcher(value).find());
     }
 
     public String hide(String text) {

@@ -16,8 +16,11 @@ import io.tidemark.files.ReplicaFiles;
 import io.tidemark.state.ReplicaRecord;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -64,11 +67,26 @@ public final class StoredSecrets {
         });
     }
 
+    /** Returns the names of the settings that connectors lack at the end of a recorded log, by connector. */
+    public static Map<String, SortedSet<String>> hiddenSettings(List<RecordBatch> log) {
+        Map<String, SortedSet<String>> byConnector = new TreeMap<>();
+        try {
+            log.stream()
+                    .filter(batch -> !batch.isControl())
+                    .flatMap(StoredSecrets::recordsOf)
+                    .forEach(record -> ConnectRecords.trackHidden(record, byConnector));
+        } catch (CorruptBatchException e) {
+            // The records of an application need not be readable in this JVM.
+            return Map.of();
+        }
+        return byConnector;
+    }
+
     /** Returns a batch of the metadata log in which secret configs are unset and SCRAM credentials are empty. */
-    public static RecordBatch hideInMetadata(RecordBatch batch) {
+    public static RecordBatch hideInMetadata(RecordBatch batch, Secrets secrets) {
         return changed(batch, record -> {
             VersionedMessage read = metadataOf(record);
-            if (read.message() instanceof ConfigRecord config && SecretRule.hides(config)) {
+            if (read.message() instanceof ConfigRecord config && SecretRule.hides(config, secrets)) {
                 config.setValue(null);
             } else if (read.message() instanceof UserScramCredentialRecord credential) {
                 credential.setSalt(new byte[0]).setStoredKey(new byte[0]).setServerKey(new byte[0]);

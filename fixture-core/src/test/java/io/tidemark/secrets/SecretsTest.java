@@ -27,6 +27,9 @@ class SecretsTest {
                 "jdbc:oracle:thin:shop/canary@db:1521",
                 "Authorization: Bearer canary",
                 "basic.auth.user.info=shop:canary",
+                "POST https://hooks.slack.com/services/T0/B0/canary",
+                "https://maps/api?q=shop&key=canary-canary-canary",
+                "refused eyJ0eXAiOiJKV1Qi.canary-canary.signature",
                 "-----BEGIN PRIVATE KEY-----\ncanary\n-----END PRIVATE KEY-----"
             })
     void hidesASecretByItsForm(String text) {
@@ -44,6 +47,7 @@ class SecretsTest {
                 "the password of test is wrong",
                 "delegation.token.max.lifetime.ms=5",
                 "http://registry:8081/users/a@b",
+                "abfss://orders@shop.dfs.core.windows.net/",
                 "at io.tidemark.Cluster and org.postgresql.Driver"
             })
     void leavesOtherText(String text) {
@@ -72,8 +76,9 @@ class SecretsTest {
     void ofKafkasOwnConfigsExactlyThePasswordsAreHidden() {
         assertThat(BrokerConfigs.DEFINITION.keys()).allSatisfy(key -> {
             String value = Objects.requireNonNullElse(key.defaultText(), "text");
-            assertThat(SecretRule.hidesOfNode(key.name(), value)).isEqualTo(key.isSensitive());
-            assertThat(SecretRule.hidesOfNode("listener.name.outside." + key.name(), value))
+            assertThat(SecretRule.hidesOfNode(key.name(), value, Secrets.UNKNOWN))
+                    .isEqualTo(key.isSensitive());
+            assertThat(SecretRule.hidesOfNode("listener.name.outside." + key.name(), value, Secrets.UNKNOWN))
                     .isEqualTo(key.isSensitive());
         });
     }

@@ -2,9 +2,11 @@ package io.tidemark.secrets;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterRecording;
+import io.tidemark.errors.ClusterException;
 import io.tidemark.evidence.Evidence;
 import io.tidemark.evidence.EvidenceSecrets;
 import io.tidemark.security.Security;
@@ -42,7 +44,8 @@ class UploadedFilesIT {
                 .security(Security.SCRAM_SHA_256)
                 .user("shop", "canary-of-user")
                 .config("rsm.config.storage.secret.access.key", "canary-of-store")
-                .config("rlmm.config.anything", "canary")
+                .config("rsm.config.storage.s3.bucket.name", "old-orders")
+                .config("rlmm.config.anything", "shop/canary-of-user")
                 .config("tidemark.plugin.anything", "canary")
                 .config("delegation.token.secret.key", "canary")
                 .config("num.partitions", "2")
@@ -67,9 +70,40 @@ class UploadedFilesIT {
         try (Cluster opened = recording.open(recording.length())) {
             assertThat(opened.topic("state").committedRecords()).hasSize(7).noneMatch(record -> record.toString()
                     .contains("canary"));
-            assertThat(opened.timeline()).noneMatch(event -> event.kind() == TimelineEvent.Kind.WARNING);
+            assertThat(warningsOf(opened))
+                    .satisfiesExactly(
+                            text -> assertThat(text)
+                                    .startsWith("cluster lacks the configs"
+                                            + " [rlmm.config.anything, rsm.config.storage.secret.access.key]"),
+                            text -> assertThat(text).startsWith("connector ledger lacks the settings [pwd, url]"));
         }
-        assertThat(unpacked()).contains("format=1", "config.num.partitions=2");
+        assertThat(unpacked())
+                .contains("format=1", "config.num.partitions=2", "config.rsm.config.storage.s3.bucket.name=old-orders");
+    }
+
+    @Test
+    void aSecretOfANodeIsNamedUntilItIsGivenAgain() {
+        ClusterRecording recording;
+        try (Cluster cluster =
+                Cluster.builder().config("rsm.config.token", "canary").start()) {
+            recording = ClusterRecording.save(cluster, folder.resolve("cluster.zip"));
+        }
+
+        assertThatThrownBy(() -> recording.open(recording.length(), builder -> {
+                    throw new ClusterException("The store refuses the login");
+                }))
+                .hasMessageContainingAll("The store refuses the login", "lacks the configs [rsm.config.token]");
+        try (Cluster opened = recording.open(recording.length(), builder -> builder.config("rsm.config.token", "canary")
+                .start())) {
+            assertThat(warningsOf(opened)).isEmpty();
+        }
+    }
+
+    private static List<String> warningsOf(Cluster cluster) {
+        return cluster.timeline().stream()
+                .filter(event -> event.kind() == TimelineEvent.Kind.WARNING)
+                .map(event -> event.subject() + " " + event.text())
+                .toList();
     }
 
     private static void administer(Cluster cluster) throws Exception {
@@ -114,7 +148,7 @@ class UploadedFilesIT {
         cluster.clients()
                 .producer(String.class, String.class, compressing)
                 .send(new ProducerRecord<>(
-                        "state", "task-ledger-0", "{\"properties\":{\"task.class\":\"T\",\"x\":\"canary\"}}"))
+                        "state", "task-ledger-0", "{\"properties\":{\"task.class\":\"T\",\"x\":\"canary-in-url\"}}"))
                 .get();
     }
 

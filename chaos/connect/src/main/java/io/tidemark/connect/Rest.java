@@ -48,8 +48,15 @@ final class Rest {
     }
 
     static String pathOf(String connector) {
-        return "/connectors/"
-                + URLEncoder.encode(connector, StandardCharsets.UTF_8).replace("+", "%20");
+        return "/connectors/" + encoded(connector);
+    }
+
+    static String pathOfPlugin(String className) {
+        return "/connector-plugins/" + encoded(className);
+    }
+
+    private static String encoded(String name) {
+        return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     static String toJson(Object value) {

@@ -1,9 +1,11 @@
 package io.tidemark.connect;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.ClusterSecrets;
 import io.tidemark.secrets.JsonStrings;
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,8 +77,28 @@ final class Workers {
     }
 
     RestResponse send(String method, String path, String body) {
+        Map<String, String> settings = new HashMap<>();
+        JsonStrings.forEach(body, settings::put);
         JsonStrings.forEach(body, setup::noteSecrets);
+        notePasswords(settings);
         return Rest.send(url(), method, path, body, Polling.TIMEOUT);
+    }
+
+    /** Asks a worker which settings the connector declares as passwords (KIP-769), since their names need not tell. */
+    private void notePasswords(Map<String, String> settings) {
+        String plugin = settings.get("connector.class");
+        if (plugin == null) {
+            return;
+        }
+        RestResponse definitions = Rest.send(url(), "GET", Rest.pathOfPlugin(plugin) + "/config", "", Polling.TIMEOUT);
+        // The request that follows reports an unknown class, or a worker that does not answer.
+        if (definitions.isSuccess()) {
+            Rest.elements(definitions.json())
+                    .filter(definition -> definition.path("type").asText().equals("PASSWORD"))
+                    .map(definition -> definition.path("name").asText())
+                    .forEach(name ->
+                            ClusterSecrets.notePassword(setup.cluster(), name, settings.getOrDefault(name, "")));
+        }
     }
 
     /** Sends a request, again after a retriable error, and throws {@link ConnectRequestException} after any other. */

@@ -81,7 +81,7 @@ class ConnectorIT {
 
     @Test
     void evidenceAndRecordingHaveNoSecretOfAConnector(@TempDir Path folder) throws IOException {
-        assertThat(source(Map.of("connection.password", "canary-1", "webhook", "canary-2")))
+        assertThat(source(Map.of("connection.password", "canary-1", "webhook", "canary-2", "word", "canary")))
                 .eventually()
                 .hasRunningTasks(1);
 

@@ -25,7 +25,7 @@ public final class LineSource extends SourceConnector {
 
     @Override
     public ConfigDef config() {
-        return new ConfigDef();
+        return new ConfigDef().define("word", ConfigDef.Type.PASSWORD, null, ConfigDef.Importance.LOW, "Unused.");
     }
 
     @Override

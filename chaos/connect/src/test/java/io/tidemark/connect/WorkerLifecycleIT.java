@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
+import io.tidemark.ClusterRecording;
 import io.tidemark.chaos.Chaos;
 import io.tidemark.errors.ClusterException;
 import java.io.IOException;
@@ -84,6 +85,33 @@ class WorkerLifecycleIT {
 
             assertThat(connect.connector("copy")).eventually().hasOffset(LineSource.offset(2));
             assertThat(cluster.topic("orders")).hasValues("a", "b");
+        }
+    }
+
+    @Test
+    void connectorWithoutASecretContinuesInAnOpenedRecording() {
+        Connect workers = Connect.distributed(1)
+                .plugins(LineSource.class)
+                .config("group.id", "workers")
+                .config("config.storage.topic", "configs")
+                .config("offset.storage.topic", "offsets")
+                .config("status.storage.topic", "states");
+        Lines lines;
+        ClusterRecording recording;
+        try (Cluster cluster = Cluster.builder().service(workers).start()) {
+            ConnectHandle connect = cluster.services().get(ConnectHandle.class);
+            lines = copy(connect, "a");
+            // A worker that has left its group does not delay the next one.
+            Chaos.on(cluster).service(connect).stop(0);
+            recording = ClusterRecording.save(cluster, folder.resolve("cluster.zip"));
+        }
+        lines.add("b");
+
+        try (Cluster opened = recording.open(recording.length())) {
+            ConnectHandle connect = opened.services().start(workers);
+
+            assertThat(connect.connector("copy")).eventually().hasOffset(LineSource.offset(2));
+            assertThat(opened.topic("orders")).hasValues("a", "b");
         }
     }
 
