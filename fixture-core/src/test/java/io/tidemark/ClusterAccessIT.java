@@ -137,7 +137,9 @@ class ClusterAccessIT {
     @Test
     void aDenialBeatsARight() {
         cluster.access().allow("*", AclOperation.ALL).onTopic("*");
-        try (Consumer<String, String> consumer = cluster.clients().consumer(String.class, String.class)) {
+        // The user has no right to a group, so an automatic commit would be refused too.
+        try (Consumer<String, String> consumer =
+                cluster.clients().consumer(String.class, String.class, Map.of("enable.auto.commit", "false"))) {
             consumer.assign(List.of(ORDERS));
             consumer.seekToBeginning(List.of(ORDERS));
             assertThatCode(() -> consumer.poll(Duration.ofSeconds(1))).doesNotThrowAnyException();

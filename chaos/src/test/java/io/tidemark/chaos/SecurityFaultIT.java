@@ -110,9 +110,12 @@ class SecurityFaultIT {
 
     @Test
     void aRevokedRightStopsAConsumerUntilTheHeal() throws Exception {
+        // The user has no right to a group, so an automatic commit would be refused too.
+        Map<String, String> withoutCommits = Map.of("enable.auto.commit", "false");
         try (Chaos chaos = Chaos.on(cluster);
                 Producer<String, String> producer = cluster.clients().producer(String.class, String.class);
-                Consumer<String, String> consumer = cluster.clients().consumer(String.class, String.class)) {
+                Consumer<String, String> consumer =
+                        cluster.clients().consumer(String.class, String.class, withoutCommits)) {
             send(producer, 1);
             consumer.assign(List.of(ORDERS));
             consumer.seekToBeginning(List.of(ORDERS));
