@@ -29,7 +29,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>Producers are idempotent and use {@code acks=all}.
- *   <li>Consumers start at the earliest record, each in its own new group.
+ *   <li>Consumers start at the earliest record, each in its own new group. As in Kafka, they commit every five seconds,
+ *       also after {@code assign}. With an authorizer, name a group that the user may read, or set
+ *       {@code enable.auto.commit=false}.
  *   <li>Consumers use {@code retry.backoff.ms=10}, so that they notice a new assignment at once.
  *   <li>Metrics are available from the client, but are neither registered as MBeans nor pushed to the broker.
  * </ul>
@@ -191,19 +193,19 @@ public final class Clients implements AutoCloseable {
     }
 
     Map<String, Object> consumerSettings(Map<String, ?> settings) {
-        Map<String, Object> all = reader("consumer");
-        all.put("auto.offset.reset", "earliest");
+        Map<String, Object> all = new HashMap<>(Map.of("auto.offset.reset", "earliest"));
         all.putAll(settings);
-        return all;
+        return reader("consumer", all);
     }
 
-    /** Returns the settings that all types of consumers have in common. */
-    Map<String, Object> reader(String kind) {
-        Map<String, Object> all = common(kind, Map.of());
+    /** Returns the settings that all types of consumers have in common, overridden by the given ones. */
+    Map<String, Object> reader(String kind, Map<String, ?> settings) {
+        Map<String, Object> all = new HashMap<>();
         all.put("group.id", "group-" + UUID.randomUUID());
         // With the newer group protocols, a consumer waits this long between two steps of a join; 100 ms by default.
         all.put("retry.backoff.ms", "10");
-        return all;
+        all.putAll(settings);
+        return common(kind, all);
     }
 
     private void check(String kind, Map<String, ?> settings, Set<String> known) {
@@ -222,6 +224,9 @@ public final class Clients implements AutoCloseable {
         all.putAll(cluster.clientConfig());
         all.put("client.id", FIXTURE + kind + "-" + UUID.randomUUID().toString().substring(0, ID_LENGTH));
         all.putAll(settings);
+        if ("OAUTHBEARER".equals(all.get("sasl.mechanism"))) {
+            UnsecuredTokens.addTo(all);
+        }
         return all;
     }
 

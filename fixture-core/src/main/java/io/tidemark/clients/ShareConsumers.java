@@ -54,8 +54,7 @@ public final class ShareConsumers {
      * 4.0.
      */
     public static Object create(Clients clients, Class<?> key, Class<?> value, Map<String, ?> settings) {
-        Map<String, Object> all = clients.reader("share-consumer");
-        all.putAll(clients.withDeserializers(key, value, settings));
+        Map<String, Object> all = clients.reader("share-consumer", clients.withDeserializers(key, value, settings));
         readFromTheBeginning(clients, String.valueOf(all.get("group.id")));
         try {
             Class<?> type = Class.forName(TYPE);

@@ -19,6 +19,7 @@ import io.tidemark.inspection.Settling;
 import io.tidemark.layout.DeclaredLayout;
 import io.tidemark.metrics.MetricReader;
 import io.tidemark.metrics.PrometheusEndpoint;
+import io.tidemark.names.MissingLibraries;
 import io.tidemark.node.ClusterNodes;
 import io.tidemark.node.ClusterView;
 import io.tidemark.node.Failover;
@@ -127,6 +128,7 @@ public final class RunningCluster {
 
     /** Starts a cluster. If that fails, nothing of it is left. */
     public static RunningCluster start(ClusterSpec spec, Backend backend) {
+        MissingLibraries.ofProject().warnOfLostLog();
         RunningCluster cluster = new RunningCluster(spec, backend);
         try {
             cluster.bringUp();
@@ -142,6 +144,7 @@ public final class RunningCluster {
     }
 
     private void bringUp() {
+        security.warnOfMissingLibraries();
         if (Boolean.parseBoolean(spec.config().get(TieringConfigs.ENABLE))
                 && !spec.config().containsKey(PluginConfigs.REMOTE_STORE)) {
             // Apache Kafka has no default store.

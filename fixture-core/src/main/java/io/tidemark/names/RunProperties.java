@@ -58,6 +58,13 @@ public final class RunProperties {
         }
     }
 
+    /** Prints a line, unless this JVM has printed one about the same subject. */
+    static void warnOnce(String subject, String line) {
+        if (System.setProperty(WARNED + subject, "true") == null) {
+            print(line);
+        }
+    }
+
     private static String advice(String name) {
         if (BrokerConfigs.DEFINITION.key(name) != null) {
             return "Set it as a config of the cluster.";

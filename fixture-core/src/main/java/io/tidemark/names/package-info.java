@@ -1,5 +1,5 @@
 /**
- * Internal: the names of settings and of the fixture's clients, and messages about misspelled names.
+ * Internal: the names of settings and of the fixture's clients, and messages about misspelled names and missing libraries.
  *
  * <p>All types are immutable.
  */

@@ -3,6 +3,7 @@ package io.tidemark.security;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.SecurityProtocol;
 import io.tidemark.layout.SaslMechanisms;
+import io.tidemark.names.MissingLibraries;
 import io.tidemark.security.CertificateAuthority.Identity;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -71,6 +72,13 @@ public final class ClusterSecurity implements AutoCloseable {
 
     public Security security() {
         return security;
+    }
+
+    /** Warns on the console if the clients in this JVM lack a library for the cluster's login. */
+    public void warnOfMissingLibraries() {
+        if (security.mechanism().equals("OAUTHBEARER")) {
+            MissingLibraries.ofProject().warnOfTokenLogin(security.hasTokenServer());
+        }
     }
 
     private CertificateAuthority authority() {
