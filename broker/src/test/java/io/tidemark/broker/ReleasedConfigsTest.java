@@ -9,15 +9,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The broker configs {@code tidemark.*} of commit f5ae3ab3, with the ends of their ranges. Add to the list; never remove.
+ * The broker configs {@code tidemark.*} up to commit 975964a3, with the ends of their ranges. Add to the list; never remove.
  * {@code ConfigEffectTest} checks that the broker reads each config that it knows.
  */
 class ReleasedConfigsTest {
     @ParameterizedTest
     @CsvSource({
         "tidemark.controller.quorum.early.election.enable, false, true",
+        "tidemark.crash.notice.enable, false, true",
+        "tidemark.fetch.early.response.enable, false, true",
         "tidemark.group.disconnect.timeout.ms, 0, 2147483647",
+        "tidemark.kafka.release, 3.3, 4.4",
+        "tidemark.kafka3.topic.configs.enable, false, true",
         "tidemark.log.eager.files.max.partitions, 0, 2147483647",
+        "tidemark.log.segment.bytes, 14, 2147483647",
         "tidemark.max.pipelined.produce.requests, 1, 5",
         "tidemark.plugin.any.name, 1, text",
         "tidemark.replica.fetch.in.memory.enable, false, true",

@@ -7,6 +7,7 @@ import io.tidemark.Cluster;
 import io.tidemark.ClusterRecording;
 import io.tidemark.PartitionHandle;
 import io.tidemark.state.ReplicaRecord;
+import io.tidemark.state.TimelineEvent.Kind;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -31,7 +32,16 @@ class StoredClustersIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @ParameterizedTest
-    @ValueSource(strings = {"data-2053e3af", "saved-2053e3af", "saved-dfb6188b", "data-fc9148a9", "saved-fc9148a9"})
+    @ValueSource(
+            strings = {
+                "data-2053e3af",
+                "saved-2053e3af",
+                "saved-dfb6188b",
+                "data-fc9148a9",
+                "saved-fc9148a9",
+                "data-975964a3",
+                "saved-975964a3"
+            })
     void folderOpensWithAllItsContent(String name, @TempDir Path folder) throws Exception {
         unzip(file(name + ".zip"), folder);
 
@@ -53,13 +63,27 @@ class StoredClustersIT {
         }
     }
 
-    @Test
-    void recordingOfTheSecondReleaseOpens() throws Exception {
-        ClusterRecording recording = ClusterRecording.read(file("recording-fc9148a9.zip"));
+    @ParameterizedTest
+    @ValueSource(strings = {"recording-fc9148a9", "recording-975964a3"})
+    void recordingOfALaterReleaseOpens(String name) throws Exception {
+        ClusterRecording recording = ClusterRecording.read(file(name + ".zip"));
 
         try (Cluster cluster = recording.open(recording.length())) {
-            assertContent(cluster, "recording-fc9148a9.txt");
+            assertContent(cluster, name + ".txt");
             assertNewProducerReplacesTheOpenTransaction(cluster);
+        }
+    }
+
+    @Test
+    void recordingThatHasHiddenTheSettingsOfAConnectorNamesThem() throws Exception {
+        ClusterRecording recording = ClusterRecording.read(file("connector-975964a3.zip"));
+
+        try (Cluster cluster = recording.open(recording.length())) {
+            assertThat(cluster.timeline())
+                    .filteredOn(event -> event.kind() == Kind.WARNING)
+                    .singleElement()
+                    .satisfies(warning -> assertThat(warning.subject() + " " + warning.text())
+                            .startsWith("connector ledger lacks the settings [connection.password, file]"));
         }
     }
 

@@ -6,6 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import io.tidemark.Cluster;
 import io.tidemark.broker.journal.NodeJournal;
+import io.tidemark.names.RunProperties;
 import io.tidemark.settings.BackendType;
 import io.tidemark.settings.NearMisses;
 import java.io.IOException;
@@ -24,8 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
 /**
- * The configuration parameters and system properties {@code tidemark.*} of commit f5ae3ab3. Add to them; never remove. An
- * error that names an unusable value shows that the setting is read.
+ * The configuration parameters and system properties {@code tidemark.*} up to commit 975964a3. Add to them; never remove.
+ * An error that names an unusable value shows that the setting is read.
  */
 @Isolated("sets system properties")
 class ReleasedSettingsIT {
@@ -41,9 +42,32 @@ class ReleasedSettingsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"tidemark.backend", "tidemark.manners", "tidemark.near.misses"})
+    @ValueSource(strings = {"tidemark.backend", "tidemark.departures", "tidemark.manners", "tidemark.near.misses"})
     void parameterIsRead(String name) {
         assertThat(InnerRun.with(name, "unusable", Fails.class).failure()).hasMessageContaining("unusable");
+    }
+
+    /** {@code RunPropertiesTest} compares these names with the code that reads them. */
+    @Test
+    void everyNameIsStillASetting() {
+        assertThat(RunProperties.NAMES)
+                .contains(
+                        "tidemark.backend",
+                        "tidemark.bootstrap.servers",
+                        "tidemark.client.config",
+                        "tidemark.clients.directory",
+                        "tidemark.containers.image",
+                        "tidemark.containers.share.folder",
+                        "tidemark.departures",
+                        "tidemark.drop-in",
+                        "tidemark.evidence.directory",
+                        "tidemark.evidence.recording.bytes",
+                        "tidemark.http.hosts",
+                        "tidemark.kafka.image",
+                        "tidemark.kafka.jars",
+                        "tidemark.manners",
+                        "tidemark.manners.search.seconds",
+                        "tidemark.near.misses");
     }
 
     @Test

@@ -1,6 +1,8 @@
 package io.tidemark.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The options of commit f5ae3ab3 that {@link ReleasedProgramIT} does not run. Add to the lists; never remove. */
+/** The options up to commit 975964a3 that {@link ReleasedProgramIT} does not run. Add to the lists; never remove. */
 class ReleasedOptionsTest {
     @Test
     void addressesAreTaken() {
@@ -48,6 +50,22 @@ class ReleasedOptionsTest {
                         .config())
                 .containsEntry("num.partitions", "4")
                 .containsEntry("log.retention.ms", "5");
+    }
+
+    @Test
+    void valueMayFollowAnEqualsSign() {
+        assertThat(parse("--http-port=8080 --config=num.partitions=4"))
+                .satisfies(options -> assertThat(options.httpPort()).isEqualTo(8080))
+                .satisfies(
+                        options -> assertThat(options.cluster().spec().config()).containsEntry("num.partitions", "4"));
+    }
+
+    @Test
+    void securityOfTheRegistryIsTaken() {
+        assertThatCode(() -> parse("--schema-registry 8081 --schema-registry-security plain-tls"))
+                .doesNotThrowAnyException();
+        assertThatThrownBy(() -> parse("--schema-registry 8081 --schema-registry-security unusable"))
+                .hasMessageContaining("--schema-registry-security has the value [unusable]");
     }
 
     private static Options parse(String line) {
