@@ -91,20 +91,6 @@ class ClusterSimulationTest {
         assertThat(outcome.isSound()).as("%s: %s", what, outcome.report()).isTrue();
     }
 
-    @Tag("slow")
-    @ParameterizedTest(name = "{1}")
-    @CsvSource({
-        "16485764611223+COMPACTION+DELETION+OLDER_RELEASE, an open transaction below the start of the leader",
-        "16485764612908+DELETION, a follower that ends within the first batch of the leader",
-        "16485764605447+COMPRESSION+DIRECTORIES+OLDER_RELEASE, a replica that is removed and added in one step",
-        "6421435878717+COMPACTION+DELETION+DIRECTORIES, a follower whose deleted records end within a batch of the leader"
-    })
-    void everyRuleHoldsInRareRaces(String run, String what) {
-        ClusterSimulation.Outcome outcome = new ClusterSimulation(run).run();
-
-        assertThat(outcome.isSound()).as("%s: %s", what, outcome.report()).isTrue();
-    }
-
     /** This is the loss of the last replica standing, which KIP-966 ends. */
     @Test
     void withoutElrTheLastMemberOfTheIsrLeadsAgainAfterAPowerLoss() {

@@ -4,6 +4,7 @@ import static io.tidemark.broker.simulation.client.Stage.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.protocol.ApiKey;
+import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.replication.HostedPartition;
 import io.tidemark.broker.simulation.client.ScriptedClient;
 import io.tidemark.broker.simulation.client.SimulatedProducer;
@@ -102,6 +103,77 @@ final class ReplicaScripts {
         stage.awaitIsr(partition, 1, 2);
         assertThat(stage.replica(2, partition).logStartOffset()).isEqualTo(3);
         awaitEqualLogs(stage, partition);
+    }
+
+    /**
+     * A former leader ends with a batch that was never committed, just where the log of its successor starts. The leader
+     * epochs show no divergence there, but it must forget the batch and its producer.
+     */
+    static void divergenceBelowLogStart(World world) {
+        Stage stage = new Stage(world, 1, Map.of());
+        PartitionModel partition = stage.create(TOPIC, List.of(1, 2, 3));
+        ScriptedClient client = new ScriptedClient(stage);
+        long producer = client.newProducerId();
+        client.write(1, partition, 1);
+        stage.isolate(1);
+        assertThat(client.produce(1, partition, producer, 0)).isEqualTo(ErrorCode.REQUEST_TIMED_OUT);
+        client.write(2, partition, 2);
+        client.deleteRecords(partition, 2);
+        HostedPartition former = stage.replica(1, partition);
+        assertThat(former.logEndOffset()).isEqualTo(stage.replica(2, partition).logStartOffset());
+        assertThat(former.log().producers().active()).hasSize(1);
+
+        stage.fabric.heal();
+        stage.awaitIsr(partition, 1, 2, 3);
+
+        assertThat(former.log().producers().active()).isEmpty();
+    }
+
+    /** After an unclean election, a follower ends at the leader's log start offset, which lies within a batch. */
+    static void followerEndsWithinFirstBatch(World world) {
+        Stage stage = new Stage(world, 1, Map.of());
+        PartitionModel partition = stage.create(TOPIC, List.of(1, 2), Map.of("unclean.leader.election.enable", "true"));
+        ScriptedClient client = new ScriptedClient(stage);
+        client.write(1, partition, 1);
+        stage.fabric.withhold(1, 2, ApiKey.FETCH);
+        client.write(1, partition, 1, (short) 1);
+        stage.await("only broker 1 has a committed record", () -> partition.committedCount() == 2);
+        SimulatedNode former = stage.cluster.broker(1);
+        stage.cut(1, 2);
+        former.shutdown(() -> {});
+        stage.await("broker 1 is down", () -> !former.isUp());
+        client.writeBatch(2, partition, 3);
+        client.deleteRecords(partition, 2);
+        former.start();
+        HostedPartition follower = stage.replica(1, partition);
+        assertThat(follower.logEndOffset())
+                .isEqualTo(follower.highWatermark())
+                .isEqualTo(stage.replica(2, partition).logStartOffset());
+
+        stage.fabric.heal();
+        stage.awaitIsr(partition, 1, 2);
+
+        assertThat(follower.logEndOffset()).isEqualTo(4);
+    }
+
+    /** A broker learns in one step that its replica was removed and added again. It must report the directory again. */
+    static void replicaRemovedAndAdded(World world) {
+        Stage stage = new Stage(world, 1, Map.of());
+        PartitionModel partition = stage.create(TOPIC, List.of(1, 2));
+        HostedPartition replica = stage.replica(2, partition);
+        stage.withholdMetadata(2);
+        stage.admin.reassign(TOPIC, 0, List.of(1));
+        stage.await("broker 2 is removed", () -> !partition.decided.replicas().contains(2));
+        stage.admin.reassign(TOPIC, 0, List.of(1, 2));
+        stage.await("broker 2 is added", () -> partition.decided.replicas().contains(2));
+        assertThat(stage.oracle.directories().missing(partition)).isNotEmpty();
+
+        stage.fabric.heal();
+
+        stage.await(
+                "the controller knows the directory",
+                () -> stage.oracle.directories().missing(partition).isEmpty());
+        assertThat(stage.replica(2, partition)).isSameAs(replica);
     }
 
     /**

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** A client that sends only what a script tells it to, to the broker that the script names. */
 public final class ScriptedClient extends SimulatedClient {
@@ -77,22 +78,33 @@ public final class ScriptedClient extends SimulatedClient {
     public void write(int leader, PartitionModel partition, int count, short acks) {
         stage.awaitLeader(leader, partition);
         for (int i = 0; i < count; i++) {
-            assertThat(produce(leader, partition, acks, NO_PRODUCER, writtenCount++))
+            assertThat(produce(leader, partition, acks, NO_PRODUCER, writtenCount++, 1))
                     .isEqualTo(ErrorCode.NONE);
         }
     }
 
+    /** Writes one batch of several records with {@code acks=all}, as soon as the broker leads the partition. */
+    public void writeBatch(int leader, PartitionModel partition, int records) {
+        stage.awaitLeader(leader, partition);
+        assertThat(produce(leader, partition, (short) -1, NO_PRODUCER, writtenCount, records))
+                .isEqualTo(ErrorCode.NONE);
+        writtenCount += records;
+    }
+
     /** Sends the record {@link #value} of an idempotent producer with {@code acks=all}. */
     public ErrorCode produce(int broker, PartitionModel partition, long producerId, int sequence) {
-        return produce(broker, partition, (short) -1, producerId, sequence);
+        return produce(broker, partition, (short) -1, producerId, sequence, 1);
     }
 
     public static String value(long producerId, int sequence) {
         return (producerId + 1) + "-" + sequence;
     }
 
-    private ErrorCode produce(int broker, PartitionModel partition, short acks, long producerId, int sequence) {
-        List<String> values = List.of(value(producerId, sequence));
+    private ErrorCode produce(
+            int broker, PartitionModel partition, short acks, long producerId, int sequence, int records) {
+        List<String> values = IntStream.range(sequence, sequence + records)
+                .mapToObj(one -> value(producerId, one))
+                .toList();
         ProduceRequest request = ProduceRequests.request(
                 new Topic(stage.topicId(partition)),
                 partition.name.topic(),
