@@ -53,14 +53,14 @@ class SlowDiskIT {
     }
 
     @Test
-    void onlyTheWriteWaitsAndTheHealEndsThat() throws Exception {
+    void theNodeGoesOnWhileAWriteWaitsAndTheHealEndsThat() throws Exception {
         send(0, "first").get();
         chaos.disk(1).slow(HUNG);
         Future<?> write = send(0, "second");
         awaitDelay(1);
 
         cluster.createTopic("bills", topic -> topic.replicas(0, 1));
-        assertThat(Story.consumeFrom(cluster, 0)).containsExactly("first");
+        assertThat(cluster.topic("orders")).hasValues("first");
         chaos.disk(1).evict("orders", 0);
         assertThat(cluster.partition("orders", 0))
                 .hasLogEndOffset(1, 1)

@@ -44,6 +44,11 @@ public enum ServedMetric {
     REQUESTS("kafka_network_requestmetrics_requests_total", true, "Answered requests by API and version."),
     REQUEST_TIMES("kafka_network_requestmetrics_totaltimems", false, "Milliseconds until a request was answered."),
     REQUEST_COUNT("kafka_network_requestmetrics_totaltimems_count", true, "Answered requests by API."),
+    LOCAL_TIMES(
+            "kafka_network_requestmetrics_localtimems",
+            false,
+            "Milliseconds in which the node worked on a request or waited for its disk."),
+    LOCAL_TIME_COUNT("kafka_network_requestmetrics_localtimems_count", true, "Requests whose local time was measured."),
 
     FETCH_SESSIONS(
             "kafka_server_fetchsessioncache_numincrementalfetchsessions", false, "Fetch sessions of the broker."),

@@ -25,6 +25,9 @@ final class LinkRequest extends PendingRequest {
     private final @Nullable String clientId;
     private long throttleTimeMs;
 
+    /** The time until the handler returned, or until a later wait for the disk ended; -1 while the handler runs. */
+    private long localMs = -1;
+
     /** @param counter counts the request when it is answered */
     LinkRequest(
             LinkServices services,
@@ -110,9 +113,22 @@ final class LinkRequest extends PendingRequest {
         throttleTimeMs = Math.max(throttleTimeMs, timeMs);
     }
 
+    /** Reports that the handler has returned. What the request waits for from now on is not local work. */
+    void onDispatched() {
+        if (!isDone()) {
+            localMs = services.clock().elapsedMs() - startMs;
+        }
+    }
+
+    @Override
+    public void onDiskWaitEnded() {
+        localMs = services.clock().elapsedMs() - startMs;
+    }
+
     @Override
     void onResponse(@Nullable ApiMessage response) {
-        counter.onAnswered(apiVersion(), services.clock().elapsedMs() - startMs);
+        long totalMs = services.clock().elapsedMs() - startMs;
+        counter.onAnswered(apiVersion(), totalMs, localMs < 0 ? totalMs : localMs);
         if (response != null && link.isOpen() && !send(response)) {
             link.close();
             return;

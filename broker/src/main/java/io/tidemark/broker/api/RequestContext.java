@@ -102,6 +102,9 @@ public interface RequestContext {
      */
     default void onDisconnect(Runnable action) {}
 
+    /** Reports that the request has waited for a slow disk until now. That counts as its {@code LocalTimeMs}. */
+    default void onDiskWaitEnded() {}
+
     /** Sends the response. Exactly one of respond, respondNothing and closeConnection must be called, once. */
     void respond(ApiMessage response);
 

@@ -177,6 +177,7 @@ public final class RequestRouter implements FrameHandler {
                 handler,
                 request,
                 context);
+        context.onDispatched();
     }
 
     private RequestCounter counterOf(ApiKey apiKey, ApiMessage request) {

@@ -116,6 +116,11 @@ public abstract class WrappedRequest implements RequestContext {
     }
 
     @Override
+    public final void onDiskWaitEnded() {
+        original.onDiskWaitEnded();
+    }
+
+    @Override
     public void respond(ApiMessage response) {
         original.respond(response);
     }

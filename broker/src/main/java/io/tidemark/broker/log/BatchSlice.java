@@ -4,6 +4,7 @@ import io.tidemark.broker.disk.DiskWait;
 import io.tidemark.broker.protocol.Records;
 import io.tidemark.broker.record.RecordBatch;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /** Consecutive batches that were read from a local or a remote segment. */
@@ -16,6 +17,11 @@ public interface BatchSlice extends Records {
     /** Announces that the slice is to be sent, and returns what that has to wait for. */
     default DiskWait beforeSend() {
         return DiskWait.NONE;
+    }
+
+    /** Returns true if the slice has batches of this local segment file. */
+    default boolean isIn(Path file) {
+        return false;
     }
 
     /**

@@ -7,6 +7,7 @@ import io.tidemark.broker.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
+import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +77,11 @@ public final class LogSlice implements BatchSlice {
     @Override
     public DiskWait beforeSend() {
         return segment == null || size == 0 ? DiskWait.NONE : segment.beforeRead(start, size);
+    }
+
+    @Override
+    public boolean isIn(Path file) {
+        return segment != null && size > 0 && segment.path().equals(file);
     }
 
     @Override

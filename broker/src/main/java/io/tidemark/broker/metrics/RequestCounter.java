@@ -17,6 +17,7 @@ public final class RequestCounter {
     private final String request;
     private final @Nullable RequestCounter all;
     private final Durations durations = new Durations();
+    private final Durations localDurations = new Durations();
     private long[] byVersion = new long[USUAL_VERSIONS];
 
     /**
@@ -28,15 +29,20 @@ public final class RequestCounter {
         this.all = all;
     }
 
-    /** Counts a request that was answered. */
-    public void onAnswered(short version, long durationMs) {
+    /**
+     * Counts a request that was answered.
+     *
+     * @param localMs the part of the duration in which this node worked on the request or waited for its own disk
+     */
+    public void onAnswered(short version, long durationMs, long localMs) {
         if (version >= byVersion.length) {
             byVersion = Arrays.copyOf(byVersion, version + 1);
         }
         byVersion[version]++;
         durations.add(durationMs);
+        localDurations.add(localMs);
         if (all != null) {
-            all.onAnswered(version, durationMs);
+            all.onAnswered(version, durationMs, localMs);
         }
     }
 
@@ -54,5 +60,7 @@ public final class RequestCounter {
         }
         metrics.add(new Metric(
                 DOMAIN, TYPE, "TotalTimeMs", Collections.singletonMap("request", request), durations.values()));
+        metrics.add(new Metric(
+                DOMAIN, TYPE, "LocalTimeMs", Collections.singletonMap("request", request), localDurations.values()));
     }
 }

@@ -245,11 +245,12 @@ public final class HostedPartition {
         return leadingSinceEpoch;
     }
 
-    void onSettings(LeaderSettings newSettings, LogConfig logConfig) {
+    /** @param leaderEpoch the epoch in the metadata that has the settings; a replaced leader must not commit by them */
+    void onSettings(LeaderSettings newSettings, LogConfig logConfig, int leaderEpoch) {
         settings = newSettings;
         log.reconfigure(logConfig);
         LeaderPartition leader = leader();
-        if (leader != null) {
+        if (leader != null && leader.leaderEpoch() == leaderEpoch) {
             leader.onSettings(newSettings);
         }
     }

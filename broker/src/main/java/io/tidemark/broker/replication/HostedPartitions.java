@@ -211,6 +211,11 @@ public final class HostedPartitions implements MetadataListener {
         });
     }
 
+    /** Returns false if the disk delays no append that begins now. */
+    public boolean hasSlowWrites() {
+        return context.doors().disk().hasSlowWrites();
+    }
+
     /** Returns the limit for the replication from this broker. */
     public LeaderThrottle leaderThrottle() {
         return leaderThrottle;
@@ -244,7 +249,7 @@ public final class HostedPartitions implements MetadataListener {
         return snapshots;
     }
 
-    private static ReplicaSnapshot snapshot(HostedPartition replica) {
+    private ReplicaSnapshot snapshot(HostedPartition replica) {
         LeaderPartition leader = replica.leader();
         Map<Integer, Long> followers = new TreeMap<>();
         if (leader != null) {
@@ -254,7 +259,7 @@ public final class HostedPartitions implements MetadataListener {
                 replica.id().topicPartition(),
                 replica.id().topicId(),
                 leader != null,
-                replica.registration().leaderEpoch(),
+                newest(replica).leaderEpoch(),
                 leader != null
                         ? leader.isr().committed()
                         : replica.registration().isr(),
@@ -264,6 +269,12 @@ public final class HostedPartitions implements MetadataListener {
                 replica.logEndOffset(),
                 false,
                 followers);
+    }
+
+    /** Returns a replica's registration in the newest metadata, which the replica may not have applied yet. */
+    private PartitionRegistration newest(HostedPartition replica) {
+        PartitionRegistration registration = image.topics().partition(replica.topicPartition());
+        return registration == null ? replica.registration() : registration;
     }
 
     /**
@@ -331,6 +342,21 @@ public final class HostedPartitions implements MetadataListener {
     }
 
     private void apply(TopicIdPartition id, PartitionRegistration registration) {
+        HostedPartition partition = partitions.get(id.topicPartition());
+        boolean isHeldBack = partition != null
+                && partition.id().equals(id)
+                && partition.leaderEpoch() != registration.leaderEpoch()
+                && partition.appends().holdsBackNewEpoch(() -> {
+                    if (partitions.get(id.topicPartition()) == partition) {
+                        applyNow(id, newest(partition));
+                    }
+                });
+        if (!isHeldBack) {
+            applyNow(id, registration);
+        }
+    }
+
+    private void applyNow(TopicIdPartition id, PartitionRegistration registration) {
         if (!registration.replicas().contains(brokerId)) {
             remove(id);
             return;
@@ -428,7 +454,10 @@ public final class HostedPartitions implements MetadataListener {
         ConfigValues values = topicConfig(topic);
         for (HostedPartition partition : partitions.values()) {
             if (partition.id().topic().equals(topic)) {
-                partition.onSettings(leaderSettings(values), LogConfig.of(values));
+                partition.onSettings(
+                        leaderSettings(values),
+                        LogConfig.of(values),
+                        newest(partition).leaderEpoch());
             }
         }
     }

@@ -257,7 +257,7 @@ final class ReplicaFetcher {
         data.setRecords(new BufferRecords(Unpooled.copiedBuffer(records.toByteBuf())));
         long fetchOffset = partition.logEndOffset();
         waiting.awaitDisk(clock.monotonicMs() + wait.delayMs());
-        wait.then(loop, () -> {
+        partition.appends().write(wait, () -> {
             waiting.onDiskReady();
             if (followed.get(Slot.of(partition.id())) == waiting && partition.logEndOffset() == fetchOffset) {
                 onPartition(waiting, data);

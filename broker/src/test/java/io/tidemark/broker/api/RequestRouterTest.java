@@ -110,8 +110,22 @@ class RequestRouterTest {
                 .extracting(Metric::bean)
                 .containsExactly(
                         "kafka.network:type=RequestMetrics,name=RequestsPerSec,request=Heartbeat,version=3",
-                        "kafka.network:type=RequestMetrics,name=TotalTimeMs,request=Heartbeat");
+                        "kafka.network:type=RequestMetrics,name=TotalTimeMs,request=Heartbeat",
+                        "kafka.network:type=RequestMetrics,name=LocalTimeMs,request=Heartbeat");
         assertThat(metrics.metrics().get(1).values()).containsEntry("Max", 70.0);
+        assertThat(metrics.metrics().get(2).values()).containsEntry("Max", 0.0);
+    }
+
+    @Test
+    void countsAWaitForTheDiskAsLocalTime() {
+        send(ApiKey.HEARTBEAT, 3, 5, new HeartbeatRequest());
+        time.runFor(30);
+        heartbeats.get(0).onDiskWaitEnded();
+        time.runFor(40);
+
+        heartbeats.get(0).respond(new HeartbeatResponse());
+
+        assertThat(metrics.metrics().get(2).values()).containsEntry("Max", 30.0);
     }
 
     @Test

@@ -31,6 +31,7 @@ final class KafkaMetrics implements Closeable {
             "kafka.log:type=LogFlushStats,*",
             "kafka.controller:type=KafkaController,*",
             "kafka.network:type=RequestMetrics,name=RequestsPerSec,*",
+            "kafka.network:type=RequestMetrics,name=LocalTimeMs,*",
             "kafka.network:type=RequestMetrics,name=TotalTimeMs,*");
 
     private static final String[] ATTRIBUTES = {

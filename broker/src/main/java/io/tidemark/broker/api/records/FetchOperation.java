@@ -3,7 +3,6 @@ package io.tidemark.broker.api.records;
 import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.api.LeaderHints;
 import io.tidemark.broker.api.RequestContext;
-import io.tidemark.broker.disk.DiskWait;
 import io.tidemark.broker.fetch.FetchContext;
 import io.tidemark.broker.fetch.FetchItem;
 import io.tidemark.broker.fetch.FetchSessions;
@@ -25,6 +24,7 @@ import io.tidemark.broker.replication.PartitionLookup;
 import io.tidemark.broker.replication.PartitionRead;
 import io.tidemark.broker.replication.ReadReplicas;
 import io.tidemark.broker.replication.Reader;
+import io.tidemark.broker.replication.SendWait;
 import io.tidemark.broker.time.Clock;
 import io.tidemark.broker.types.TopicPartition;
 import java.util.ArrayList;
@@ -50,6 +50,8 @@ final class FetchOperation implements DelayedOperation {
     private final List<FetchItem> remoteItems = new ArrayList<>();
     private final Map<FetchItem, ErrorCode> refused = new HashMap<>();
     private boolean isDone;
+    /** True once the fetch waits for records. As in Kafka, its later reads do not count as local time. */
+    private boolean isParked;
     /** True if the client has sent another request, which is served after the response to this fetch. */
     private boolean isOvertaken;
 
@@ -71,6 +73,13 @@ final class FetchOperation implements DelayedOperation {
     }
 
     void start(long maxWaitMs) {
+        if (partitions.hasSlowWrites()
+                && awaitsNewEpoch(() -> {
+                    context.onDiskWaitEnded();
+                    start(maxWaitMs);
+                })) {
+            return;
+        }
         List<TopicPartition> keys = new ArrayList<>();
         for (FetchItem item : fetch.items()) {
             Found found = find(item);
@@ -89,7 +98,8 @@ final class FetchOperation implements DelayedOperation {
         }
         boolean hasNothingToWaitFor = fetch.items().isEmpty();
         partitions.waiting().completeOrWatch(this, keys, hasNothingToWaitFor ? 0 : maxWaitMs);
-        if (!isDone && reader instanceof Reader.Consumer) {
+        isParked = !isDone;
+        if (isParked && reader instanceof Reader.Consumer) {
             context.onNextRequest(next -> {
                 if (!isDone && !isOrdinaryFetch(next)) {
                     isOvertaken = true;
@@ -97,6 +107,17 @@ final class FetchOperation implements DelayedOperation {
                 }
             });
         }
+    }
+
+    /** Returns true if a slow append holds back a new leader epoch of a partition. The task then runs after that change. */
+    private boolean awaitsNewEpoch(Runnable task) {
+        for (FetchItem item : fetch.items()) {
+            HostedPartition partition = find(item).partition();
+            if (partition != null && partition.appends().holdsUntilNewEpoch(task)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
@@ -180,12 +201,15 @@ final class FetchOperation implements DelayedOperation {
     @Override
     public void onComplete(boolean isExpired) {
         isDone = true;
+        if (partitions.hasSlowWrites() && awaitsNewEpoch(() -> onComplete(isExpired))) {
+            return;
+        }
         LeaderHints hints = new LeaderHints(partitions::image, context.listenerName());
         List<FetchedPartition> fetched = new ArrayList<>();
         int bytesLeft = context.isConnectionOpen() ? params.maxBytes() : 0;
         // The first batch is sent whole, whatever its size, so that every reader makes progress (KIP-74).
         boolean minOneBatch = true;
-        DiskWait cold = DiskWait.NONE;
+        SendWait wait = new SendWait(partitions);
         for (FetchItem item : fetch.items()) {
             Found found = find(item);
             HostedPartition partition = found.partition();
@@ -208,10 +232,10 @@ final class FetchOperation implements DelayedOperation {
                     : data(item.partition(), read).setPreferredReadReplica(preferred);
             addHint(hints, item, error, data);
             fetched.add(new FetchedPartition(item, data));
-            if (error == ErrorCode.NONE && read != null && read.sizeInBytes() > 0) {
+            if (error == ErrorCode.NONE && partition != null && read != null && read.sizeInBytes() > 0) {
                 bytesLeft = Math.max(0, bytesLeft - read.sizeInBytes());
                 minOneBatch = false;
-                cold = cold.plus(Objects.requireNonNull(read.records()).beforeSend());
+                wait.add(partition, Objects.requireNonNull(read.records()));
             }
         }
         FetchResponse response = fetch.respond(fetched, clock.monotonicMs());
@@ -223,7 +247,7 @@ final class FetchOperation implements DelayedOperation {
                             .setPort(node.port())
                             .setRack(node.rack()));
         }
-        partitions.after(cold, () -> context.respond(response));
+        wait.then(isParked ? () -> {} : context::onDiskWaitEnded, () -> context.respond(response));
     }
 
     /** Returns the broker that the consumer should read from, or {@link ReadReplicas#HERE}. */

@@ -1,6 +1,7 @@
 package io.tidemark.broker.api.records;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.RequestContext;
 import io.tidemark.broker.api.transaction.AppendPermission;
@@ -20,7 +21,6 @@ import io.tidemark.broker.record.ProduceValidator;
 import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.record.RecordsRejectedException;
 import io.tidemark.broker.record.RecordsRejectedException.RecordError;
-import io.tidemark.broker.replication.AppendQueue;
 import io.tidemark.broker.replication.EarlyWrites;
 import io.tidemark.broker.replication.HostedPartition;
 import io.tidemark.broker.replication.HostedPartitions;
@@ -31,6 +31,7 @@ import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.broker.verification.TransactionSupport;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -88,26 +89,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
             context.respond(errorResponse(request, context.apiVersion(), ErrorCode.INVALID_REQUIRED_ACKS));
             return;
         }
-        Runnable work = () -> earlyWrites(context, request).run(() -> verifyAndProduce(context, request));
-        List<AppendQueue> slow = slowQueues(context, request);
-        if (slow.isEmpty()) {
-            work.run();
-        } else {
-            new WaitingProduce(request, slow, loop, work).proceed();
-        }
-    }
-
-    private List<AppendQueue> slowQueues(RequestContext context, ProduceRequest request) {
-        List<AppendQueue> slow = new ArrayList<>(0);
-        for (ProduceRequest.TopicProduceData topic : request.topicData()) {
-            for (ProduceRequest.PartitionProduceData data : topic.partitionData()) {
-                HostedPartition partition = target(context, topic, data.index()).partition;
-                if (partition != null && partition.appends().mayWait()) {
-                    slow.add(partition.appends());
-                }
-            }
-        }
-        return slow;
+        earlyWrites(context, request).run(() -> verifyAndProduce(context, request));
     }
 
     /** Starts to write the large batches for partitions that this node leads. */
@@ -117,7 +99,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
             for (ProduceRequest.PartitionProduceData data : topic.partitionData()) {
                 if (data.records() instanceof BufferRecords records && EarlyWrites.isLarge(records)) {
                     HostedPartition partition = target(context, topic, data.index()).partition;
-                    if (partition != null) {
+                    if (partition != null && !partition.appends().mayWait()) {
                         data.setRecords(early.add(partition, records.toByteBuf()));
                     }
                 }
@@ -192,17 +174,46 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
 
     private void produce(
             RequestContext context, ProduceRequest request, Map<TopicPartition, AppendPermission> permissions) {
-        short acks = request.acks();
         ProduceOperation operation = new ProduceOperation(partitions, context);
+        WaitingProduce waiting = null;
         for (ProduceRequest.TopicProduceData topic : request.topicData()) {
             ProduceResponse.TopicProduceResponse answers = operation.addTopic(
                     topic.name(), topic.topicId(), topic.partitionData().size());
             for (ProduceRequest.PartitionProduceData data : topic.partitionData()) {
                 ProduceResponse.PartitionProduceResponse answer = ProduceOperation.newAnswer(data.index());
                 answers.partitionResponses().add(answer);
-                produce(context, request, topic, data, answer, operation, permissions);
+                Target target = target(context, topic, data.index());
+                if (target.partition == null || !target.partition.appends().mayWait()) {
+                    produce(context, request, target, data.records(), answer, operation, permissions);
+                    continue;
+                }
+                Records records = copy(data.records());
+                waiting = waiting == null ? new WaitingProduce(loop) : waiting;
+                waiting.add(target.partition.appends(), () -> {
+                    Target now = target(context, topic, data.index());
+                    produce(context, request, now, records, answer, operation, permissions);
+                    context.onDiskWaitEnded();
+                });
             }
         }
+        if (waiting == null) {
+            end(request, operation);
+        } else {
+            waiting.then(() -> end(request, operation));
+        }
+    }
+
+    /** The frame is released before a slow disk is ready. Unlike a retained one, a copy cannot leak if the node ends meanwhile. */
+    private static @Nullable Records copy(@Nullable Records records) {
+        try {
+            return records == null ? null : new BufferRecords(Unpooled.copiedBuffer(records.toByteBuf()));
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot copy the records of a request", e);
+        }
+    }
+
+    private static void end(ProduceRequest request, ProduceOperation operation) {
+        short acks = request.acks();
         if (acks == ACKS_ALL) {
             operation.answerWhenCommitted(request.timeoutMs());
         } else if (acks == ACKS_LEADER) {
@@ -212,15 +223,14 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
         }
     }
 
-    private void produce(
+    private static void produce(
             RequestContext context,
             ProduceRequest request,
-            ProduceRequest.TopicProduceData topic,
-            ProduceRequest.PartitionProduceData data,
+            Target target,
+            @Nullable Records records,
             ProduceResponse.PartitionProduceResponse answer,
             ProduceOperation operation,
             Map<TopicPartition, AppendPermission> permissions) {
-        Target target = target(context, topic, data.index());
         TopicPartition name = target.name;
         HostedPartition partition = target.partition;
         if (name == null) {
@@ -251,7 +261,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
             operation.fail(answer, name, permission.error(), permission.message());
             return;
         }
-        append(context, request, partition, permission, data.records(), answer, operation);
+        append(context, request, partition, permission, records, answer, operation);
     }
 
     /** Finds the replica that the records are for. */

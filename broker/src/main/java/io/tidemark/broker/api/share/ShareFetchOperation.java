@@ -2,13 +2,13 @@ package io.tidemark.broker.api.share;
 
 import io.tidemark.broker.api.LeaderHints;
 import io.tidemark.broker.api.RequestContext;
-import io.tidemark.broker.disk.DiskWait;
 import io.tidemark.broker.protocol.BufferRecords;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.ShareFetchResponse;
 import io.tidemark.broker.protocol.message.ShareFetchResponse.PartitionData;
 import io.tidemark.broker.protocol.message.ShareFetchResponse.ShareFetchableTopicResponse;
 import io.tidemark.broker.purgatory.DelayedOperation;
+import io.tidemark.broker.replication.SendWait;
 import io.tidemark.broker.share.partition.AcquireLimit;
 import io.tidemark.broker.share.partition.SharePartition;
 import io.tidemark.broker.share.session.ShareSession;
@@ -145,7 +145,7 @@ final class ShareFetchOperation implements DelayedOperation {
         private final Map<Uuid, ShareFetchableTopicResponse> topics = new LinkedHashMap<>();
         private int bytesLeft = params.maxBytes();
         private int recordsLeft = params.maxRecords();
-        private DiskWait cold = DiskWait.NONE;
+        private final SendWait wait = new SendWait(with.partitions());
 
         void acquire(ShareSession.Item item, LedSharePartition share, SharePartition deliveries) {
             AcquireLimit limit = new AcquireLimit(recordsLeft, params.batchSize(), params.isStrict());
@@ -156,7 +156,7 @@ final class ShareFetchOperation implements DelayedOperation {
             recordsLeft = Math.max(0, recordsLeft - read.recordCount());
             if (read.records() != null) {
                 session.moveToEnd(item);
-                cold = cold.plus(read.records().beforeSend());
+                wait.add(share.partition(), read.records());
             }
             add(item, read);
         }
@@ -207,7 +207,7 @@ final class ShareFetchOperation implements DelayedOperation {
                                 .setRack(node.rack()));
             }
             int lockMs = with.configs().of(session.key().groupId()).deliveries().lockDurationMs();
-            with.partitions().after(cold, () -> context.respond(message.setAcquisitionLockTimeoutMs(lockMs)));
+            wait.then(() -> context.respond(message.setAcquisitionLockTimeoutMs(lockMs)));
         }
     }
 

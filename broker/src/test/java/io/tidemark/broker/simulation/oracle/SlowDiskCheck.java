@@ -1,19 +1,17 @@
 package io.tidemark.broker.simulation.oracle;
 
 import io.tidemark.broker.log.PartitionLog;
-import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.replication.HostedPartition;
 import io.tidemark.broker.simulation.world.Coverage;
 import io.tidemark.broker.simulation.world.InvariantViolation;
 import io.tidemark.broker.simulation.world.MachineDiskFaults;
 import io.tidemark.broker.simulation.world.SimulatedNode;
 import io.tidemark.broker.simulation.world.World;
-import java.io.IOException;
 import java.util.IdentityHashMap;
 
 /**
  * Checks that the appends to a log on a slow disk are at least its delay apart (INV-100). Coordinators append at once, and
- * delay their answers instead. The batch of a transaction waits before it is verified, so it may come right after another.
+ * delay their answers instead.
  */
 final class SlowDiskCheck {
     /** A clock may be fast by 2 %, and counts whole milliseconds. */
@@ -28,7 +26,7 @@ final class SlowDiskCheck {
         this.world = world;
     }
 
-    void look(SimulatedNode node, PartitionModel model, HostedPartition replica) throws IOException {
+    void look(SimulatedNode node, PartitionModel model, HostedPartition replica) {
         MachineDiskFaults.SlowAppends slow = node.machine().diskFaults().slowAppends();
         PartitionLog log = replica.log();
         PartitionModel.Seen seen = model.seenOn(node.id());
@@ -38,10 +36,6 @@ final class SlowDiskCheck {
                 || log.sizeInBytes() == 0
                 || !log.directory().startsWith(slow.folder())
                 || model.name.topic().startsWith("__")) {
-            return;
-        }
-        if (replica.isLeader()
-                && new RecordBatch(model.read(replica, seen.endOffset, Long.MAX_VALUE), 0).isTransactional()) {
             return;
         }
         Append last = lastAppends.put(log, new Append(world.nowUs(), replica.leaderEpoch()));
