@@ -116,7 +116,9 @@ class ReplicaPageCacheIT {
     }
 
     private List<String> consume() {
-        Consumer<String, byte[]> consumer = cluster.clients().consumer(String.class, byte[].class);
+        // A commit would create the offsets topic, and with it replicas on the broker that must have none.
+        Consumer<String, byte[]> consumer =
+                cluster.clients().consumer(String.class, byte[].class, Map.of("enable.auto.commit", "false"));
         List<TopicPartition> orders = List.of(new TopicPartition("orders", 0));
         consumer.assign(orders);
         consumer.seekToBeginning(orders);

@@ -21,7 +21,6 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.acl.AccessControlEntry;
-import org.apache.kafka.common.acl.AccessControlEntryFilter;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
@@ -122,7 +121,8 @@ class AccessIT {
             allow(ResourceType.TOPIC, "orders", AclOperation.READ);
             assertThat(pollUntilRecord(consumer)).isEqualTo("book");
 
-            revoke("orders");
+            // DESCRIBE stays. Without it, a refresh of the metadata could also fail the close of the consumer.
+            revoke(ResourceType.TOPIC, "orders", AclOperation.READ);
             assertThatThrownBy(() -> pollUntilRecord(consumer)).isInstanceOf(TopicAuthorizationException.class);
         }
     }
@@ -239,12 +239,10 @@ class AccessIT {
         awaitAcls(binding.toFilter(), 1);
     }
 
-    private void revoke(String topic) throws Exception {
-        AclBindingFilter ofTopic = new AclBindingFilter(
-                new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL).toFilter(),
-                AccessControlEntryFilter.ANY);
-        operator.deleteAcls(List.of(ofTopic)).all().get(30, SECONDS);
-        awaitAcls(ofTopic, 0);
+    private void revoke(ResourceType type, String name, AclOperation operation) throws Exception {
+        AclBindingFilter right = binding(type, name, operation).toFilter();
+        operator.deleteAcls(List.of(right)).all().get(30, SECONDS);
+        awaitAcls(right, 0);
     }
 
     private void awaitAcls(AclBindingFilter filter, int count) {
