@@ -12,5 +12,7 @@ groups:
       - alert: NotOneActiveController
         expr: sum(kafka_controller_kafkacontroller_activecontrollercount) != 1
         for: 1m
+      - alert: TransactionHangs
+        expr: kafka_server_replicamanager_partitionswithlatetransactionscount > 0
       - alert: GroupFallsBehind
         expr: sum by (consumergroup, topic) (kafka_consumergroup_lag) > 100

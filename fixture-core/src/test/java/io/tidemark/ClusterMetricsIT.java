@@ -89,6 +89,31 @@ class ClusterMetricsIT {
     }
 
     @Test
+    void aTransactionIsLateFiveMinutesAfterTheLongestTimeout() throws Exception {
+        String late = "kafka_server_replicamanager_partitionswithlatetransactionscount";
+        try (Cluster own = Cluster.builder()
+                .brokers(2)
+                .config("transaction.max.timeout.ms", "120000")
+                .topic("shop.orders", topic -> topic.replicas(0, 1, 2))
+                .start()) {
+            own.transactions().orphan(own.partition("shop.orders", 0), "one", "two");
+            assertThat(own.metrics()).eventually().fires("sum(kafka_cluster_partition_laststableoffsetlag) == 4");
+            ObjectName lag = new ObjectName(
+                    "kafka.cluster:type=Partition,name=LastStableOffsetLag,topic=shop.orders,partition=0");
+            assertThat(own.metrics().beans(2).getAttribute(lag, "Value")).isEqualTo(2L);
+
+            own.clock().advance(Duration.ofMinutes(6));
+            assertThat(own.metrics()).doesNotFire(late + " > 0");
+
+            own.clock().advance(Duration.ofSeconds(61));
+            assertThat(own.metrics()).fires(late + "{instance=\"broker-1\"} == 1").fires("sum(" + late + ") == 1");
+
+            own.broker(1).kill();
+            assertThat(own.metrics()).fires(late + "{instance=\"broker-2\"} == 1");
+        }
+    }
+
+    @Test
     void alertsFireAsTheirExpressionsSay() {
         assertThat(cluster.metrics())
                 .fires("up == 1")

@@ -236,6 +236,10 @@ final class BrokerRole {
     List<Metric> metrics() {
         List<Metric> metrics = new ArrayList<>(partitions.metrics().metrics());
         metrics.addAll(NodeGauges.ofReplicas(partitions));
+        metrics.addAll(NodeGauges.ofTransactions(
+                partitions,
+                context.clock().wallTimeMs(),
+                context.values().intValue(BrokerConfigs.TRANSACTION_MAX_TIMEOUT_MS)));
         metrics.addAll(sessions.metrics());
         return metrics;
     }

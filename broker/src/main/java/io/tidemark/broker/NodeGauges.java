@@ -8,11 +8,17 @@ import io.tidemark.broker.partition.LeaderPartition;
 import io.tidemark.broker.replication.HostedPartition;
 import io.tidemark.broker.replication.HostedPartitions;
 import io.tidemark.broker.types.Metric;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The metrics that are computed from the current state of a node. */
 final class NodeGauges {
     private static final String REPLICAS = "ReplicaManager";
+
+    /** How much longer than the longest allowed timeout a transaction must be silent to count as late (KIP-664). */
+    private static final long LATE_TRANSACTION_MARGIN_MS = 5 * 60_000;
 
     private NodeGauges() {}
 
@@ -37,6 +43,34 @@ final class NodeGauges {
                 ofReplicas("UnderReplicatedPartitions", underReplicated),
                 ofReplicas("UnderMinIsrPartitionCount", underMinIsr),
                 ofReplicas("AtMinIsrPartitionCount", atMinIsr));
+    }
+
+    /**
+     * Returns the gauges that show hanging transactions. Every replica has a lag; a transaction counts as late on the
+     * leader only.
+     *
+     * @param maxTimeoutMs the value of {@code transaction.max.timeout.ms}
+     */
+    static List<Metric> ofTransactions(HostedPartitions partitions, long wallTimeMs, long maxTimeoutMs) {
+        long lateBeforeMs = wallTimeMs - maxTimeoutMs - LATE_TRANSACTION_MARGIN_MS;
+        List<Metric> metrics = new ArrayList<>();
+        int late = 0;
+        for (HostedPartition partition : partitions.partitions()) {
+            if (!partition.isOffline()) {
+                late += partition.isLeader() && partition.log().producers().hasLateTransaction(lateBeforeMs) ? 1 : 0;
+                metrics.add(lastStableOffsetLag(partition));
+            }
+        }
+        metrics.add(ofReplicas("PartitionsWithLateTransactionsCount", late));
+        return metrics;
+    }
+
+    private static Metric lastStableOffsetLag(HostedPartition partition) {
+        Map<String, String> tags = new LinkedHashMap<>();
+        tags.put("topic", partition.topicPartition().topic());
+        tags.put("partition", Integer.toString(partition.topicPartition().partition()));
+        long lag = partition.highWatermark() - partition.lastStableOffset();
+        return Metric.gauge("kafka.cluster", "Partition", "LastStableOffsetLag", tags, (double) lag);
     }
 
     /** The replicas that a reassignment adds are not missed before it is complete (KIP-455). */

@@ -80,6 +80,7 @@ abstract class AnyMetrics {
             work();
             stallReplication(chaos, victim);
             killAndRestart(chaos, victim);
+            leaveTransactionsOpen();
         }
         assertThat(changed).containsExactlyInAnyOrderElementsOf(ServedMetric.names());
     }
@@ -132,6 +133,42 @@ abstract class AnyMetrics {
                 .doesNotFire("kafka_controller_kafkacontroller_offlinepartitionscount > 0")
                 .fires("kafka_server_fetchsessioncache_incrementalfetchsessionevictions_total > 0");
         look();
+    }
+
+    /** The timestamps of its records make a transaction late, so no clock has to be advanced. */
+    private void leaveTransactionsOpen() throws Exception {
+        String late = "sum(kafka_server_replicamanager_partitionswithlatetransactionscount)";
+        String lag = "kafka_cluster_partition_laststableoffsetlag{topic=\"orders\",partition=\"1\"}";
+        try (Producer<String, String> first = inTransaction("first");
+                Producer<String, String> second = inTransaction("second")) {
+            sendOld(first, Duration.ofMinutes(16));
+            sendOld(second, Duration.ofMinutes(21));
+            // Both replicas have a lag, and only the earliest transaction counts.
+            assertThat(cluster.metrics()).eventually(SOON).fires("sum(" + lag + ") == 4");
+            assertThat(cluster.metrics()).fires(late + " == 0");
+
+            sendOld(first, Duration.ofMinutes(21));
+            assertThat(cluster.metrics()).eventually(SOON).fires("sum(" + lag + ") == 6");
+            assertThat(cluster.metrics()).fires(late + " == 1");
+            look();
+
+            first.abortTransaction();
+            second.commitTransaction();
+            assertThat(cluster.metrics()).eventually(SOON).fires(late + " == 0").doesNotFire(lag + " > 0");
+        }
+    }
+
+    private Producer<String, String> inTransaction(String id) {
+        Producer<String, String> producer = cluster.clients()
+                .producer(String.class, String.class, Map.of("transactional.id", id, "transaction.timeout.ms", 300_000));
+        producer.initTransactions();
+        producer.beginTransaction();
+        return producer;
+    }
+
+    private static void sendOld(Producer<String, String> producer, Duration age) throws Exception {
+        producer.send(new ProducerRecord<>("orders", 1, System.currentTimeMillis() - age.toMillis(), "key", "value"))
+                .get(SOON.toSeconds(), TimeUnit.SECONDS);
     }
 
     /** Fills the cache of fetch sessions, so that a follower has to evict one when it starts again. */

@@ -59,7 +59,10 @@ public final class MetricBeans {
         }
 
         /** Returns the value with the type that it has in Kafka. */
-        private static Object typed(String attribute, double value) {
+        private Object typed(String attribute, double value) {
+            if (first.name().equals("LastStableOffsetLag")) {
+                return (long) value;
+            }
             return switch (attribute) {
                 case Metric.VALUE -> (int) value;
                 case Metric.COUNT -> (long) value;

@@ -36,6 +36,14 @@ public enum ServedMetric {
     ISR_SHRINKS(
             "kafka_server_replicamanager_isrshrinks_total", true, "Replicas that leaders have removed from an ISR."),
     ISR_EXPANDS("kafka_server_replicamanager_isrexpands_total", true, "Replicas that leaders have added to an ISR."),
+    LATE_TRANSACTIONS(
+            "kafka_server_replicamanager_partitionswithlatetransactionscount",
+            false,
+            "Partitions led by the broker whose earliest open transaction is late."),
+    LAST_STABLE_OFFSET_LAG(
+            "kafka_cluster_partition_laststableoffsetlag",
+            false,
+            "Offsets between a replica's last stable offset and its high watermark."),
 
     MESSAGES_IN("kafka_server_brokertopicmetrics_messagesin_total", true, "Records appended by leaders."),
     BYTES_IN("kafka_server_brokertopicmetrics_bytesin_total", true, "Bytes appended by leaders."),

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import javax.management.MBeanServer;
@@ -24,12 +25,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
 /** The alert rules that the team's Prometheus loads are silent while all is well, and fire when they should. */
-@KafkaCluster(brokers = 3, topics = @Topic(name = "orders", replicationFactor = 3, config = "min.insync.replicas=3"))
 class AlertsWarnTheTeamIT {
     private static final Path RULES = Path.of("src", "test", "resources", "kafka-alerts.yml");
     private static final int ORDERS = 101;
 
     @Test
+    @KafkaCluster(brokers = 3, topics = @Topic(name = "orders", replicationFactor = 3, config = "min.insync.replicas=3"))
     void ofALostBrokerAndOfUnbilledOrders(
             Cluster cluster,
             Chaos chaos,
@@ -68,6 +69,24 @@ class AlertsWarnTheTeamIT {
     }
 
     @Test
+    @KafkaCluster(topics = @Topic(name = "orders"))
+    void ofAHangingTransaction(Cluster cluster, Chaos chaos) throws Exception {
+        Map<String, String> alerts = alerts();
+
+        // docs: hanging-alert
+        chaos.orphanTransaction(cluster.partition("orders", 0), "half of an order");
+        assertThat(cluster.metrics())
+                .eventually()
+                .fires("kafka_cluster_partition_laststableoffsetlag{topic=\"orders\"} > 0")
+                .doesNotFire(alerts.get("TransactionHangs"));
+
+        cluster.clock().advance(Duration.ofMinutes(21));
+        assertThat(cluster.metrics()).fires(alerts.get("TransactionHangs"));
+        // docs: end
+    }
+
+    @Test
+    @KafkaCluster
     void otherToolsReadTheMetrics(Cluster cluster) throws Exception {
         URI address = cluster.metrics().serve();
         System.out.println(address); // http://127.0.0.1:40123/metrics

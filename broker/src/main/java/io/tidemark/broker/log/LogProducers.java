@@ -48,6 +48,11 @@ public final class LogProducers {
         return states.active();
     }
 
+    /** Returns true if the last batch of the earliest open transaction has an older timestamp. */
+    public boolean hasLateTransaction(long olderThanMs) {
+        return states.hasLateTransaction(olderThanMs);
+    }
+
     /**
      * Starts the verification of a transaction (KIP-890). The caller asks the transaction coordinator whether it knows
      * the transaction, then passes the returned guard to the append. Returns {@link VerificationGuard#NONE} if the

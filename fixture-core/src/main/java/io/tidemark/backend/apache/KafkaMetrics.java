@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import javax.management.Attribute;
+import javax.management.InstanceNotFoundException;
 import javax.management.JMException;
 import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class KafkaMetrics implements Closeable {
     private static final List<String> BEANS = List.of(
             "kafka.server:type=ReplicaManager,*",
+            "kafka.cluster:type=Partition,name=LastStableOffsetLag,*",
             "kafka.server:type=BrokerTopicMetrics,*",
             "kafka.server:type=FetchSessionCache,*",
             "kafka.log:type=LogFlushStats,*",
@@ -61,7 +63,11 @@ final class KafkaMetrics implements Closeable {
         try {
             for (String pattern : BEANS) {
                 for (ObjectName bean : beans.queryNames(new ObjectName(pattern), null)) {
-                    metrics.add(read(beans, bean));
+                    try {
+                        metrics.add(read(beans, bean));
+                    } catch (InstanceNotFoundException e) {
+                        // Its topic or its replica was deleted after the query.
+                    }
                 }
             }
         } catch (JMException e) {

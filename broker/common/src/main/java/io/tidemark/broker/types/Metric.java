@@ -29,7 +29,12 @@ public record Metric(
     }
 
     public static Metric gauge(String domain, String type, String name, double value) {
-        return new Metric(domain, type, name, Collections.emptyMap(), valueOf(VALUE, value));
+        return gauge(domain, type, name, Collections.emptyMap(), value);
+    }
+
+    /** Returns a gauge of one of several things, for example of a partition. */
+    public static Metric gauge(String domain, String type, String name, Map<String, String> tags, double value) {
+        return new Metric(domain, type, name, tags, valueOf(VALUE, value));
     }
 
     /** Creates the metric of events of which only the number is known. */

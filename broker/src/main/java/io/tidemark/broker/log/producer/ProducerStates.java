@@ -141,6 +141,16 @@ public final class ProducerStates {
         return stable;
     }
 
+    /**
+     * Returns true if the producer of the earliest open transaction has written nothing since a time. As in Kafka, the
+     * timestamps of its records count, and one that is not positive is never late (KIP-664).
+     */
+    public boolean hasLateTransaction(long olderThanMs) {
+        ProducerState earliest =
+                open.isEmpty() ? null : states.get(open.firstEntry().getValue());
+        return earliest != null && earliest.lastTimestamp() > 0 && earliest.lastTimestamp() < olderThanMs;
+    }
+
     /** Removes producers whose last batch is older, unless they have an open transaction. */
     public void expire(long olderThanMs) {
         states.values()
