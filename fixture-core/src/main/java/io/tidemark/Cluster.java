@@ -244,6 +244,25 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
         Uninterrupted.run(() -> running.membership().removeController(id));
     }
 
+    /**
+     * Restarts all nodes one after the other, each as {@link ClusterNode#restartWith} does. Separate controllers come first,
+     * and the active controller is the last of its kind. Before each node and on return, a controller is active and every
+     * replica is in its ISR. Leaders do not move back. Nodes that are added later get the configs too.
+     *
+     * <pre>{@code
+     * cluster.rollingRestart(Map.of("tidemark.kafka.release", "4.4")); // then Admin.updateFeatures raises the features
+     * }</pre>
+     *
+     * @param configs the static configs to change on every node; empty to change none
+     * @throws IllegalArgumentException if a node cannot get the configs; no node was stopped
+     * @throws IllegalStateException if a node does not run; no node was stopped
+     * @throws ClusterException if a node does not start, or if the replicas are not in sync within the
+     *     {@linkplain Builder#startTimeout timeout of a start}; the remaining nodes are left as they are
+     */
+    public void rollingRestart(Map<String, String> configs) {
+        running.restarts().roll(configs);
+    }
+
     /** Returns the clock of the nodes. A test can advance it if the backend supports that. */
     public ClusterClock clock() {
         return new ClusterClock(this, running.control(), false);
@@ -367,8 +386,8 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
     }
 
     /**
-     * Returns the cluster to the state in which {@link Builder#start()} left it, without restarting the nodes that run.
-     * Faults are healed and the clock shows the system's time again. Topics, records, groups, committed offsets,
+     * Returns the cluster to the state in which {@link Builder#start()} left it. A node that runs is only restarted if
+     * its {@linkplain ClusterNode#restartWith static configs were changed}. Faults are healed and the clock shows the system's time again. Topics, records, groups, committed offsets,
      * transactions and changed configs are removed. Added nodes are removed, and removed nodes are added again.
      * Declared topics are created again, empty and with the same names. Users, rights, quotas and features are the declared
      * ones, and the {@linkplain #timeline() timeline} begins anew.
@@ -383,7 +402,8 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      * }
      * }</pre>
      *
-     * @throws ClusterException if something cannot be reset; the message says what
+     * @throws ClusterException if something cannot be reset, such as an upgrade after which {@code metadata.version} was
+     *     raised; the message says what
      * @throws IllegalStateException if the cluster was started {@linkplain Builder#from from saved data}, which a reset
      *     would delete
      */

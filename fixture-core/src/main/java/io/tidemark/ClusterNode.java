@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -245,6 +246,31 @@ public final class ClusterNode {
      */
     public void restart() {
         nodes.restart(node, isBroker() ? nodes::requireNoHaltOfQuorum : () -> {});
+    }
+
+    /**
+     * Restarts the node with other static configs, as after an edit of its {@code server.properties}. A running node is
+     * {@linkplain #stop() shut down} first. On return it is ready as after {@link #restart()}; its replicas may rejoin the
+     * ISR later. It keeps the configs over later restarts and heals, until {@link Cluster#reset()}. As in Kafka, a config
+     * that was set with {@code Admin} overrides a static one.
+     *
+     * <pre>{@code
+     * cluster.broker(2).restartWith(Map.of("auto.create.topics.enable", "false"));
+     * }</pre>
+     *
+     * @param configs broker configs by Kafka's names; all others keep their values. {@code tidemark.kafka.release} upgrades
+     *     or downgrades the node
+     * @throws IllegalArgumentException if a config is unknown or invalid, if it cannot change, as ids, listeners and
+     *     directories cannot, or if the release does not support a finalized feature; the node was not stopped
+     * @throws ClusterException if the node does not start; it is down, and has its former configs again
+     */
+    public void restartWith(Map<String, String> configs) {
+        cluster.restarts().restart(node, configs);
+    }
+
+    /** Returns the static configs that restarts have given other values than the declared ones, by name. */
+    public Map<String, String> changedConfigs() {
+        return Map.copyOf(cluster.changedConfigs(node));
     }
 
     /** Pauses the node and leaves its sockets open, as SIGSTOP does. */

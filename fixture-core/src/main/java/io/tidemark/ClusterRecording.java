@@ -84,7 +84,7 @@ public final class ClusterRecording {
                 .mapToLong(TimelineEvent::timestampMs)
                 .findFirst()
                 .orElse(endMs);
-        Map<String, String> config = opened(cluster.running().spec().config());
+        Map<String, String> config = opened(cluster.running().configForAnyInstant());
         Set<String> hidden = new TreeSet<>(config.keySet());
         config.entrySet().removeIf(entry -> SecretRule.hidesOfNode(entry.getKey(), entry.getValue(), secrets));
         hidden.removeAll(config.keySet());

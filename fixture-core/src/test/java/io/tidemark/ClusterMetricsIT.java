@@ -106,7 +106,9 @@ class ClusterMetricsIT {
             assertThat(own.metrics()).doesNotFire(late + " > 0");
 
             own.clock().advance(Duration.ofSeconds(61));
-            assertThat(own.metrics()).fires(late + "{instance=\"broker-1\"} == 1").fires("sum(" + late + ") == 1");
+            assertThat(own.metrics())
+                    .fires(late + "{instance=\"broker-1\"} == 1")
+                    .fires("sum(" + late + ") == 1");
 
             own.broker(1).kill();
             assertThat(own.metrics()).fires(late + "{instance=\"broker-2\"} == 1");

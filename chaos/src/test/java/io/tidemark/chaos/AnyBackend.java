@@ -30,12 +30,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -693,6 +695,34 @@ abstract class AnyBackend extends ThreeBrokers {
                 .from(folder.resolve("saved"))
                 .start()) {
             assertThat(another.partition(topic, 0)).eventually().hasHighWatermark(1);
+        }
+    }
+
+    @Test
+    @Needs(Capability.RESTART)
+    void aNodeRestartsWithOtherStaticConfigs() throws Exception {
+        ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, "3");
+        String name = "offset.metadata.max.bytes";
+
+        cluster.broker(3).restartWith(Map.of(name, "5000"));
+
+        cluster.recover(Set.of(), SOON, node -> {});
+        try (Admin admin = cluster.clients().admin()) {
+            assertThat(admin.describeConfigs(List.of(broker)).all().get().values())
+                    .extracting(config -> config.get(name).value())
+                    .containsExactly("5000");
+        }
+    }
+
+    /** The backends that can change the release get as far as the check of the features. */
+    @Test
+    @Needs({Capability.RESTART, Capability.CHANGE_RELEASE})
+    void aDowngradeBelowTheFinalizedFeaturesIsRefused() {
+        try {
+            cluster.rollingRestart(Map.of("tidemark.kafka.release", "3.9"));
+            throw new AssertionError("The downgrade was not refused");
+        } catch (IllegalArgumentException e) {
+            assertThat(e).hasMessageContaining("does not support the finalized");
         }
     }
 

@@ -160,7 +160,8 @@ abstract class AnyMetrics {
 
     private Producer<String, String> inTransaction(String id) {
         Producer<String, String> producer = cluster.clients()
-                .producer(String.class, String.class, Map.of("transactional.id", id, "transaction.timeout.ms", 300_000));
+                .producer(
+                        String.class, String.class, Map.of("transactional.id", id, "transaction.timeout.ms", 300_000));
         producer.initTransactions();
         producer.beginTransaction();
         return producer;

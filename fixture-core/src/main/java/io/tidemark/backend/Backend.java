@@ -44,6 +44,12 @@ public interface Backend {
     BackendNode create(NodeSpec spec, NodeListener listener);
 
     /**
+     * Throws what {@link #create} would throw for configs that only this backend refuses, and changes nothing. It is called
+     * before a node is stopped to get these configs.
+     */
+    default void check(NodeSpec spec) {}
+
+    /**
      * Deletes everything that belongs to a node that was removed from the cluster. A later node with the same id starts
      * from nothing. The node must have ended.
      */

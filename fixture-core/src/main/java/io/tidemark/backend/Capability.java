@@ -55,5 +55,8 @@ public enum Capability {
     RECORD,
 
     /** See and move the segments of tiered storage, and cause faults of its store. */
-    TIERED_STORAGE
+    TIERED_STORAGE,
+
+    /** Restart a node as another release of Kafka, by changing its config {@code tidemark.kafka.release}. */
+    CHANGE_RELEASE
 }

@@ -114,6 +114,11 @@ public final class ClusterControl {
         return commands.create(spec, new Reports(spec.nodeId()));
     }
 
+    /** Throws an exception if the backend cannot run a node with this configuration. */
+    public void check(NodeSpec spec) {
+        backend.check(spec);
+    }
+
     /** Deletes everything that belongs to a node that was removed from the cluster. The node must have ended. */
     public void forget(int nodeId) {
         disks.remove(nodeId);

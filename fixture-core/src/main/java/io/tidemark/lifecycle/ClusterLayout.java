@@ -31,6 +31,7 @@ final class ClusterLayout implements AutoCloseable {
     private static final String HOST = ClusterListeners.HOST;
 
     private final ClusterSpec spec;
+    private final StaticConfigs configs;
     private final LogDirectories logDirectories;
     private final int firstId;
     private final BrokerAddresses addresses;
@@ -50,6 +51,7 @@ final class ClusterLayout implements AutoCloseable {
     ClusterLayout(
             ClusterSpec spec, DeclaredLayout declared, String clusterId, ClusterFiles files, ClusterSecurity security) {
         this.spec = spec;
+        this.configs = new StaticConfigs(spec.config());
         this.logDirectories = declared.logDirectories();
         this.firstId = declared.firstBrokerId();
         this.clusterId = clusterId;
@@ -78,6 +80,10 @@ final class ClusterLayout implements AutoCloseable {
     /** @throws IllegalArgumentException if the saved brokers have another number of log directories */
     void requireFitting(ClusterFolder saved) {
         firstBrokerIds.forEach(id -> logDirectories.requireFitting(saved.root().resolve(ClusterFolder.BROKER + id)));
+    }
+
+    StaticConfigs configs() {
+        return configs;
     }
 
     boolean isOfCopiedData() {
@@ -125,7 +131,7 @@ final class ClusterLayout implements AutoCloseable {
                 control,
                 () -> {
                     addresses.checkFixedPorts(id);
-                    return specOf(id);
+                    return specOf(id, configs.of(id));
                 },
                 true,
                 reserveBroker(id),
@@ -137,7 +143,7 @@ final class ClusterLayout implements AutoCloseable {
         usedIds.add(id);
         return new Node(
                 control,
-                () -> specOf(id),
+                () -> specOf(id, configs.of(id)),
                 false,
                 ClusterListeners.ofController(controllerPort(id)),
                 files.ofNode(ClusterFolder.CONTROLLER + id),
@@ -191,13 +197,13 @@ final class ClusterLayout implements AutoCloseable {
         usedIds.removeIf(id -> !firstBrokerIds.contains(id) && !firstVoterIds.contains(id));
     }
 
-    /** Returns the configuration for the next start of a node, with the current voters. */
-    private synchronized NodeSpec specOf(int id) {
+    /** Returns the configuration for the next start of a node, with these static configs and the current voters. */
+    synchronized NodeSpec specOf(int id, SortedMap<String, String> config) {
         ClusterListeners listeners = brokers.get(id);
         Integer controllerPort = controllerPorts.get(id);
         List<String> roles = new ArrayList<>();
         List<String> bound = new ArrayList<>();
-        SortedMap<String, String> properties = DeclaredLayout.commonPart(spec.config());
+        SortedMap<String, String> properties = DeclaredLayout.commonPart(config);
         if (listeners != null) {
             roles.add("broker");
             bound.add(ClusterListeners.text(addresses.toBind(listeners)));
@@ -236,7 +242,8 @@ final class ClusterLayout implements AutoCloseable {
     private void addBrokerConfigs(int id, ClusterListeners listeners, SortedMap<String, String> properties) {
         properties.put(BrokerConfigs.ADVERTISED_LISTENERS, ClusterListeners.text(listeners.advertised()));
         properties.put(BrokerConfigs.INTER_BROKER_LISTENER_NAME, addresses.betweenBrokers());
-        if (!spec.racks().isEmpty()) {
+        boolean hasChangedRack = configs.changesIn(properties).containsKey(BrokerConfigs.BROKER_RACK);
+        if (!spec.racks().isEmpty() && !hasChangedRack) {
             properties.put(
                     BrokerConfigs.BROKER_RACK,
                     spec.racks().get(Math.floorMod(id - firstId, spec.racks().size())));

@@ -47,6 +47,7 @@ public final class ClusterMembership {
             throw new IllegalArgumentException("Broker [" + id + "] cannot be added: the cluster has " + nodes.all()
                     + "; take an id of 0 to " + (ClusterSpec.CONTROLLER_ID - 1) + " that none of them has");
         }
+        configureLike(nodes.brokerIds(), id);
         Node broker = layout.createBroker(control, id);
         start(broker);
         Readiness.awaitNothing(
@@ -103,6 +104,9 @@ public final class ClusterMembership {
                     + " new one would connect to those; start enough controllers before you save the data");
         }
         quorum.makeChangeable();
+        if (!givesVoteBack) {
+            configureLike(layout.voterIds(), id);
+        }
         Node controller = givesVoteBack ? nodes.node(id) : layout.createController(control, id);
         if (!givesVoteBack) {
             start(controller);
@@ -159,6 +163,11 @@ public final class ClusterMembership {
                 .filter(id -> !layout.firstBrokerIds().contains(id))
                 .forEach(id -> removeBroker(id, HeldReplicas.ABANDON));
         layout.forgetAddedIds();
+    }
+
+    /** A new node with the declared release could not join a cluster that was upgraded since. */
+    private void configureLike(List<Integer> others, int id) {
+        layout.configs().set(id, layout.configs().typicalOf(others));
     }
 
     private void start(Node node) {

@@ -1,13 +1,16 @@
 package io.tidemark.lifecycle;
 
+import io.tidemark.broker.metadata.FeatureRange;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.UpdateFeaturesRequest;
 import io.tidemark.broker.protocol.message.UpdateFeaturesRequest.FeatureUpdateKey;
 import io.tidemark.broker.protocol.message.UpdateFeaturesResponse;
 import io.tidemark.node.ClusterNodes;
+import io.tidemark.node.Node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -18,12 +21,29 @@ record FeatureLevels(Map<String, Short> levels) {
     private static final byte SAFE_DOWNGRADE = 2;
 
     static FeatureLevels of(ClusterNodes nodes) {
+        return of(nodes.runningBroker());
+    }
+
+    static FeatureLevels of(Node node) {
         Map<String, Short> levels = new TreeMap<>();
-        nodes.runningBroker()
-                .apiVersions()
+        node.apiVersions()
                 .finalizedFeatures()
                 .forEach(feature -> levels.put(feature.name(), feature.maxVersionLevel()));
         return new FeatureLevels(levels);
+    }
+
+    /** Describes the levels that a node with these ranges does not support; empty if it supports all. */
+    Optional<String> beyond(Map<String, FeatureRange> supported) {
+        List<String> beyond = new ArrayList<>();
+        levels.forEach((name, level) -> {
+            FeatureRange range = supported.getOrDefault(name, FeatureRange.NONE);
+            if (!range.contains(level)) {
+                beyond.add(name + "=" + level + " (it supports " + range + ")");
+            }
+        });
+        return beyond.isEmpty()
+                ? Optional.empty()
+                : Optional.of("does not support the finalized " + String.join(", ", beyond));
     }
 
     /** Sets these levels again, and returns the refusals. Kafka never lowers {@code kraft.version}. */

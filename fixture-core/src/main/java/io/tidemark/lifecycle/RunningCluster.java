@@ -60,6 +60,7 @@ public final class RunningCluster {
     private final ClusterNodes nodes;
     private final UserChanges users;
     private final ClusterMembership membership;
+    private final NodeRestarts restarts;
     private final ClusterTopics topics;
     private final ClusterHealing healing;
     private final FaultLog faultLog;
@@ -102,12 +103,13 @@ public final class RunningCluster {
         this.faultLog = new FaultLog(control::wallTimeMs);
         this.settling = new Settling(nodes, control, faultLog::warn);
         this.membership = new ClusterMembership(nodes, layout, control, faultLog);
+        this.restarts = new NodeRestarts(nodes, layout, control, this::failover, faultLog);
         this.topics = new ClusterTopics(random, nodes);
         this.healing = new ClusterHealing(
                 nodes,
                 control,
                 this::failover,
-                new SessionRenewal(nodes, control, faultLog, spec.config()),
+                new SessionRenewal(nodes, control, faultLog, this::controllerConfig),
                 faultLog::warn);
         this.metrics = new MetricReader(nodes);
         this.metricsEndpoint = new PrometheusEndpoint(metrics::all);
@@ -254,7 +256,19 @@ public final class RunningCluster {
     }
 
     private ClusterView currentView() {
-        return ClusterView.of(nodes.all(), spec.config(), spec.seed());
+        return ClusterView.of(nodes.all(), controllerConfig(), spec.seed());
+    }
+
+    /** Returns the static configs of the controllers, which a restart may have changed. */
+    private Map<String, String> controllerConfig() {
+        return layout.configs().typicalOf(layout.voterIds());
+    }
+
+    /** Returns the static configs of the brokers, with a release that supports all features that the cluster has had. */
+    public Map<String, String> configForAnyInstant() {
+        SortedMap<String, String> now = layout.configs().typicalOf(nodes.brokerIds());
+        boolean isDowngraded = StaticConfigs.release(now).compareTo(StaticConfigs.release(spec.config())) < 0;
+        return isDowngraded ? spec.config() : now;
     }
 
     public String clusterId() {
@@ -301,8 +315,20 @@ public final class RunningCluster {
         return membership;
     }
 
+    /** Returns the part that restarts nodes with other configs. */
+    public NodeRestarts restarts() {
+        requireOpen();
+        control.require(Capability.RESTART);
+        return restarts;
+    }
+
+    /** Returns the static configs of a node that are not the declared ones. */
+    public SortedMap<String, String> changedConfigs(Node node) {
+        return layout.configs().changesIn(layout.configs().of(node.id()));
+    }
+
     public Failover failover() {
-        return new Failover(nodes, control, spec.config(), faultLog::warn);
+        return new Failover(nodes, control, controllerConfig(), faultLog::warn);
     }
 
     public ClusterHealing healing() {
@@ -339,7 +365,7 @@ public final class RunningCluster {
     /** Creates a topic and returns its name. */
     public String createTopic(TopicSpec topic) {
         requireOpen();
-        ClusterSpec.check(topic, nodes.brokerIds(), spec().config());
+        ClusterSpec.check(topic, nodes.brokerIds(), controllerConfig());
         return topics.create(List.of(topic), timeoutMs()).get(0);
     }
 
@@ -382,6 +408,11 @@ public final class RunningCluster {
     private void restore() {
         Readiness.awaitNewestMetadata(nodes);
         List<String> refusals = firstFeatures.restore(nodes);
+        if (restarts.restore()) {
+            // Levels are lowered before a node returns to an earlier release, and raised after it returns to a later
+            // one.
+            refusals = firstFeatures.restore(nodes);
+        }
         new ClusterReset(nodes).run(firstConfigs);
         Uninterrupted.run(membership::restore);
         security.healTokenServer();

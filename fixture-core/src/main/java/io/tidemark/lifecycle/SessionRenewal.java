@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /**
  * Waits until the controller has accepted a new heartbeat of each broker that reaches it. A fault that ends just before a session expires
@@ -30,9 +31,10 @@ final class SessionRenewal {
     private final ClusterNodes nodes;
     private final ClusterControl control;
     private final FaultListener faultLog;
-    private final Map<String, String> config;
+    private final Supplier<Map<String, String>> config;
 
-    SessionRenewal(ClusterNodes nodes, ClusterControl control, FaultListener faultLog, Map<String, String> config) {
+    SessionRenewal(
+            ClusterNodes nodes, ClusterControl control, FaultListener faultLog, Supplier<Map<String, String>> config) {
         this.nodes = nodes;
         this.control = control;
         this.faultLog = faultLog;
@@ -58,7 +60,7 @@ final class SessionRenewal {
 
     /** The controller looks for expired sessions only now and then. */
     private long longestWaitMs() {
-        String session = config.get(BrokerConfigs.BROKER_SESSION_TIMEOUT_MS);
+        String session = config.get().get(BrokerConfigs.BROKER_SESSION_TIMEOUT_MS);
         return session == null ? LONGEST_WAIT_MS : Math.min(LONGEST_WAIT_MS, Long.parseLong(session.strip()) * 3 / 2);
     }
 

@@ -27,6 +27,11 @@
  *       once.
  * </ul>
  *
+ * <p><b>Restarts with other configs:</b> {@code StaticConfigs} has the configs for the next start of each node, and
+ * {@code NodeRestarts} changes them. It checks the complete configuration of each node before the first one stops, also against
+ * the finalized features, because Kafka's refusal would leave the node down. A reset restarts the changed nodes with the declared
+ * configs, and fails if their release no longer supports the features.
+ *
  * <p><b>Crashes:</b> {@code ClusterControl.reportCrash} tells every running node that another one has crashed
  * ({@code Broker.onPeerCrash}).
  *

@@ -141,6 +141,17 @@ public final class OwnedClusters implements AutoCloseable {
         byName.values().stream().filter(owned -> owned.users <= 1).forEach(OwnedClusters::heal);
     }
 
+    /**
+     * Returns true if a test has restarted a node with other configs, in a cluster that no more than one test class uses. An
+     * owner then closes the clusters, because the next class expects the declared configs.
+     */
+    public synchronized boolean hasChangedConfigs() {
+        return byName.values().stream()
+                .filter(owned -> owned.users <= 1 && !owned.cluster.isClosed())
+                .flatMap(owned -> owned.cluster.nodes().stream())
+                .anyMatch(node -> !node.changedConfigs().isEmpty());
+    }
+
     private static void heal(Owned owned) {
         if (!owned.cluster.isClosed()) {
             owned.cluster.heal();

@@ -30,7 +30,9 @@ class AlertsWarnTheTeamIT {
     private static final int ORDERS = 101;
 
     @Test
-    @KafkaCluster(brokers = 3, topics = @Topic(name = "orders", replicationFactor = 3, config = "min.insync.replicas=3"))
+    @KafkaCluster(
+            brokers = 3,
+            topics = @Topic(name = "orders", replicationFactor = 3, config = "min.insync.replicas=3"))
     void ofALostBrokerAndOfUnbilledOrders(
             Cluster cluster,
             Chaos chaos,

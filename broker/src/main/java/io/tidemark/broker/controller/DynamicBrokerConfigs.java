@@ -183,7 +183,8 @@ final class DynamicBrokerConfigs {
             return isForAll ? "it has no default for all brokers. Set it for each broker" : null;
         }
         if (name.startsWith(LISTENER_PREFIX) || (!contains(name) && definition.has(name))) {
-            return "brokers read it only at their start. Set it in their configuration, and restart them";
+            return "brokers read it only at their start. Set it in their configuration, and restart them;"
+                    + " in a test, call ClusterNode.restartWith or Cluster.rollingRestart";
         }
         if (isForAll && contains(name) && OF_ONE_BROKER.contains(name)) {
             return "it has no default for all brokers. Set it for each broker";

@@ -84,6 +84,7 @@ class CapabilityTableTest {
             case SKEW_CLOCK -> "make the clock of one node wrong";
             case RECORD -> "save a recording of the cluster";
             case TIERED_STORAGE -> "see and move tiered segments, cause faults of the remote store";
+            case CHANGE_RELEASE -> "restart a node as another release of Kafka";
             case REPLACE_CONTROLLERS -> "remove the last of the first controllers";
         };
     }

@@ -72,6 +72,11 @@ public final class ApacheKafkaBackend implements Backend {
     }
 
     @Override
+    public void check(NodeSpec spec) {
+        NodeFiles.check(spec, cluster.kafka());
+    }
+
+    @Override
     public BackendNode create(NodeSpec spec, NodeListener listener) {
         ApacheKafkaNode node = new ApacheKafkaNode(cluster, spec, listener);
         capabilities.restrictTo(node.config());

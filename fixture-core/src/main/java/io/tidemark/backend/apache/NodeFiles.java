@@ -71,7 +71,16 @@ final class NodeFiles {
     private final boolean isOldRelease;
 
     NodeFiles(NodeSpec spec, KafkaJars kafka) {
+        check(spec, kafka);
         this.properties = spec.properties();
+        this.isOldRelease = kafka.isBefore(4, 4);
+        this.config = BrokerConfig.of(
+                isOldRelease ? withFeaturesOf(kafka, properties) : properties, BrokerConfig.UnknownNames.REJECT);
+    }
+
+    /** Refuses the configs that Tidemark's nodes take, and Apache Kafka with these jars does not. */
+    static void check(NodeSpec spec, KafkaJars kafka) {
+        Map<String, String> properties = spec.properties();
         if ("earliest".equals(properties.get(SHARE_OFFSET_RESET))) {
             throw new IllegalArgumentException("Config [" + SHARE_OFFSET_RESET + "] does not exist in Apache Kafka; set"
                     + " the config [share.auto.offset.reset] of each share group with Admin.incrementalAlterConfigs");
@@ -91,9 +100,6 @@ final class NodeFiles {
                             + " asks for [" + release
                             + "]: use the jars of that release, or run this test on Tidemark");
         }
-        this.isOldRelease = kafka.isBefore(4, 4);
-        this.config = BrokerConfig.of(
-                isOldRelease ? withFeaturesOf(kafka, properties) : properties, BrokerConfig.UnknownNames.REJECT);
     }
 
     /** Sets the newest metadata.version of an old release, unless another one is configured. */

@@ -4,13 +4,14 @@ import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.junit5.OwnedClusters;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.Ordered;
+import org.springframework.test.annotation.DirtiesContext.HierarchyMode;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestExecutionListener;
 
 /**
  * Heals the faults of a test class before Spring pauses or closes its application context, so that the application's
- * consumers can leave their groups. Otherwise the next class would wait until their sessions time out. Spring finds
- * this class by {@code META-INF/spring.factories}.
+ * consumers can leave their groups. Otherwise the next class would wait until their sessions time out. A context whose
+ * nodes were restarted with other configs is not kept for the next class. Spring finds this class by {@code META-INF/spring.factories}.
  *
  * <pre>{@code
  * @Test
@@ -37,9 +38,11 @@ public final class HealingListener implements TestExecutionListener, Ordered {
         if (test.hasApplicationContext()) {
             ApplicationContext application = test.getApplicationContext();
             if (application.containsBean(ClusterContextCustomizer.CLUSTERS)) {
-                application
-                        .getBean(ClusterContextCustomizer.CLUSTERS, OwnedClusters.class)
-                        .heal();
+                OwnedClusters clusters = application.getBean(ClusterContextCustomizer.CLUSTERS, OwnedClusters.class);
+                clusters.heal();
+                if (clusters.hasChangedConfigs()) {
+                    test.markApplicationContextDirty(HierarchyMode.EXHAUSTIVE);
+                }
             }
         }
     }

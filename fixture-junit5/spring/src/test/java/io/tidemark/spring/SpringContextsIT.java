@@ -125,6 +125,34 @@ class SpringContextsIT {
     }
 
     @Test
+    void theNextClassDoesNotGetAClusterWithChangedConfigs() {
+        run(2, ChangesConfigs.class, ExpectsDeclaredConfigs.class);
+
+        assertThat(SEEN.get("declared")).isNotSameAs(SEEN.get("changed"));
+        assertThat(SEEN.values()).filteredOn(Cluster::isClosed).containsExactly(SEEN.get("changed"));
+    }
+
+    @SpringBootTest
+    @KafkaCluster(topics = {@Topic(name = "orders"), @Topic(name = "bills", partitions = 2)})
+    static class ChangesConfigs {
+        @Test
+        void billsAfterARestart(Cluster cluster, Producer<String, String> producer) throws Exception {
+            cluster.broker(1).restartWith(Map.of("auto.create.topics.enable", "false"));
+            bill("changed", cluster, producer);
+        }
+    }
+
+    @SpringBootTest
+    @KafkaCluster(topics = {@Topic(name = "orders"), @Topic(name = "bills", partitions = 2)})
+    static class ExpectsDeclaredConfigs {
+        @Test
+        void bills(Cluster cluster, Producer<String, String> producer) throws Exception {
+            assertThat(cluster.broker(1).changedConfigs()).isEmpty();
+            bill("declared", cluster, producer);
+        }
+    }
+
+    @Test
     void nestedClassesHaveTheClusterOfTheirContext() {
         run(4, Outer.class);
 

@@ -1,0 +1,277 @@
+package io.tidemark.lifecycle;
+
+import io.netty.buffer.ByteBuf;
+import io.tidemark.backend.BackendNode;
+import io.tidemark.backend.Capability;
+import io.tidemark.backend.NodeSpec;
+import io.tidemark.broker.BrokerConfig;
+import io.tidemark.broker.config.InvalidConfigException;
+import io.tidemark.broker.config.ReleaseConfigs;
+import io.tidemark.broker.controller.ControllerFeatures;
+import io.tidemark.broker.metadata.FeatureRange;
+import io.tidemark.broker.protocol.MetadataRecordSerde;
+import io.tidemark.broker.protocol.metadata.RegisterControllerRecord;
+import io.tidemark.broker.record.LogRecord;
+import io.tidemark.broker.types.InternalTopics;
+import io.tidemark.control.ClusterControl;
+import io.tidemark.errors.ClusterException;
+import io.tidemark.files.ReplicaFiles;
+import io.tidemark.node.ClusterNodes;
+import io.tidemark.node.ClusterView;
+import io.tidemark.node.Failover;
+import io.tidemark.node.Node;
+import io.tidemark.node.Readiness;
+import io.tidemark.secrets.SecretRule;
+import io.tidemark.secrets.Secrets;
+import io.tidemark.settings.ConfigChange;
+import io.tidemark.state.NodeState;
+import io.tidemark.timeline.FaultLog;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * Restarts nodes with other static configs, as an operator does. Whatever can be checked is checked before the first node
+ * stops. Changes are made one at a time.
+ */
+public final class NodeRestarts {
+    private final ClusterNodes nodes;
+    private final ClusterLayout layout;
+    private final StaticConfigs configs;
+    private final ClusterControl control;
+    private final Supplier<Failover> failover;
+    private final FaultLog faultLog;
+
+    NodeRestarts(
+            ClusterNodes nodes,
+            ClusterLayout layout,
+            ClusterControl control,
+            Supplier<Failover> failover,
+            FaultLog faultLog) {
+        this.nodes = nodes;
+        this.layout = layout;
+        this.configs = layout.configs();
+        this.control = control;
+        this.failover = failover;
+        this.faultLog = faultLog;
+    }
+
+    /** Stops a node if it runs, and starts it with some configs changed. */
+    public synchronized void restart(Node node, Map<String, String> changes) {
+        if (nodes.all().stream().noneMatch(node::equals)) {
+            throw new IllegalStateException("Cannot restart " + node + ": it was removed from the cluster");
+        }
+        restartAs(node, checked(node, changes));
+    }
+
+    /** Restarts all nodes with some configs changed, each when the cluster has recovered from the one before. */
+    public synchronized void roll(Map<String, String> changes) {
+        Map<Node, SortedMap<String, String>> planned = new HashMap<>();
+        for (Node node : nodes.all()) {
+            if (node.state() != NodeState.RUNNING) {
+                throw new IllegalStateException("Cannot begin a rolling restart: " + node + " is [" + node.state()
+                        + "]; heal the cluster first");
+            }
+            planned.put(node, checked(node, changes));
+        }
+        awaitWhole("The rolling restart cannot begin: the cluster is not in sync");
+        for (Node node :
+                inOrder(nodes.all().stream().filter(planned::containsKey).toList())) {
+            restartAs(node, Objects.requireNonNull(planned.get(node)));
+            awaitWhole("The rolling restart ends with " + node + ": the cluster is not in sync again");
+        }
+    }
+
+    /**
+     * Restarts the nodes whose configs were changed with the declared ones. Returns false if there are none.
+     *
+     * @throws ClusterException if the declared release does not support the finalized features
+     */
+    synchronized boolean restore() {
+        List<Node> changed = nodes.all().stream()
+                .filter(node -> !configs.of(node.id()).equals(configs.declared()))
+                .toList();
+        for (Node node : changed) {
+            unsupportedFeature(node, configs.declared()).ifPresent(reason -> {
+                throw new ClusterException("The cluster cannot be reset: " + reason + "; start a new cluster");
+            });
+        }
+        for (Node node : inOrder(changed)) {
+            restartAs(node, configs.declared());
+            awaitWhole("The cluster cannot be reset: since the restart of " + node + ", it is not in sync");
+        }
+        return !changed.isEmpty();
+    }
+
+    /** Separate controllers come before brokers, and the active one is the last of its kind, so that it changes only once. */
+    private List<Node> inOrder(List<Node> some) {
+        if (some.isEmpty()) {
+            return some;
+        }
+        Node active = nodes.controller();
+        return some.stream()
+                .sorted(Comparator.comparing(Node::isBroker).thenComparing(active::equals))
+                .toList();
+    }
+
+    /** Returns the configs of a node with the changes, if it can start with them. */
+    private SortedMap<String, String> checked(Node node, Map<String, String> changes) {
+        SortedMap<String, String> before = configs.of(node.id());
+        SortedMap<String, String> after = ConfigChange.apply(before, changes);
+        if (!StaticConfigs.release(after).equals(StaticConfigs.release(before))) {
+            control.require(Capability.CHANGE_RELEASE);
+        }
+        unsupportedFeature(node, after).ifPresent(reason -> {
+            throw new IllegalArgumentException("Cannot restart " + node + ": " + reason
+                    + ". Kafka refuses such a node too; lower the feature with Admin.updateFeatures first, if it can be"
+                    + " lowered");
+        });
+        NodeSpec spec = layout.specOf(node.id(), after);
+        for (String name : changes.keySet()) {
+            String wanted = after.get(name);
+            if (wanted != null && !wanted.equals(spec.properties().get(name))) {
+                throw new IllegalArgumentException(
+                        "Config [" + name + "] of " + node + " cannot change: the fixture sets it; leave it out");
+            }
+        }
+        try {
+            BrokerConfig.of(spec.properties(), BrokerConfig.UnknownNames.REJECT);
+        } catch (InvalidConfigException e) {
+            throw new IllegalArgumentException("Cannot restart " + node + ": " + e.getMessage(), e);
+        }
+        control.check(spec);
+        return after;
+    }
+
+    /** Describes a finalized feature that a node would not support with these configs. */
+    private Optional<String> unsupportedFeature(Node node, Map<String, String> config) {
+        SortedMap<String, FeatureRange> supported = supported(config);
+        boolean losesLevels = supported(configs.of(node.id())).entrySet().stream()
+                .anyMatch(now -> !supported
+                        .getOrDefault(now.getKey(), FeatureRange.NONE)
+                        .contains(now.getValue().max()));
+        if (!losesLevels) {
+            return Optional.empty();
+        }
+        Readiness.awaitNewestMetadata(nodes);
+        return FeatureLevels.of(anyJoinedNode(node))
+                .beyond(supported)
+                .map(levels -> "release " + StaticConfigs.release(config) + " " + levels);
+    }
+
+    private Node anyJoinedNode(Node restarted) {
+        return nodes.all().stream()
+                .filter(node -> node.state() == NodeState.RUNNING && !node.isJoining())
+                .min(Comparator.comparing(node -> !nodes.connectivity().isConnected(node)))
+                .orElseThrow(() -> new IllegalStateException("Cannot downgrade " + restarted
+                        + ": no node runs that knows the finalized features; restart one as it was first"));
+    }
+
+    private static SortedMap<String, FeatureRange> supported(Map<String, String> config) {
+        return ControllerFeatures.supported(ReleaseConfigs.of(config).broker().parse(config));
+    }
+
+    private void restartAs(Node node, SortedMap<String, String> config) {
+        SortedMap<String, String> before = configs.of(node.id());
+        config.forEach((name, value) -> faultLog.secrets().addAll(SecretRule.secretsIn(name, value)));
+        BackendNode formerRun = node.current();
+        // Set first, so that they also apply if a heal in another thread restarts the stopped node.
+        configs.set(node.id(), config);
+        try {
+            if (node.state().isUp()) {
+                node.stop();
+                failover.get().afterStop(node);
+            }
+            recordChanges(node, before, config);
+            nodes.restart(node, node.isBroker() ? nodes::requireNoHaltOfQuorum : () -> {});
+        } catch (RuntimeException e) {
+            if (!node.state().isUp() || formerRun.equals(node.current())) {
+                // Otherwise no heal could start the node either.
+                configs.set(node.id(), before);
+            }
+            throw e;
+        }
+        if (!supported(config).equals(supported(before))) {
+            awaitRegistrationAsController(node, supported(config));
+        }
+    }
+
+    private void recordChanges(Node node, Map<String, String> before, Map<String, String> after) {
+        SortedMap<String, String> changes = new TreeMap<>(after);
+        changes.entrySet().removeAll(before.entrySet());
+        Secrets known = new Secrets(faultLog.secrets());
+        changes.replaceAll((name, value) -> SecretRule.hidesOfNode(name, value, known) ? SecretRule.HIDDEN : value);
+        before.keySet().stream().filter(name -> !after.containsKey(name)).forEach(name -> changes.put(name, "default"));
+        if (!changes.isEmpty()) {
+            node.recordAction("gets the configs " + changes);
+        }
+    }
+
+    /** A controller registers after its start. Until then, UpdateFeatures is decided by the levels of its former run. */
+    private void awaitRegistrationAsController(Node node, SortedMap<String, FeatureRange> supported) {
+        if ((node.isBroker() && !layout.isCombined(node.id()))
+                || !nodes.connectivity().isConnected(node)) {
+            return;
+        }
+        Readiness.awaitNothing(
+                nodes,
+                () -> {
+                    Node active = nodes.controller();
+                    Optional<Short> registered = registeredMetadataVersion(node.id(), active);
+                    short wanted = supported
+                            .getOrDefault(ControllerFeatures.METADATA_VERSION, FeatureRange.NONE)
+                            .max();
+                    return registered.filter(level -> level != wanted).stream()
+                            .map(level -> "its registration still ends at metadata.version " + level)
+                            .toList();
+                },
+                "The " + node + " has not registered its new features",
+                nodes.timeoutMs());
+    }
+
+    /** Returns the highest level in the last registration of a controller; empty if controllers do not register yet. */
+    private static Optional<Short> registeredMetadataVersion(int controllerId, Node active) {
+        List<Short> levels = new ArrayList<>();
+        ReplicaFiles.forEachIntactBatch(active.file(InternalTopics.CLUSTER_METADATA + "-0"), batch -> {
+            if (batch.isControl()) {
+                return;
+            }
+            for (LogRecord record : batch.records()) {
+                ByteBuf value = record.value();
+                if (value != null
+                        && MetadataRecordSerde.read(value).message() instanceof RegisterControllerRecord registration
+                        && registration.controllerId() == controllerId) {
+                    registration.features().stream()
+                            .filter(feature -> feature.name().equals(ControllerFeatures.METADATA_VERSION))
+                            .forEach(feature -> levels.add(feature.maxSupportedVersion()));
+                }
+            }
+        });
+        return levels.stream().reduce((earlier, later) -> later);
+    }
+
+    /** Waits for an active controller, for all nodes to have its metadata, and for every replica to be in its ISR. */
+    private void awaitWhole(String failure) {
+        Readiness.awaitNothing(
+                nodes,
+                () -> {
+                    ClusterView view = nodes.view();
+                    List<Integer> brokers = nodes.brokerIds();
+                    // A replica that was given up with its broker never returns.
+                    return view.activeController().isEmpty()
+                            ? List.of("an active controller")
+                            : Readiness.missing(
+                                    view, brokers, view.allTopics(), (replica, leader) -> brokers.contains(replica));
+                },
+                failure,
+                nodes.timeoutMs());
+        Readiness.awaitNewestMetadata(nodes);
+    }
+}
