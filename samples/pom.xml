@@ -20,6 +20,7 @@
     <!-- The samples that the user's kafka-clients is too old for, as a pattern of files. -->
     <samples.too.new>none</samples.too.new>
     <snippets.too.new>none</snippets.too.new>
+    <upgrade.too.new>none</upgrade.too.new>
   </properties>
 
   <dependencyManagement>
@@ -133,6 +134,7 @@
           <testExcludes>
             <testExclude>${samples.too.new}</testExclude>
             <testExclude>${snippets.too.new}</testExclude>
+            <testExclude>${upgrade.too.new}</testExclude>
           </testExcludes>
         </configuration>
       </plugin>
@@ -169,6 +171,19 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- No constructor of FeatureUpdate is both in this release of kafka-clients and in the current one. -->
+      <id>oldest-clients</id>
+      <activation>
+        <property>
+          <name>user.kafka.clients.version</name>
+          <value>2.8.2</value>
+        </property>
+      </activation>
+      <properties>
+        <upgrade.too.new>**/UpgradeLosesNothingIT.java</upgrade.too.new>
+      </properties>
+    </profile>
     <profile>
       <!-- The same samples on each backend, see .ci/backends. -->
       <id>backends</id>
