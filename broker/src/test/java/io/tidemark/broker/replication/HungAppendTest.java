@@ -85,6 +85,7 @@ class HungAppendTest {
         produce(1, 1, 0);
         Call<ProduceResponse> second = produce(1, 1, 0);
         Call<FetchResponse> fetch = fetch(1, 0, 0);
+        assertThat(fetch.isAnswered()).isFalse();
 
         cluster.time().runFor(DELAY_MS);
 

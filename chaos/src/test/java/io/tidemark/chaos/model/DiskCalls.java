@@ -23,8 +23,11 @@ final class DiskCalls {
             int way = trial.below(6);
             switch (way) {
                 case 0 ->
-                    trial.chaos(disk + "slow(Duration.ofMillis(2))", chaos -> chaos.disk(id)
-                            .slow(Duration.ofMillis(2)));
+                    trial.oneOf(
+                            new ChaosCall(disk + "slow(Duration.ofMillis(2))", chaos -> chaos.disk(id)
+                                    .slow(Duration.ofMillis(2))),
+                            new ChaosCall(disk + "slowReads(Duration.ofMillis(2))", chaos -> chaos.disk(id)
+                                    .slowReads(Duration.ofMillis(2))));
                 case 1 ->
                     trial.chaos(disk + "failReads()", chaos -> chaos.disk(id).failReads());
                 case 2, 3 ->
