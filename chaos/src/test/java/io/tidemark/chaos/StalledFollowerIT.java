@@ -85,8 +85,10 @@ class StalledFollowerIT extends ThreeBrokers {
             chaos.kill(1);
             held.heal();
             done(send(producer, topic));
+            // The high watermark stands exactly at the end of the diverged log.
+            assertThat(partition).eventually(SOON).hasHighWatermark(2);
+            chaos.holdHighWatermark(topic, 0);
             done(send(producer, topic));
-            chaos.replicationOf(1).topic(topic).stall();
 
             chaos.restart(1);
 
