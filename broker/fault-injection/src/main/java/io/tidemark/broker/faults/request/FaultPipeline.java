@@ -27,7 +27,7 @@ final class FaultPipeline {
 
     private final TopicNames topicNames;
     private final RefusedFirstBatches firstBatches;
-    private final StalledFollowers stalledFollowers;
+    private final @Nullable StalledFollowers stalledFollowers;
     private final InterceptedRequest request;
     private final List<ActiveFault> faults;
     private final List<ActiveFault> triggered = new ArrayList<>();
@@ -46,7 +46,7 @@ final class FaultPipeline {
     FaultPipeline(
             TopicNames topicNames,
             RefusedFirstBatches firstBatches,
-            StalledFollowers stalledFollowers,
+            @Nullable StalledFollowers stalledFollowers,
             InterceptedRequest request,
             List<ActiveFault> faults) {
         this.topicNames = topicNames;
@@ -109,9 +109,15 @@ final class FaultPipeline {
                 return;
             }
         }
-        firstBatches
-                .refusalOf(request)
-                .ifPresentOrElse(request::answer, () -> stalledFollowers.pass(request, triggered, hiding::add));
+        firstBatches.refusalOf(request).ifPresentOrElse(request::answer, this::pass);
+    }
+
+    private void pass() {
+        if (stalledFollowers == null) {
+            request.pass();
+        } else {
+            stalledFollowers.pass(request, triggered, hiding::add);
+        }
     }
 
     /** Returns true if the leader has not seen the fetch of a partition that this fault stalls. */

@@ -23,10 +23,11 @@ public final class NodeRequestFaults implements RequestFaults {
     private final NodeListener listener;
     private final TopicNames topicNames;
     private final RefusedFirstBatches firstBatches = new RefusedFirstBatches();
-    private final StalledFollowers stalledFollowers;
     private final List<ActiveFault> faults = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isRefusing = new AtomicBoolean();
     private volatile @Nullable InterceptingHost host;
+    /** Exists from the first stall until no fault is left. */
+    private volatile @Nullable StalledFollowers stalledFollowers;
 
     /**
      * @param topicNameOf returns the name of a topic that the node knows, or null; called on the node's loop
@@ -34,23 +35,25 @@ public final class NodeRequestFaults implements RequestFaults {
     public NodeRequestFaults(NodeListener listener, Function<Uuid, @Nullable String> topicNameOf) {
         this.listener = listener;
         this.topicNames = new TopicNames(topicNameOf);
-        this.stalledFollowers = new StalledFollowers(topicNames);
     }
 
     /** Applies a fault from now on. */
-    public void declare(RequestFaultSpec spec) {
+    public synchronized void declare(RequestFaultSpec spec) {
+        if (stalledFollowers == null && spec.action() instanceof FetchAction.WithholdRecords) {
+            stalledFollowers = new StalledFollowers(topicNames);
+        }
         faults.add(new ActiveFault(spec, listener));
     }
 
     /** Ends a fault: it is not applied any more, and the requests that it holds continue. */
-    public void heal(long faultId) {
+    public synchronized void heal(long faultId) {
         ActiveFault fault = find(faultId);
         if (fault != null) {
             faults.remove(fault);
             fault.heal();
         }
         if (faults.isEmpty()) {
-            stalledFollowers.clear();
+            stalledFollowers = null;
         }
     }
 

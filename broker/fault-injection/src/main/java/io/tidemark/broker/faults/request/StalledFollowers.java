@@ -17,7 +17,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
@@ -26,24 +25,19 @@ import java.util.function.Consumer;
  * <p>A leader takes a follower into the ISR at every fetch that has reached the high watermark, and below
  * {@code min.insync.replicas} the high watermark stands. The leader therefore must not see such a fetch. Each {@link
  * StalledFetch} decides this for one partition of one follower. The fetches go to the leader without a fetch session,
- * so that no change of a request outlasts the fault.
+ * so that no change of a request outlasts the fault. On the loop of the leader only.
  */
 final class StalledFollowers {
     private static final int FIRST_VERSION_WITH_DIVERGENCE = 12;
     private static final int NO_SESSION = -1;
 
     private final TopicNames topicNames;
-    private final Map<Replica, StalledFetch> latest = new ConcurrentHashMap<>();
+    private final Map<Replica, StalledFetch> latest = new HashMap<>();
 
     private record Replica(int follower, String topic, Uuid topicId, int partition) {}
 
     StalledFollowers(TopicNames topicNames) {
         this.topicNames = topicNames;
-    }
-
-    /** Forgets all followers. Can be called from any thread. */
-    void clear() {
-        latest.clear();
     }
 
     /**
