@@ -16,6 +16,7 @@ import io.tidemark.broker.simulation.oracle.EndChecks;
 import io.tidemark.broker.simulation.oracle.PartitionModel;
 import io.tidemark.broker.simulation.transaction.TransactionOptions;
 import io.tidemark.broker.simulation.transaction.TransactionWorkload;
+import io.tidemark.broker.simulation.world.CheckFamily;
 import io.tidemark.broker.simulation.world.ClusterOptions;
 import io.tidemark.broker.simulation.world.Coverage;
 import io.tidemark.broker.simulation.world.Feature;
@@ -29,6 +30,7 @@ import io.tidemark.broker.simulation.world.World;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -88,7 +90,8 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
      * @param virtualMs the virtual duration in milliseconds
      * @param shortcuts those that the run has taken
      * @param coverage the effects of features that the run has had
-     * @param uncheckedCount the logs and share partitions that were not checked to the end, after an allowed loss
+     * @param hasLost whether a partition has lost committed records, in a case in which that is allowed
+     * @param extents for each family of checks that applies to the run, how much it has checked to the end
      */
     public record Outcome(
             long seed,
@@ -99,7 +102,8 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
             long virtualMs,
             Set<Shortcut> shortcuts,
             Set<Coverage> coverage,
-            long uncheckedCount) {}
+            boolean hasLost,
+            Map<CheckFamily, CheckFamily.Extent> extents) {}
 
     /** Creates the run of a seed, with the features that it draws. */
     public ClusterSimulation(long seed) {
@@ -228,6 +232,14 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
     }
 
     private Outcome outcome(boolean isSound, String report) {
+        Map<CheckFamily, CheckFamily.Extent> extents = new EnumMap<>(CheckFamily.class);
+        oracle.count(extents);
+        if (transactions != null) {
+            transactions.count(extents);
+        }
+        if (groups != null) {
+            groups.count(extents);
+        }
         return new Outcome(
                 seed,
                 isSound,
@@ -237,10 +249,8 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
                 world.nowUs() / World.MS,
                 world.trace().shortcuts(),
                 world.trace().coverage(),
-                oracle.existingPartitions().stream()
-                                .filter(PartitionModel::isUnchecked)
-                                .count()
-                        + (groups == null ? 0 : groups.uncheckedCount()));
+                oracle.existingPartitions().stream().anyMatch(PartitionModel::hasLost),
+                extents);
     }
 
     private void boot() {

@@ -1,5 +1,7 @@
 package io.tidemark.broker.simulation;
 
+import io.tidemark.broker.simulation.world.CheckFamily;
+import io.tidemark.broker.simulation.world.CheckFamily.Extent;
 import io.tidemark.broker.simulation.world.Coverage;
 import io.tidemark.broker.simulation.world.InvariantViolation;
 import java.util.ArrayList;
@@ -15,7 +17,7 @@ import java.util.stream.Stream;
  * {@code tidemark.simulation.}: {@code seed} runs a single seed with the features that it draws, {@code run} a
  * {@link RunName}, and {@code trace} prints what happens in it; {@code from} is the first of many seeds, {@code seeds} their
  * number, {@code seconds} the time limit, and {@code threads} the number of parallel runs. At the end, it prints how many runs
- * have had each {@link Coverage}.
+ * have had each {@link Coverage}, and in which share of them each {@link CheckFamily} was in force.
  */
 public final class SimulationRun {
     private static final String PREFIX = "tidemark.simulation.";
@@ -29,7 +31,8 @@ public final class SimulationRun {
     private final long lastSeed;
     private final AtomicLong nextSeed;
     private final Map<Coverage, Integer> coverage = new EnumMap<>(Coverage.class);
-    private long uncheckedRuns;
+    private final Map<CheckFamily, Map<Extent, Integer>> extents = new EnumMap<>(CheckFamily.class);
+    private long runsWithLoss;
     private long runs;
     private long events;
     private long virtualMs;
@@ -81,8 +84,8 @@ public final class SimulationRun {
     private void conclude() {
         System.out.println(summary());
         System.out.println("Runs with each effect: " + coverage);
-        System.out.println(
-                "Runs in which an allowed loss ended the checks of a log or share partition: " + uncheckedRuns);
+        System.out.println("Runs that have lost committed records, as Kafka may: " + runsWithLoss);
+        extents.forEach((family, counts) -> System.out.println(share(family, counts)));
         if (!failedSeeds.isEmpty()) {
             throw new InvariantViolation(
                     "The seeds " + failedSeeds + " violated an invariant; their reports are above");
@@ -90,6 +93,20 @@ public final class SimulationRun {
         if (runs >= RUNS_THAT_COVER_ALL && coverage.containsValue(0)) {
             throw new InvariantViolation("Some effect occurred in none of " + runs + " runs: " + coverage);
         }
+    }
+
+    private static String share(CheckFamily family, Map<Extent, Integer> counts) {
+        int applying = counts.values().stream().mapToInt(Integer::intValue).sum();
+        int inForce = counts.getOrDefault(Extent.ALL, 0);
+        return String.format(
+                Locale.ROOT,
+                "Checks of %s: in force in %d of %d runs (%.1f %%), partly in %d, not at all in %d",
+                family,
+                inForce,
+                applying,
+                100.0 * inForce / applying,
+                counts.getOrDefault(Extent.SOME, 0),
+                counts.getOrDefault(Extent.NONE, 0));
     }
 
     private void work() {
@@ -116,7 +133,10 @@ public final class SimulationRun {
         runs++;
         events += outcome.events();
         outcome.coverage().forEach(one -> coverage.merge(one, 1, Integer::sum));
-        uncheckedRuns += Long.signum(outcome.uncheckedCount());
+        runsWithLoss += outcome.hasLost() ? 1 : 0;
+        outcome.extents()
+                .forEach((family, extent) -> extents.computeIfAbsent(family, none -> new EnumMap<>(Extent.class))
+                        .merge(extent, 1, Integer::sum));
         virtualMs += outcome.virtualMs();
         if (!outcome.isSound()) {
             failedSeeds.add(outcome.seed());

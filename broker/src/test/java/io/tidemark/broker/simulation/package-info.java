@@ -53,12 +53,35 @@
  *       {@code Coverage} lists the effects that runs count. A test that depends on one run names its features
  *       ({@code RunName}).
  *   <li><b>Limits:</b> the topics of share groups are neither compacted nor cut, and no deletion reaches into an open
- *       transaction. After an allowed loss, the records of a compacted or cut log are no longer compared. Clients use
- *       the same API versions with every release. Replicas may diverge as in Kafka: a follower that copies a compacted log
- *       does not learn where an epoch began whose first batches are gone, and as leader lets others truncate too little.
+ *       transaction. Clients use the same API versions with every release. Replicas may diverge as in Kafka: a follower
+ *       that copies a compacted log does not learn where an epoch began whose first batches are gone, and as leader lets
+ *       others truncate too little.
  *   <li><b>Mutations</b> test the simulation itself. Each mutation in a table removes one rule from the broker, and the
  *       simulation has to detect it.
  * </ul>
+ *
+ * <h2>When a check is in force</h2>
+ *
+ * <p>Kafka may lose committed records after an unclean election, or after a power loss of all eligible replicas. Such an
+ * election alone suspends no check. A partition has a <i>loss</i> when a new leader lacks committed records, when a
+ * deposed leader commits beyond what its successor has taken over, or when compaction lets its replicas diverge. A loss
+ * suspends only what it touches:
+ *
+ * <ul>
+ *   <li>In a log that is neither compacted nor cut, the lost offsets and the sequences of their producers are excused,
+ *       and the checks go on with the log of the new leader. The records of any other log are no longer compared.
+ *   <li>A loss in a partition that transactions write to ends their checks in that partition. A loss in a partition of
+ *       a coordinator ends the checks of its transactional ids, groups or share partitions.
+ *   <li>The checks of a share partition also end with a loss in its topic's partition, or in that of its group.
+ * </ul>
+ *
+ * <p>{@code SimulationRun} prints a share for each {@code CheckFamily}. A family <i>applies</i> to a run that has one of
+ * its subjects, such as a compacted partition or a transactional id. It is <i>in force</i> if it has checked every subject
+ * to the end of the run, and <i>partly</i> in force if it has checked only some. Single offsets that are excused do not
+ * count against it: the lost ones, and those whose share state a repeated initialization has wiped. The aim is that each
+ * family is in force in nine of ten runs to which it applies.
+ *
+ * <p>Each allowance of a check names the code that justifies it. "Kafka's" marks a class of Apache Kafka.
  */
 @NullMarked
 package io.tidemark.broker.simulation;

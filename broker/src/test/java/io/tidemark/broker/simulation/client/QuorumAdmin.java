@@ -197,6 +197,12 @@ public final class QuorumAdmin extends SimulatedClient {
                         .setVoterDirectoryId(voter.replicaDirectoryId()));
     }
 
+    /** A controller that cannot append a voter set answers with this error ({@code QuorumVoters.unwritten}). */
+    private boolean isOfFailedDisk(ErrorCode error) {
+        return error == ErrorCode.UNKNOWN_SERVER_ERROR
+                && oracle.controllerIds().stream().anyMatch(oracle::hasDiskFailed);
+    }
+
     private void request(Road road, int voter, boolean isAddition, ApiMessage request) {
         String what = (isAddition ? "ADD VOTER " : "REMOVE VOTER ") + voter;
         world.trace().note(world.nowUs(), machine.id(), what, 0, 0);
@@ -213,8 +219,7 @@ public final class QuorumAdmin extends SimulatedClient {
                     }
                     if (error == ErrorCode.NONE) {
                         oracle.quorum().voters().onAnswered(voter, isAddition);
-                    } else if (!REFUSALS.contains(error)
-                            && !(error == ErrorCode.UNKNOWN_SERVER_ERROR && oracle.hasAnyDiskFailed())) {
+                    } else if (!REFUSALS.contains(error) && !isOfFailedDisk(error)) {
                         oracle.onUnexpected(machine.id(), what + " failed with " + error);
                     }
                 },

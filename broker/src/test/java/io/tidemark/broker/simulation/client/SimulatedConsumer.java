@@ -169,7 +169,7 @@ public final class SimulatedConsumer extends SimulatedClient {
                 -1,
                 response -> {
                     if (asked == known) {
-                        take((FetchResponse) response);
+                        take(leader, (FetchResponse) response);
                     }
                     later(random.nextLong(1, longestPauseMs), this::poll);
                 },
@@ -185,21 +185,22 @@ public final class SimulatedConsumer extends SimulatedClient {
         later(50, this::poll);
     }
 
-    private void take(FetchResponse response) {
+    private void take(int leader, FetchResponse response) {
         for (FetchResponse.FetchableTopicResponse answered : response.responses()) {
             for (FetchResponse.PartitionData data : answered.partitions()) {
-                take(data);
+                take(leader, data);
             }
         }
     }
 
-    private void take(FetchResponse.PartitionData data) {
+    private void take(int leader, FetchResponse.PartitionData data) {
         Position at = position(data.partitionIndex());
         ErrorCode error = ErrorCode.forCode(data.errorCode());
         switch (error) {
             case NONE -> {
                 if (world.has(Feature.COMPACTION) && data.divergingEpoch().endOffset() >= at.offset) {
-                    // The leader has copied a log in which no batch of this epoch was left.
+                    // The leader has copied a log in which no batch of this epoch was left, so it names an earlier
+                    // epoch (Kafka's Partition.readRecords).
                     at.lastEpoch = -1;
                 } else if (data.divergingEpoch().endOffset() >= 0) {
                     oracle.onRecordsGone(
@@ -236,10 +237,12 @@ public final class SimulatedConsumer extends SimulatedClient {
                     UNKNOWN_LEADER_EPOCH,
                     LEADER_NOT_AVAILABLE -> refresh();
             default -> {
+                // Kafka's DelayedRemoteFetch.onComplete passes on the failure of a remote store, and that of
+                // RemotePartitionMetadataStore.getRemoteLogMetadataCache while the metadata is loading.
                 boolean isRemote = oracle.tiers().isUsed()
                         && (error == ErrorCode.UNKNOWN_SERVER_ERROR || error == ErrorCode.REPLICA_NOT_AVAILABLE);
                 // A broker that cannot read its disk returns this error and remains the leader.
-                if (!isRemote && (error != ErrorCode.UNKNOWN_SERVER_ERROR || !oracle.hasAnyDiskFailed())) {
+                if (!isRemote && (error != ErrorCode.UNKNOWN_SERVER_ERROR || !oracle.hasDiskFailed(leader))) {
                     oracle.onUnexpected(machine.id(), "Fetch failed with " + error);
                 }
                 refresh();

@@ -177,8 +177,9 @@ final class ConsumerGroupModel {
             since = member.ownedSince(new Slot(topic.name(), partition));
         }
         boolean mayCommit = member != null && since != null && since <= memberEpoch && memberEpoch <= member.epoch;
-        // Kafka does not look at the partitions of a commit in the member's current epoch. A member that revokes
-        // partitions in two steps keeps its epoch, so a late commit for those of the first step is accepted.
+        // Kafka's ConsumerGroup.validateOffsetCommit does not look at the partitions of a commit in the member's
+        // current epoch. A member that revokes partitions in two steps keeps its epoch, so a late commit for those of
+        // the first step is accepted.
         boolean isLate = member != null
                 && memberEpoch == member.epoch
                 && (everOwned.contains(new Ownership(memberId, memberEpoch, slot))

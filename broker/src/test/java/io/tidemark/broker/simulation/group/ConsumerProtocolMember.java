@@ -56,7 +56,8 @@ final class ConsumerProtocolMember extends HeartbeatMember {
             for (ConsumerGroupHeartbeatResponse.TopicPartitions topic : assignment.topicPartitions()) {
                 String name = nameOf(topic.topicId());
                 if (name == null) {
-                    groupOracle.onUnexpected(machine.id(), "[INV-71] " + this + " got a partition of another topic");
+                    groupOracle.onUnexpected(
+                            machine.id(), groupId, "[INV-71] " + this + " got a partition of another topic");
                 } else {
                     topic.partitions().forEach(partition -> assigned.add(new TopicPartition(name, partition)));
                 }

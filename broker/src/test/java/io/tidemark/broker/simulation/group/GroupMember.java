@@ -219,7 +219,7 @@ abstract class GroupMember extends CoordinatorClient {
     }
 
     final void unexpected(String what, ErrorCode error) {
-        groupOracle.onUnexpected(machine.id(), what + " of " + this + " failed with " + error);
+        groupOracle.onUnexpected(machine.id(), groupId, what + " of " + this + " failed with " + error);
     }
 
     final void note(String what) {

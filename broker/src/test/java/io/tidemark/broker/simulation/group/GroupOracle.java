@@ -25,7 +25,7 @@ import io.tidemark.broker.protocol.share.ShareRecordTypes;
 import io.tidemark.broker.replication.HostedPartition;
 import io.tidemark.broker.replication.HostedPartitions;
 import io.tidemark.broker.simulation.oracle.ClusterOracle;
-import io.tidemark.broker.simulation.oracle.PartitionModel;
+import io.tidemark.broker.simulation.world.CheckFamily;
 import io.tidemark.broker.simulation.world.InvariantViolation;
 import io.tidemark.broker.simulation.world.SimulatedNode;
 import io.tidemark.broker.simulation.world.World;
@@ -52,11 +52,12 @@ import org.jspecify.annotations.Nullable;
  *   <li>INV-73: another coordinator has the same groups ({@link FailoverCheck}).
  * </ul>
  *
- * <p>After an allowed loss of committed records, none of this holds and nothing is checked.
+ * <p>A partition of {@code __consumer_offsets} that has lost committed records is no longer read, and the checks of its
+ * groups end: Kafka's {@code CoordinatorLoaderImpl.load} believes the log, so epochs and offsets go back.
  */
 final class GroupOracle implements ClusterOracle.BrokerCheck {
     static final String OFFSETS_TOPIC = "__consumer_offsets";
-    private static final String SHARE_TOPIC = "__share_group_state";
+    static final String SHARE_TOPIC = "__share_group_state";
 
     private final World world;
     private final ClusterOracle oracle;
@@ -70,17 +71,19 @@ final class GroupOracle implements ClusterOracle.BrokerCheck {
     private final Map<String, FailoverCheck> failoverChecks = new TreeMap<>();
     private final Map<String, String> owners = new HashMap<>();
 
-    /** How often each group has begun again. An empty group that changes its type loses its epoch, as in Kafka. */
+    /**
+     * How often each group has begun again. An empty group that changes its type loses its epoch (Kafka's
+     * {@code GroupMetadataManager.maybeDeleteEmptyClassicGroup} and {@code maybeDeleteEmptyConsumerGroup}).
+     */
     private final Map<String, Integer> beginnings = new HashMap<>();
 
     private long lastOffset;
     private long acknowledgedCount;
-    private boolean isVoid;
 
     GroupOracle(World world, ClusterOracle oracle, GroupOptions options) {
         this.world = world;
         this.oracle = oracle;
-        this.shares = new ShareOracle(world, oracle, this::fail, options);
+        this.shares = new ShareOracle(world, oracle, options);
         this.shareRecords = new CommittedRecords(ShareRecordTypes.INSTANCE, shares);
     }
 
@@ -101,8 +104,10 @@ final class GroupOracle implements ClusterOracle.BrokerCheck {
             String key = groupId + "/" + beginning + "/" + epoch + "/" + partition;
             String other = owners.putIfAbsent(key, identity);
             if (other != null && !other.equals(identity)) {
-                fail("[INV-53] " + partition + " has two owners in epoch " + epoch + " of group " + groupId + ": "
-                        + other + " and " + identity);
+                fail(
+                        groupId,
+                        "[INV-53] " + partition + " has two owners in epoch " + epoch + " of group " + groupId + ": "
+                                + other + " and " + identity);
             }
         }
     }
@@ -126,8 +131,10 @@ final class GroupOracle implements ClusterOracle.BrokerCheck {
         acknowledgedCount++;
         CommittedOffsets committed = offsets(groupId);
         if (committed.placeOf(partition, offset) == CommittedOffsets.NONE) {
-            fail("[INV-58] Offset " + offset + " of " + partition + " in group " + groupId
-                    + " was acknowledged before it was committed");
+            fail(
+                    groupId,
+                    "[INV-58] Offset " + offset + " of " + partition + " in group " + groupId
+                            + " was acknowledged before it was committed");
         }
         committed.onAcknowledged(partition, offset);
     }
@@ -141,29 +148,31 @@ final class GroupOracle implements ClusterOracle.BrokerCheck {
     void onFetched(String groupId, TopicPartition partition, long offset, int least) {
         int place = offsets(groupId).placeOf(partition, offset);
         if (place < least) {
-            fail("[INV-58] Group " + groupId + " has lost a committed offset of " + partition + ": it has " + offset
-                    + ", which is commit " + place + ", but commit " + least + " was acknowledged");
+            fail(
+                    groupId,
+                    "[INV-58] Group " + groupId + " has lost a committed offset of " + partition + ": it has " + offset
+                            + ", which is commit " + place + ", but commit " + least + " was acknowledged");
         }
     }
 
-    /** Returns whether a broker is the coordinator of a group. A former one may not know of its successor yet. */
+    /**
+     * Returns whether a broker is the coordinator of a group. A former one may not know of its successor yet, and answers
+     * from its own state (Kafka's {@code OffsetMetadataManager.fetchOffsets}).
+     */
     boolean isCoordinator(int broker, String groupId) {
         return oracle.isCoordinator(broker, OFFSETS_TOPIC, groupId);
     }
 
-    void onUnexpected(int client, String what) {
-        // A broker that cannot read its disk returns errors that clients do not expect.
-        if (!oracle.hasAnyDiskFailed()) {
-            fail("Client " + client + ": " + what);
-        }
+    void onUnexpected(int client, String groupId, String what) {
+        fail(groupId, "Client " + client + ": " + what);
     }
 
     void note(int client, String what) {
         world.trace().note(world.nowUs(), client, what, 0, 0);
     }
 
-    private void fail(String what) {
-        if (isSound()) {
+    private void fail(String groupId, String what) {
+        if (isChecked(groupId)) {
             throw new InvariantViolation(what);
         }
     }
@@ -172,38 +181,32 @@ final class GroupOracle implements ClusterOracle.BrokerCheck {
         return offsets.computeIfAbsent(groupId, id -> new CommittedOffsets());
     }
 
-    /** Returns whether no committed records were lost, so that the invariants hold. */
-    boolean isSound() {
-        if (!isVoid) {
-            for (PartitionModel model : oracle.existingPartitions()) {
-                isVoid |= model.hasLost();
-            }
-        }
-        return !isVoid;
+    /** Returns whether the coordinator of a group has lost no committed records, so that the invariants hold. */
+    boolean isChecked(String groupId) {
+        return !oracle.hasLost(oracle.partitionOf(OFFSETS_TOPIC, groupId));
+    }
+
+    /** Adds the groups and the share partitions to the subjects of their checks. */
+    void count(Map<CheckFamily, CheckFamily.Extent> extents) {
+        failoverChecks.keySet().forEach(groupId -> CheckFamily.GROUPS.count(extents, isChecked(groupId)));
+        shares.count(extents);
     }
 
     // --- checks after each event
 
     @Override
     public void look(SimulatedNode node, HostedPartitions hosted) throws IOException {
-        if (isVoid) {
-            return;
-        }
-        try {
-            for (HostedPartition replica : hosted.partitions()) {
-                String topic = replica.topicPartition().topic();
-                // A leader may commit and lose its directory in one task.
-                boolean mayHaveCommitted = replica.isLeader() || replica.isOffline();
-                if (mayHaveCommitted && topic.equals(OFFSETS_TOPIC)) {
-                    groupRecords.read(replica);
-                    checkFailover(node, replica);
-                } else if (mayHaveCommitted && topic.equals(SHARE_TOPIC)) {
-                    shareRecords.read(replica);
-                }
+        for (HostedPartition replica : hosted.partitions()) {
+            String topic = replica.topicPartition().topic();
+            // A leader may commit and lose its directory in one task.
+            if (!(replica.isLeader() || replica.isOffline()) || oracle.hasLost(replica.topicPartition())) {
+                continue;
             }
-        } catch (InvariantViolation e) {
-            if (isSound()) {
-                throw e;
+            if (topic.equals(OFFSETS_TOPIC)) {
+                groupRecords.read(replica);
+                checkFailover(node, replica);
+            } else if (topic.equals(SHARE_TOPIC)) {
+                shareRecords.read(replica);
             }
         }
     }
@@ -317,6 +320,6 @@ final class GroupOracle implements ClusterOracle.BrokerCheck {
 
     String summary() {
         return acknowledgedCount + " acknowledged offsets, " + shares.acceptedCount()
-                + " records accepted by share groups" + (isVoid ? ", not checked after a loss of records" : "");
+                + " records accepted by share groups";
     }
 }

@@ -4,6 +4,7 @@ import io.tidemark.broker.simulation.client.SimulatedAdmin;
 import io.tidemark.broker.simulation.group.GroupOptions.Kind;
 import io.tidemark.broker.simulation.oracle.ClusterOracle;
 import io.tidemark.broker.simulation.oracle.PartitionModel;
+import io.tidemark.broker.simulation.world.CheckFamily;
 import io.tidemark.broker.simulation.world.SimulatedCluster;
 import io.tidemark.broker.simulation.world.SimulatedMachine;
 import io.tidemark.broker.simulation.world.World;
@@ -82,14 +83,11 @@ public final class GroupWorkload {
 
     /** Returns what has not recovered yet, or an empty text. */
     public String missing() {
-        if (!groupOracle.isSound()) {
-            return "";
-        }
         for (Map.Entry<String, List<GroupMember>> group : members.entrySet()) {
             String missing = group.getValue().get(0) instanceof ShareMember
                     ? groupOracle.shares().missing(group.getKey(), topics)
                     : missing(group.getValue());
-            if (!missing.isEmpty()) {
+            if (!missing.isEmpty() && groupOracle.isChecked(group.getKey())) {
                 return missing;
             }
         }
@@ -117,9 +115,9 @@ public final class GroupWorkload {
         return free.isEmpty() ? "" : free + " have no owner in group " + ofGroup;
     }
 
-    /** Returns how many share partitions are no longer checked, because a late initialization has wiped their state. */
-    public long uncheckedCount() {
-        return groupOracle.shares().wipedCount();
+    /** Adds the groups and the share partitions to the subjects of their checks. */
+    public void count(Map<CheckFamily, CheckFamily.Extent> extents) {
+        groupOracle.count(extents);
     }
 
     public String summary() {

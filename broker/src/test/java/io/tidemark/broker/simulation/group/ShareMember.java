@@ -94,7 +94,7 @@ final class ShareMember extends GroupMember {
     private void take(ShareGroupHeartbeatResponse response) {
         if (response.memberEpoch() < epoch) {
             groupOracle.onUnexpected(
-                    machine.id(), "[INV-56] The epoch of " + this + " goes back to " + response.memberEpoch());
+                    machine.id(), groupId, "[INV-56] The epoch of " + this + " goes back to " + response.memberEpoch());
         }
         isAnswerMissing = false;
         epoch = response.memberEpoch();
@@ -140,7 +140,7 @@ final class ShareMember extends GroupMember {
         refresh();
     }
 
-    void onPartitionError(ErrorCode error) {
+    void onPartitionError(int broker, TopicPartition partition, ErrorCode error) {
         switch (error) {
             case NOT_LEADER_OR_FOLLOWER,
                     UNKNOWN_TOPIC_OR_PARTITION,
@@ -149,9 +149,18 @@ final class ShareMember extends GroupMember {
                     LEADER_NOT_AVAILABLE,
                     FENCED_LEADER_EPOCH,
                     COORDINATOR_NOT_AVAILABLE -> refresh();
+            case INVALID_REQUEST -> {
+                // A coordinator that has lost the initialization answers so (Kafka's
+                // ShareCoordinatorShard.maybeGetReadStateError).
+                if (!shareOracle().hasLostState(keyOf(partition))) {
+                    unexpected("ShareFetch of a partition", error);
+                }
+            }
             default -> {
-                // A remote store that fails causes this error.
-                if (error != ErrorCode.UNKNOWN_SERVER_ERROR || !oracle.tiers().isUsed()) {
+                // A remote store that fails causes this error (Kafka's
+                // DelayedShareFetch.completeRemoteStorageShareFetchRequest).
+                if (error != ErrorCode.UNKNOWN_SERVER_ERROR
+                        || !(oracle.tiers().isUsed() || oracle.hasDiskFailed(broker))) {
                     unexpected("ShareFetch of a partition", error);
                 }
             }
@@ -179,9 +188,10 @@ final class ShareMember extends GroupMember {
         }
         for (ShareFetchResponse.AcquiredRecords range : data.acquiredRecords()) {
             for (long offset = range.firstOffset(); offset <= range.lastOffset(); offset++) {
-                if (!read.contains(offset)) {
+                if (!read.contains(offset) && !oracle.hasLost(partition)) {
                     groupOracle.onUnexpected(
                             machine.id(),
+                            groupId,
                             "[INV-77] " + this + " has acquired offset " + offset + " of " + partition
                                     + ", but received only " + read);
                 }

@@ -10,7 +10,7 @@ import io.tidemark.broker.share.state.ShareKey;
 import io.tidemark.broker.simulation.group.SharePartitionModel.Batch;
 import io.tidemark.broker.simulation.oracle.ClusterOracle;
 import io.tidemark.broker.simulation.oracle.PartitionModel;
-import io.tidemark.broker.simulation.world.InvariantViolation;
+import io.tidemark.broker.simulation.world.CheckFamily;
 import io.tidemark.broker.simulation.world.World;
 import io.tidemark.broker.types.TopicPartition;
 import java.util.List;
@@ -23,16 +23,13 @@ import org.jspecify.annotations.Nullable;
 final class ShareOracle implements CommittedRecords.Listener {
     private final World world;
     private final ClusterOracle oracle;
-    private final Consumer<String> failure;
     private final GroupOptions options;
     private final Map<ShareKey, SharePartitionModel> partitions = new TreeMap<>();
     private long acceptedCount;
 
-    /** @param failure reports a violation, unless committed records were lost */
-    ShareOracle(World world, ClusterOracle oracle, Consumer<String> failure, GroupOptions options) {
+    ShareOracle(World world, ClusterOracle oracle, GroupOptions options) {
         this.world = world;
         this.oracle = oracle;
-        this.failure = failure;
         this.options = options;
     }
 
@@ -40,8 +37,32 @@ final class ShareOracle implements CommittedRecords.Listener {
         return partitions.computeIfAbsent(key, each -> new SharePartitionModel(each, options, world));
     }
 
-    long wipedCount() {
-        return partitions.values().stream().filter(SharePartitionModel::isWiped).count();
+    /**
+     * Returns whether none of the three logs that a share partition depends on has lost committed records. Its state
+     * names offsets of the topic's partition, which Kafka's {@code SharePartition.maybeInitialize} does not compare with the
+     * log. A group coordinator that has lost records initializes it again
+     * ({@code GroupMetadataManager.maybeCreateInitializeShareGroupStateRequest}).
+     */
+    private boolean isChecked(ShareKey key) {
+        return !oracle.hasLost(key.topicId(), key.partition())
+                && !hasLostState(key)
+                && !oracle.hasLost(oracle.partitionOf(GroupOracle.OFFSETS_TOPIC, key.groupId()));
+    }
+
+    /** Returns whether the coordinator of a share partition has lost committed records. */
+    boolean hasLostState(ShareKey key) {
+        return oracle.hasLost(oracle.partitionOf(GroupOracle.SHARE_TOPIC, key.coordinatorKey()));
+    }
+
+    private void check(ShareKey key, Consumer<SharePartitionModel> step) {
+        SharePartitionModel model = model(key);
+        if (isChecked(key)) {
+            step.accept(model);
+        }
+    }
+
+    void count(Map<CheckFamily, CheckFamily.Extent> extents) {
+        partitions.keySet().forEach(key -> CheckFamily.SHARE_PARTITIONS.count(extents, isChecked(key)));
     }
 
     // --- the log of the share coordinators
@@ -53,15 +74,17 @@ final class ShareOracle implements CommittedRecords.Listener {
                     .map(batch -> new Batch(
                             batch.firstOffset(), batch.lastOffset(), batch.deliveryState(), batch.deliveryCount()))
                     .toList();
-            model(new ShareKey(key.groupId(), key.topicId(), key.partition()))
-                    .onSnapshot(value.stateEpoch(), value.leaderEpoch(), value.startOffset(), batches);
+            check(
+                    new ShareKey(key.groupId(), key.topicId(), key.partition()),
+                    model -> model.onSnapshot(value.stateEpoch(), value.leaderEpoch(), value.startOffset(), batches));
         } else if (record.key() instanceof ShareUpdateKey key && record.value() instanceof ShareUpdateValue value) {
             List<Batch> batches = value.stateBatches().stream()
                     .map(batch -> new Batch(
                             batch.firstOffset(), batch.lastOffset(), batch.deliveryState(), batch.deliveryCount()))
                     .toList();
-            model(new ShareKey(key.groupId(), key.topicId(), key.partition()))
-                    .onUpdate(value.leaderEpoch(), value.startOffset(), batches);
+            check(
+                    new ShareKey(key.groupId(), key.topicId(), key.partition()),
+                    model -> model.onUpdate(value.leaderEpoch(), value.startOffset(), batches));
         }
     }
 
@@ -80,12 +103,12 @@ final class ShareOracle implements CommittedRecords.Listener {
     }
 
     void onDelivered(ShareKey key, SharePartitionModel.Delivery delivery, long firstOffset, long lastOffset) {
-        guarded(() -> model(key).onDelivered(delivery, firstOffset, lastOffset));
+        check(key, model -> model.onDelivered(delivery, firstOffset, lastOffset));
     }
 
     /** @param atUs a time at which the session of the records' holder was still open */
     void onStillHeld(ShareKey key, HeldRecords records, long atUs) {
-        guarded(() -> model(key).onStillHeld(records, atUs));
+        check(key, model -> model.onStillHeld(records, atUs));
     }
 
     void onAcknowledgeAsked(ShareKey key, String memberId, long offset, byte type) {
@@ -94,15 +117,7 @@ final class ShareOracle implements CommittedRecords.Listener {
 
     void onAccepted(ShareKey key, long offset) {
         acceptedCount++;
-        guarded(() -> model(key).onAccepted(offset));
-    }
-
-    private void guarded(Runnable check) {
-        try {
-            check.run();
-        } catch (InvariantViolation e) {
-            failure.accept(e.getMessage());
-        }
+        check(key, model -> model.onAccepted(offset));
     }
 
     long acceptedCount() {
@@ -118,7 +133,7 @@ final class ShareOracle implements CommittedRecords.Listener {
             if (leader != null) {
                 ShareKey key = new ShareKey(groupId, leader.id().topicId(), model.name.partition());
                 long open = model(key).firstOpen(leader.logEndOffset());
-                if (open != SharePartitionModel.NONE) {
+                if (open != SharePartitionModel.NONE && isChecked(key)) {
                     return "group " + groupId + " has not finished offset " + open + " of " + model;
                 }
             }

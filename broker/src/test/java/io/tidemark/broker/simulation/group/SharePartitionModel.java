@@ -22,7 +22,10 @@ final class SharePartitionModel {
     private static final byte ACKNOWLEDGED = 2;
     private static final byte ARCHIVED = 4;
 
-    /** A leader repeats a write for 15 s on its own clock. After that it cannot tell whether the write was stored. */
+    /**
+     * A leader repeats a write for 15 s on its own clock ({@code SharePersister.call}). After that it cannot tell whether the
+     * write was stored.
+     */
     private static final long SHORTEST_FAILED_WRITE_US = 14_500 * World.MS;
 
     private final ShareKey key;
@@ -47,14 +50,27 @@ final class SharePartitionModel {
 
     private final Map<Long, Moment> archivals = new HashMap<>();
 
+    /** When a member has first accepted or rejected each offset. */
+    private final Map<Long, Long> finishAskedUs = new HashMap<>();
+
+    /** When each delivery count was first logged, by {@code offset/count}. */
+    private final Map<String, Moment> logged = new HashMap<>();
+
     private int stateEpoch = -1;
     private int leaderEpoch = -1;
     private long startOffset = -1;
 
-    /** As in Kafka, a repeated initialization that arrives late wipes the state, and does not fence the partition's leader. */
-    private boolean isWiped;
+    /**
+     * The end of the offsets whose states a repeated initialization has wiped; -1 if there was none. Kafka's
+     * {@code ShareCoordinatorShard.initializeState} accepts the same state epoch again, and does not fence the partition's
+     * leader. So that leader may go on from its own state, or load an empty one and deliver these offsets again.
+     */
+    private long wipedBelow = -1;
 
-    /** The leader may have read the state of an earlier epoch. Its first write is then fenced, and it starts anew. */
+    /**
+     * The leader may have read the state of an earlier epoch. Its first write is then fenced, and it starts anew (Kafka's
+     * {@code SharePartitionManager.fencedSharePartitionHandler}).
+     */
     private boolean isInitializedAgain;
 
     /** The logged state of a record. */
@@ -95,16 +111,16 @@ final class SharePartitionModel {
         this.shortestLockUs = options.lockMs * World.MS * 97 / 100;
     }
 
-    boolean isWiped() {
-        return isWiped;
-    }
-
     // --- what is logged
 
     void onSnapshot(int newStateEpoch, int newLeaderEpoch, long newStart, Iterable<Batch> batches) {
         require(newStateEpoch >= stateEpoch, "INV-77", "the state epoch goes back to " + newStateEpoch);
         boolean hasBegun = startOffset >= 0 || leaderEpoch > 0;
-        isWiped |= hasBegun && newStateEpoch == stateEpoch && newLeaderEpoch == 0 && newStart == -1;
+        if (hasBegun && newStateEpoch == stateEpoch && newLeaderEpoch == 0 && newStart == -1) {
+            wipedBelow = highestCounts.keySet().stream().reduce(-1L, Math::max) + 1;
+            startOffset = -1;
+            cells.clear();
+        }
         if (newStateEpoch > stateEpoch) {
             isInitializedAgain = stateEpoch >= 0;
             stateEpoch = newStateEpoch;
@@ -112,6 +128,7 @@ final class SharePartitionModel {
             cells.clear();
             deliveries.clear();
             acceptances.clear();
+            logged.clear();
         }
         TreeMap<Long, Cell> before = new TreeMap<>(cells);
         onUpdate(newLeaderEpoch, newStart, batches);
@@ -130,8 +147,9 @@ final class SharePartitionModel {
 
     /** @param newStart the new start offset, or -1 if it is unchanged */
     void onUpdate(int newLeaderEpoch, long newStart, Iterable<Batch> batches) {
+        // After a wipe, the records have epoch 0 until another leader reads the state.
         require(
-                newLeaderEpoch == -1 || newLeaderEpoch >= leaderEpoch,
+                newLeaderEpoch == -1 || newLeaderEpoch >= leaderEpoch || (newLeaderEpoch == 0 && wipedBelow >= 0),
                 "INV-77",
                 "the leader epoch goes back from " + leaderEpoch + " to " + newLeaderEpoch);
         leaderEpoch = Math.max(leaderEpoch, newLeaderEpoch);
@@ -142,8 +160,10 @@ final class SharePartitionModel {
         require(newStart >= startOffset, "INV-68", "the start offset goes back to " + newStart);
         for (long offset = Math.max(startOffset, 0); startOffset >= 0 && offset < newStart; offset++) {
             Cell cell = cells.get(offset);
-            // As in Kafka, the end of its last lock archives a record, also if the write of that state fails.
+            // The end of its last lock archives a record, also if the write of that state fails (Kafka's
+            // SharePartition.releaseAcquisitionLockOnTimeout).
             require(
+                    offset,
                     (cell != null && cell.isFinal()) || mayLastLockBeOver(offset),
                     "INV-77",
                     "the start offset passes offset " + offset + ", which is " + cell);
@@ -163,8 +183,29 @@ final class SharePartitionModel {
                 offset, mayBeLost ? firstAskedUs.getOrDefault(offset, 0L) + shortestLockUs : Long.MAX_VALUE);
     }
 
-    private boolean mayWriteHaveFailedSince(long sinceUs) {
-        return world.nowUs() - SHORTEST_FAILED_WRITE_US >= sinceUs;
+    /**
+     * Returns whether a leader may have given up the write of a final state that was stored nevertheless. It then takes the
+     * record for acquired again (Kafka's {@code SharePartition.rollbackOrProcessStateUpdates}). A later leader reads the
+     * final state, and a member whose acknowledgement has succeeded proves that the write has not failed.
+     */
+    private boolean mayBeRolledBack(long offset, Cell stored) {
+        Long askedUs = finishAskedUs.get(offset);
+        return askedUs != null
+                && world.nowUs() >= askedUs + SHORTEST_FAILED_WRITE_US
+                && logged.get(offset + "/" + stored.count).leaderEpoch == leaderEpoch
+                && !acceptances.containsKey(offset);
+    }
+
+    /**
+     * Returns whether a leader may have lost a delivery count: its write has failed, it was not stored by then, and the
+     * leader has loaded the state again after the last session (Kafka's {@code SharePartitionManager.onGroupEmpty}).
+     *
+     * @param deliveredUs when the delivery with this count was asked for
+     */
+    private boolean mayCountBeLost(long offset, short count, long deliveredUs) {
+        long failedUs = deliveredUs + SHORTEST_FAILED_WRITE_US;
+        Moment stored = logged.get(offset + "/" + count);
+        return world.nowUs() >= failedUs + shortestLockUs && (stored == null || stored.atUs >= failedUs);
     }
 
     /** Sets the state of a batch. A write that was overtaken may arrive later, and then changes nothing. */
@@ -177,9 +218,8 @@ final class SharePartitionModel {
                 continue;
             }
             require(
-                    before == null
-                            || !before.isFinal()
-                            || mayWriteHaveFailedSince(firstAskedUs.getOrDefault(offset, 0L)),
+                    offset,
+                    before == null || !before.isFinal() || mayBeRolledBack(offset, before),
                     "INV-77",
                     offset + " is " + before + ", and then " + now);
             boolean mayBe = now.state == ACKNOWLEDGED
@@ -187,6 +227,7 @@ final class SharePartitionModel {
                     : now.state != ARCHIVED || rejectAsked.contains(offset) || now.count >= deliveryLimit;
             require(mayBe, "INV-77", "offset " + offset + " is " + now + ", which no member has asked for");
             cells.put(offset, now);
+            logged.putIfAbsent(offset + "/" + now.count, new Moment(world.nowUs(), leaderEpoch));
             highestCounts.merge(offset, (int) now.count, Math::max);
             if (now.state == ARCHIVED) {
                 archivals.put(offset, new Moment(world.nowUs(), leaderEpoch));
@@ -204,9 +245,11 @@ final class SharePartitionModel {
             }
             firstAskedUs.putIfAbsent(offset, delivery.askedUs);
             highestCounts.merge(offset, (int) delivery.count, Math::max);
-            // A replaced leader delivers from its own state until one of its writes is fenced.
+            // A replaced leader delivers from its own state until one of its writes is fenced (Kafka's
+            // SharePartition.acquire does not ask the coordinator).
             Moment accepted = acceptances.get(offset);
             require(
+                    offset,
                     accepted == null
                             || accepted.atUs > delivery.askedUs
                             || (delivery.askedEpoch != null && delivery.askedEpoch < accepted.leaderEpoch),
@@ -215,9 +258,9 @@ final class SharePartitionModel {
             if (delivery.leaderEpoch != null && (startOffset >= 0 || !isInitializedAgain)) {
                 Long earlierUs =
                         deliveries.put(offset + "/" + delivery.leaderEpoch + "/" + delivery.count, delivery.askedUs);
-                // A count whose write has failed is lost when the leader loads the state again, after the last session.
                 require(
-                        earlierUs == null || mayWriteHaveFailedSince(earlierUs + shortestLockUs),
+                        offset,
+                        earlierUs == null || mayCountBeLost(offset, delivery.count, earlierUs),
                         "INV-68",
                         "offset " + offset + " has two holders: " + delivery);
             }
@@ -232,9 +275,11 @@ final class SharePartitionModel {
         Delivery delivery = records.delivery();
         for (long offset = records.firstOffset(); offset <= records.lastOffset(); offset++) {
             Moment archival = archivals.get(offset);
-            // A late acknowledgement of an earlier delivery to the same member counts for this one.
+            // A late acknowledgement of an earlier delivery to the same member counts for this one (Kafka's
+            // SharePartition.acknowledge compares only the member id).
             if (archival != null && !acknowledgers.contains(offset + "/" + delivery.memberId)) {
                 require(
+                        offset,
                         !Objects.equals(delivery.leaderEpoch, archival.leaderEpoch)
                                 || archival.atUs >= Math.min(atUs, delivery.askedUs + shortestLockUs),
                         "INV-77",
@@ -245,6 +290,9 @@ final class SharePartitionModel {
 
     void onAcknowledgeAsked(String memberId, long offset, byte type) {
         acknowledgers.add(offset + "/" + memberId);
+        if (type == HeldRecords.ACCEPT || type == HeldRecords.REJECT) {
+            finishAskedUs.putIfAbsent(offset, world.nowUs());
+        }
         if (type == HeldRecords.ACCEPT) {
             acceptAsked.add(offset);
         } else if (type == HeldRecords.REJECT) {
@@ -254,7 +302,8 @@ final class SharePartitionModel {
 
     /**
      * Checks that an acknowledgement was stored before it was answered. It also succeeds, without an effect, if the
-     * record is archived by then: another member has rejected it, or the lock of its last delivery has ended.
+     * record is archived by then: another member has rejected it, or the lock of its last delivery has ended (Kafka's
+     * {@code SharePartition.acknowledge} skips the offsets below the start offset).
      */
     void onAccepted(long offset) {
         Cell cell = cells.get(offset);
@@ -262,6 +311,7 @@ final class SharePartitionModel {
             acceptances.putIfAbsent(offset, new Moment(world.nowUs(), leaderEpoch));
         } else {
             require(
+                    offset,
                     (cell != null && cell.isFinal()) || mayLastLockBeOver(offset) || rejectAsked.contains(offset),
                     "INV-78",
                     "the acknowledgement of offset " + offset + " was answered before it was stored; it is " + cell);
@@ -270,7 +320,7 @@ final class SharePartitionModel {
 
     /** Returns the first record below an offset that is not final, or {@link #NONE}. */
     long firstOpen(long endOffset) {
-        for (long offset = Math.max(startOffset, 0); offset < endOffset; offset++) {
+        for (long offset = Math.max(Math.max(startOffset, wipedBelow), 0); offset < endOffset; offset++) {
             Cell cell = cells.get(offset);
             if (cell == null || !cell.isFinal()) {
                 return offset;
@@ -279,8 +329,13 @@ final class SharePartitionModel {
         return NONE;
     }
 
+    /** Checks a rule that needs the earlier states of an offset. */
+    private void require(long offset, boolean holds, String rule, String what) {
+        require(holds || offset < wipedBelow, rule, what);
+    }
+
     private void require(boolean holds, String rule, String what) {
-        if (!holds && !isWiped) {
+        if (!holds) {
             throw new InvariantViolation(
                     "[" + rule + "] Share partition " + key + " from " + startOffset + ": " + what);
         }

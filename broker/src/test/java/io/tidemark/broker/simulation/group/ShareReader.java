@@ -144,7 +144,7 @@ final class ShareReader {
                 acknowledged.onAcknowledged(member);
             }
             if (data.errorCode() != 0) {
-                member.onPartitionError(ErrorCode.forCode(data.errorCode()));
+                member.onPartitionError(broker, partition, ErrorCode.forCode(data.errorCode()));
             }
             Integer epoch = asked.leaderEpochs.get(partition);
             boolean isSameEpoch = epoch != null && epoch.equals(epochsNow.get(partition));

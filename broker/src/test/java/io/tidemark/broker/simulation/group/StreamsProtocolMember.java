@@ -75,7 +75,7 @@ final class StreamsProtocolMember extends HeartbeatMember {
         return new Answer(heartbeat.memberEpoch(), heartbeat.heartbeatIntervalMs(), tasks == null ? null : assigned);
     }
 
-    /** Apache Kafka 4.4 sends the tasks of a member only when they change or when it joins. */
+    /** Kafka's {@code GroupMetadataManager.streamsGroupHeartbeat} sends tasks only when they change or a member joins. */
     @Override
     boolean isAssignmentRepeated() {
         return false;

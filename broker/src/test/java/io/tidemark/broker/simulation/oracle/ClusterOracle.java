@@ -8,6 +8,7 @@ import io.tidemark.broker.metadata.PartitionRegistration;
 import io.tidemark.broker.metadata.TopicImage;
 import io.tidemark.broker.replication.HostedPartition;
 import io.tidemark.broker.replication.HostedPartitions;
+import io.tidemark.broker.simulation.world.CheckFamily;
 import io.tidemark.broker.simulation.world.Coverage;
 import io.tidemark.broker.simulation.world.Feature;
 import io.tidemark.broker.simulation.world.InvariantViolation;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Every later leader must have each committed record, with two exceptions. The leader may come from outside the ISR
  * and the ELR, by an unclean election or as the last known leader of a partition that has neither. Or every member of
  * both may have lost power since it was in sync. In these cases the log of the new leader counts from its epoch on.
+ * Only the offsets and producers that have really lost records are then excused.
  */
 public final class ClusterOracle {
     /** How many of a log's last records are searched for a batch that was rejected. */
@@ -134,7 +136,7 @@ public final class ClusterOracle {
             String value = values.get(i);
             boolean isThere = offset < model.committed.size()
                     && model.committed.get((int) offset).equals(value);
-            if (!isThere && !model.hasLost()) {
+            if (!isThere && !model.isLost(offset)) {
                 throw new InvariantViolation("[INV-5] " + value + " of " + model + " is acknowledged at offset "
                         + offset + ", where " + model.at(offset) + " is committed");
             }
@@ -176,23 +178,21 @@ public final class ClusterOracle {
 
     public void onOutOfOrder(int client, int broker, Uuid topicId, int partition, List<String> values) {
         PartitionModel model = model(topicId, partition);
-        // A replica does not recognize the retry of a batch that is no longer on its disk, as in Kafka.
         int offset = model.committed.indexOf(values.get(0));
-        HostedPartition replica = replica(broker, model);
-        long localStart = replica == null ? 0 : replica.log().localStartOffset();
-        if (offset >= 0 && (model.isRemoved(offset) || offset < localStart)) {
+        if (offset >= 0 && model.seenOn(broker).producers.mayMissRetry(offset)) {
             return;
         }
-        // Nor does it know the sequence that follows a removed batch, and a replaced leader lacks the latest ones.
-        String producer = values.get(0).replaceFirst("\\d+$", "");
+        // Kafka's ProducerAppendInfo.checkSequence rejects the successor of a batch that the leader does not know, and
+        // lets a later batch overtake it if it knows none. A replaced leader lacks the latest batches.
+        String producer = PartitionModel.producerOf(values.get(0));
         int previous = model.committed.indexOf(
                 producer + (Integer.parseInt(values.get(0).substring(producer.length())) - 1));
-        if ((previous >= 0 && model.isRemoved(previous)) || isReplaced(broker, topicId, partition)) {
+        if ((previous >= 0 && model.mayBeForgotten(previous)) || isReplaced(broker, topicId, partition)) {
             return;
         }
-        if (!model.hasLost() && !isDeleted(topicId)) {
+        if (!model.hasLostOfProducer(values.get(0)) && !isDeleted(topicId)) {
             throw new InvariantViolation("[INV-30] Client " + client + " got OUT_OF_ORDER_SEQUENCE_NUMBER for " + values
-                    + " of " + model + ", although no records were lost");
+                    + " of " + model + ", although its producer has lost no records");
         }
     }
 
@@ -204,21 +204,39 @@ public final class ClusterOracle {
 
     /** Returns whether the controller has given a broker the partition of an internal topic that has a key. */
     public boolean isCoordinator(int broker, String internalTopic, String key) {
-        TopicImage topic = decided().topics().topic(internalTopic);
-        PartitionRegistration partition = topic == null
-                ? null
-                : topic.partition(
-                        CoordinatorPartition.of(key, topic.partitions().size()));
+        TopicPartition name = partitionOf(internalTopic, key);
+        PartitionRegistration partition =
+                name == null ? null : decided().topics().partition(name);
         return partition != null && partition.leader() == broker;
+    }
+
+    /** Returns the partition of an internal topic that has a key; null if the topic does not exist yet. */
+    public @Nullable TopicPartition partitionOf(String internalTopic, String key) {
+        TopicImage topic = decided().topics().topic(internalTopic);
+        return topic == null
+                ? null
+                : new TopicPartition(
+                        internalTopic,
+                        CoordinatorPartition.of(key, topic.partitions().size()));
+    }
+
+    /** Returns whether a partition has lost committed records; false for null. */
+    public boolean hasLost(@Nullable TopicPartition name) {
+        TopicImage topic = name == null ? null : decided().topics().topic(name.topic());
+        return topic != null && hasLost(topic.id(), name.partition());
+    }
+
+    public boolean hasLost(Uuid topicId, int partition) {
+        return model(topicId, partition).hasLost();
     }
 
     public void onRecordRead(int client, Uuid topicId, int partition, long offset, String value, long expectedOffset) {
         shownCount++;
         PartitionModel model = model(topicId, partition);
-        if (model.hasLost() || isDeleted(topicId)) {
+        onSkipped(client, topicId, partition, expectedOffset, offset);
+        if (model.isLost(offset) || isDeleted(topicId)) {
             return;
         }
-        onSkipped(client, topicId, partition, expectedOffset, offset);
         if (offset >= model.committed.size()
                 || !model.committed.get((int) offset).equals(value)) {
             throw new InvariantViolation("[INV-3] Client " + client + " read " + value + " at offset " + offset + " of "
@@ -229,7 +247,7 @@ public final class ClusterOracle {
     /** Checks that a consumer has passed offsets without a record, {@code to} exclusive, only where they are compacted. */
     public void onSkipped(int client, Uuid topicId, int partition, long from, long to) {
         PartitionModel model = model(topicId, partition);
-        if (from == to || model.hasLost() || isDeleted(topicId)) {
+        if (from == to || model.isUnchecked() || isDeleted(topicId)) {
             return;
         }
         if (LongStream.range(from, to).anyMatch(offset -> !model.isCompacted || !model.isRemoved(offset))) {
@@ -252,7 +270,7 @@ public final class ClusterOracle {
 
     public void onRecordsGone(int client, Uuid topicId, int partition, long offset, String how) {
         PartitionModel model = model(topicId, partition);
-        if (!model.hasLost() && !isDeleted(topicId)) {
+        if (!model.isLost(offset - 1) && !isDeleted(topicId)) {
             throw new InvariantViolation(
                     "[INV-3] Records that client " + client + " has read of " + model + " are gone: offset " + offset
                             + " " + how + "; records are committed up to " + model.committed.size());
@@ -266,10 +284,13 @@ public final class ClusterOracle {
                 .toList();
     }
 
-    /** Returns whether a disk operation has failed on any node. Clients may then get UNKNOWN_SERVER_ERROR. */
-    public boolean hasAnyDiskFailed() {
-        return nodes.values().stream()
-                .anyMatch(node -> node.machine().diskFaults().hasEverFailed());
+    /**
+     * Returns whether a disk operation has failed on a node. A fetch from it may then get UNKNOWN_SERVER_ERROR: Kafka's
+     * {@code RecordBatchIterator.makeNext} wraps the IOException, so {@code ReplicaManager.readFromLog} does not take it for
+     * a storage error.
+     */
+    public boolean hasDiskFailed(int nodeId) {
+        return nodes.get(nodeId).machine().diskFaults().hasEverFailed();
     }
 
     public void onUnexpected(int client, String what) {
@@ -354,6 +375,10 @@ public final class ClusterOracle {
         if (replica.log().config().tiered()) {
             tiers.look(node, model, replica);
         }
+        PartitionModel.Seen before = model.seenOn(node.id());
+        if (before.producers.look(model, before, replica) && !replica.isOffline()) {
+            ProducerStateCheck.check(node, model, replica);
+        }
         directories.look(node, model, replica);
         slowDisks.look(node, model, replica);
     }
@@ -403,6 +428,23 @@ public final class ClusterOracle {
             }
         }
         return living;
+    }
+
+    /** Adds the partitions to the subjects of their checks. */
+    public void count(Map<CheckFamily, CheckFamily.Extent> extents) {
+        models.forEach(model -> {
+            boolean isChecked = !model.isUnchecked();
+            CheckFamily.REPLICATION.count(extents, isChecked);
+            if (model.isCompacted) {
+                CheckFamily.COMPACTION.count(extents, isChecked);
+            }
+            if (model.deletableBelow > 0) {
+                CheckFamily.DELETION.count(extents, isChecked);
+            }
+            if (model.isTiered) {
+                CheckFamily.TIERING.count(extents, isChecked);
+            }
+        });
     }
 
     public String summary() {

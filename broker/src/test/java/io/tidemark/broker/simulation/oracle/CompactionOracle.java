@@ -13,6 +13,7 @@ import io.tidemark.broker.simulation.world.SimulatedNode;
 import io.tidemark.broker.simulation.world.World;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,8 +32,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>INV-95: the last batch of a producer stays, if only as a header.
  * </ul>
  *
- * <p>A follower that is away for longer than {@code delete.retention.ms} may miss a tombstone or a marker, as in Kafka.
- * That counts as an allowed loss.
+ * <p>A follower that is away for longer than {@code delete.retention.ms} may miss a tombstone or a marker: Kafka's
+ * {@code Cleaner.shouldRetainRecord} and {@code Cleaner.cleanInto} ask only the delete horizon, and no follower. That
+ * counts as a loss.
  */
 final class CompactionOracle {
     private final World world;
@@ -84,6 +86,20 @@ final class CompactionOracle {
         if (!log.compaction().isRunning()) {
             idleMs = node.machine().clock().wallTimeMs();
         }
+    }
+
+    /** Returns the offsets from one on that have no batch. The header of a marker without its record counts as none. */
+    BitSet withoutBatch(long from) {
+        BitSet without = new BitSet();
+        if (stored != null && from < stored.endOffset) {
+            without.set((int) from, (int) stored.endOffset);
+            for (RecordBatch batch : stored.batches.tailMap(from).values()) {
+                if (!batch.isControl() || batch.recordCount() > 0) {
+                    without.clear((int) batch.baseOffset(), (int) batch.nextOffset());
+                }
+            }
+        }
+        return without;
     }
 
     /** @param copiedFrom the offset from which the log was just appended to; 0 checks all of it */
@@ -170,11 +186,12 @@ final class CompactionOracle {
         }
         world.trace().cover(missing.isTombstone() ? Coverage.TOMBSTONE_REMOVED : Coverage.MARKER_REMOVED);
         for (Written ended : committed.endedBy(missing)) {
+            // A replica that has deleted the record keeps no tombstone or marker for it (Kafka's Cleaner.doClean reads
+            // only the segments that are left).
             boolean isLeft = stored.offsets.get(ended.offset) && !model.isDeleted(ended.offset);
             if (ended.offset < copiedFrom && (isLeft || missing.batch.isControl())) {
                 world.trace().note(world.nowUs(), node.id(), "MISSES " + missing + " of " + model.name, 0, 0);
                 model.isForked = true;
-                model.lineageEpoch = Math.max(0, model.lineageEpoch);
                 return;
             }
             if (isLeft) {

@@ -70,7 +70,8 @@ final class ControllerOracle {
                         now.partitionEpoch());
         model.decided = now;
         if (old != null) {
-            // A change of min.insync.replicas empties the ELR without raising the partition epoch.
+            // A change of min.insync.replicas empties the ELR without raising the partition epoch (Kafka's
+            // ConfigurationControlManager.createClearElrRecordsAsNeeded).
             boolean isOnlyElr = now.isr().equals(old.isr()) && now.leaderEpoch() == old.leaderEpoch();
             if (now.leaderEpoch() < old.leaderEpoch()
                     || now.partitionEpoch() < old.partitionEpoch()
@@ -101,7 +102,8 @@ final class ControllerOracle {
         }
         checkHoldCommitted(model, now);
         if (!now.hasLeader() && !hasElr(image)) {
-            // Before KIP-966, the last member stays in the ISR after an unclean shutdown, without having caught up.
+            // Before KIP-966, the last member stays in the ISR after an unclean shutdown, without having caught up
+            // (Kafka's ReplicationControlManager.handleBrokerShutdown and PartitionChangeBuilder.build).
             return;
         }
         for (int member : now.isr()) {
@@ -129,13 +131,15 @@ final class ControllerOracle {
 
     /** Checks that every broker that may be elected cleanly has all committed records. */
     private void checkHoldCommitted(PartitionModel model, PartitionRegistration now) {
+        // What an election loses is known only when its leader takes over.
+        boolean isLossPending = model.allowedLosses.keySet().stream().anyMatch(epoch -> epoch > model.lineageEpoch());
         List<Integer> eligible = new ArrayList<>(now.isr());
         eligible.addAll(now.elr());
         for (int member : eligible) {
             HostedPartition theirs = models.replica(member, model);
             if (theirs != null
-                    && !model.hasLost()
-                    && model.allowedLosses.isEmpty()
+                    && !model.isUnchecked()
+                    && !isLossPending
                     && member != model.revertedTo
                     && !model.tainted.containsKey(member)
                     && theirs.logEndOffset() < model.committed.size()) {
@@ -155,7 +159,8 @@ final class ControllerOracle {
             MetadataImage image) {
         Set<Integer> eligible = new LinkedHashSet<>(old.isr());
         eligible.addAll(old.elr());
-        // A broker that has just registered a new incarnation may be removed from both sets because of that.
+        // A broker that has just registered a new incarnation may be removed from both sets because of that
+        // (Kafka's ReplicationControlManager.handleBrokerShutdown).
         eligible.removeIf(member ->
                 before.cluster().brokerEpoch(member) != image.cluster().brokerEpoch(member)
                         && !now.isr().contains(member)
@@ -163,23 +168,26 @@ final class ControllerOracle {
         boolean isMoved =
                 !old.addingReplicas().isEmpty() || !old.removingReplicas().isEmpty();
         if (isMoved && now.addingReplicas().isEmpty() && now.removingReplicas().isEmpty()) {
-            // When the last new replica has joined the ISR, the reassignment ends and may remove the leader itself.
+            // When the last new replica has joined the ISR, the reassignment ends and may remove the leader itself
+            // (Kafka's PartitionChangeBuilder.completeReassignmentIfNeeded).
             now.isr().stream().filter(old.replicas()::contains).forEach(eligible::add);
         }
         eligible.remove(model.revertedTo);
         int leader = now.leader();
         if (!eligible.contains(leader)) {
+            // These are the cases of Kafka's PartitionChangeBuilder.electAnyLeader and canElectLastKnownLeader.
             boolean isAllowed = isUnclean(model, image)
                     || model.isUncleanElectionAsked
-                    || (eligible.isEmpty()
-                            && (old.lastKnownElr().isEmpty()
-                                    || old.lastKnownElr().contains(leader)));
+                    || (eligible.isEmpty() && old.lastKnownElr().equals(List.of(leader)));
             if (!isAllowed) {
                 throw new InvariantViolation("[INV-17] Broker " + leader + " is elected for " + model + " out of " + old
                         + ", although unclean elections are off");
             }
             model.allowedLosses.put(now.leaderEpoch(), "an unclean election of " + leader + " out of " + eligible);
         } else if (model.tainted.keySet().containsAll(eligible)) {
+            // A record is committed before it is forced (Kafka's UnifiedLog.append), and the controller elects a broker
+            // whose power loss it does not know of, or cannot act on without ELR
+            // (PartitionChangeBuilder.isValidNewLeader).
             model.allowedLosses.put(now.leaderEpoch(), "a power loss of all of " + eligible);
         }
     }

@@ -10,8 +10,8 @@ import java.util.function.LongConsumer;
 
 /**
  * Checks DeleteRecords. A log starts no later than an operator has asked for, except for what compaction has removed
- * (INV-96). A deletion is acknowledged only after every replica in the ISR has made it (INV-97). As in Kafka, a crash may
- * bring deleted records back.
+ * (INV-96). A deletion is acknowledged only after every replica in the ISR has made it (INV-97). A crash may bring
+ * deleted records back, because the log start offset is written later (Kafka's {@code LogManager.checkpointLogStartOffsets}).
  */
 public final class DeletionOracle {
     private final World world;

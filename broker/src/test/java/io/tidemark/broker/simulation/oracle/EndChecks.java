@@ -34,9 +34,7 @@ public final class EndChecks {
             HostedPartition leader = oracle.replica(model.decided.leader(), model);
             List<String> values = model.values(leader, 0, leader.logEndOffset());
             checkAcknowledged(model, values);
-            // A replica that starts after all batches of a producer does not recognize a retry, as in Kafka.
-            int deleted = model.logStarts.isEmpty() ? 0 : model.logStarts.last().intValue();
-            checkOnce(model, values.subList(deleted, values.size()));
+            checkOnce(model, values);
             checkRefused(model, values);
         }
     }
@@ -95,15 +93,19 @@ public final class EndChecks {
         });
     }
 
-    /** Checks that the log has each record of an idempotent producer once, and in the order in which it was sent. */
+    /**
+     * Checks that the log has each record of an idempotent producer once, and in the order in which it was sent. A leader
+     * that has forgotten or lost the batches of a producer accepts any sequence (Kafka's
+     * {@code ProducerAppendInfo.checkSequence}).
+     */
     private static void checkOnce(PartitionModel model, List<String> values) {
-        if (model.hasLost()) {
-            return;
-        }
         Set<String> met = new HashSet<>();
         Map<String, Integer> lastNumbers = new HashMap<>();
-        for (String value : values) {
-            if (!model.acknowledgedOnce.contains(value)) {
+        for (int offset = 0; offset < values.size(); offset++) {
+            String value = values.get(offset);
+            if (!model.acknowledgedOnce.contains(value)
+                    || model.mayBeForgotten(offset)
+                    || model.hasLostOfProducer(value)) {
                 continue;
             }
             if (!met.add(value)) {

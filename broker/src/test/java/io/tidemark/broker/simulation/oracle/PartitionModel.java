@@ -39,6 +39,9 @@ public final class PartitionModel {
     /** The value at each offset below the highest high watermark that any leader ever had. */
     final List<String> committed = new ArrayList<>();
 
+    /** The leader epoch in which each of them was written; -1 if the log that committed it did not tell. */
+    private final List<Integer> writtenIn = new ArrayList<>();
+
     /** By leader epoch: the end of what the leader of that epoch has committed. */
     private final TreeMap<Integer, Integer> committedIn = new TreeMap<>();
 
@@ -71,8 +74,19 @@ public final class PartitionModel {
     /** Every log start offset above 0 that a replica has had. */
     final TreeSet<Long> logStarts = new TreeSet<>();
 
-    /** Whether an allowed loss has left replicas with different committed records. */
+    /** Whether replicas have had different committed records, in a case in which that is allowed. */
     boolean isForked;
+
+    /** The offsets at which a committed record was lost. */
+    private final BitSet lostOffsets = new BitSet();
+
+    /** The producers of the lost records, each as the part of its values before the number. */
+    private final Set<String> losers = new HashSet<>();
+
+    /** For each epoch whose leader was allowed to lack committed records: how many of them it had. */
+    private final TreeMap<Integer, Integer> lineages = new TreeMap<>();
+
+    boolean isTiered;
 
     /** The offsets of the values that were acknowledged with acks=all. */
     final Map<String, Long> acknowledged = new HashMap<>();
@@ -83,21 +97,19 @@ public final class PartitionModel {
 
     /**
      * The broker that came into the ISR when a reassignment was cancelled, or -1. If only the new replicas were in sync
-     * then and unclean elections are on, the first old replica becomes the ISR, whatever its log has. Kafka does the
-     * same.
+     * then and unclean elections are on, the first old replica becomes the ISR, whatever its log has (Kafka's
+     * {@code ReplicationControlManager.cancelPartitionReassignment} with {@code PartitionReassignmentRevert}).
      */
     int revertedTo = -1;
 
-    /** Whether an operator has requested an unclean election. The request may take effect much later. */
+    /**
+     * Whether an operator has requested an unclean election, which needs no config of the topic (Kafka's
+     * {@code ReplicationControlManager.electLeader}). The request may take effect much later.
+     */
     public boolean isUncleanElectionAsked;
 
     @Nullable
     public PartitionRegistration decided;
-
-    /** The leader epoch of the last allowed loss of records, from which on the history counts; -1 before the first. */
-    int lineageEpoch = -1;
-
-    int lost;
 
     /** The state of a replica when the oracle last checked it. */
     static final class Seen {
@@ -113,6 +125,7 @@ public final class PartitionModel {
         long endOffset;
         long epochSinceUs;
         long highestStartOffset;
+        final ProducerMemory producers = new ProducerMemory();
 
         @Nullable
         PartitionLog log;
@@ -131,9 +144,52 @@ public final class PartitionModel {
     }
 
     /** Appends a value to the committed records. */
-    void commit(String value, int leaderEpoch) {
+    void commit(String value, HostedPartition leader) {
+        writtenIn.add(leader.log().epochForOffset(committed.size()).orElse(-1));
         committed.add(value);
-        committedIn.put(leaderEpoch, committed.size());
+        committedIn.put(leader.leaderEpoch(), committed.size());
+    }
+
+    /** Returns whether a replica has a committed offset from another epoch. A retry or a marker may have the same value. */
+    boolean isOfOtherEpoch(HostedPartition replica, int offset) {
+        int epoch = replica.log().epochForOffset(offset).orElse(-1);
+        return epoch >= 0 && writtenIn.get(offset) >= 0 && epoch != writtenIn.get(offset) && !isRemoved(offset);
+    }
+
+    /** Returns the last epoch whose leader was allowed to lack committed records; -1 if there is none. */
+    int lineageEpoch() {
+        return lineages.isEmpty() ? -1 : lineages.lastKey();
+    }
+
+    /** Lets the log of a leader count from now on. The committed records from the offset {@code kept} on are lost. */
+    void beginLineage(int leaderEpoch, int kept) {
+        lineages.put(leaderEpoch, kept);
+        List<String> gone = committed.subList(kept, committed.size());
+        lose(kept, committed.size(), gone);
+        gone.forEach(value -> {
+            acknowledged.remove(value);
+            acknowledgedOnce.remove(value);
+        });
+        gone.clear();
+        writtenIn.subList(kept, writtenIn.size()).clear();
+    }
+
+    /** Returns the offset from which the successors of a leader need not have what it commits. */
+    int inheritedFrom(int leaderEpoch) {
+        return lineages.tailMap(leaderEpoch, false).values().stream().reduce(Integer.MAX_VALUE, Math::min);
+    }
+
+    /** Notes that one leader has committed values that another one lacks; {@code to} is exclusive. */
+    void lose(int from, int to, List<String> values) {
+        if (from < to) {
+            isForked = true;
+            lostOffsets.set(from, to);
+            values.forEach(value -> losers.add(producerOf(value)));
+        }
+    }
+
+    static String producerOf(String value) {
+        return value.substring(0, value.indexOf('-') + 1);
     }
 
     /** Returns the records that the leader of an epoch must have, even if it learns of its election only later. */
@@ -149,8 +205,24 @@ public final class PartitionModel {
                 : "nothing (the high watermark is " + committed.size() + ")";
     }
 
+    /** Returns whether committed records were lost. An election that was allowed to lose some does not count. */
     public boolean hasLost() {
-        return lineageEpoch >= 0;
+        return isForked;
+    }
+
+    /** Returns whether clients and followers may know another record at an offset than the committed one. */
+    boolean isLost(long offset) {
+        return isUnchecked() || (offset >= 0 && lostOffsets.get((int) offset));
+    }
+
+    /** Returns whether the producer of a value may have lost a committed record. */
+    boolean hasLostOfProducer(String value) {
+        return isUnchecked() || losers.contains(producerOf(value));
+    }
+
+    /** Returns whether any replica may have had a producer state without the batch at an offset. */
+    boolean mayBeForgotten(long offset) {
+        return seen.values().stream().anyMatch(replica -> replica.producers.mayLack(offset));
     }
 
     /** Returns whether compaction or DeleteRecords may have removed records. */
@@ -197,8 +269,9 @@ public final class PartitionModel {
     }
 
     /**
-     * Returns the first offset that a replica can read. As in Kafka, a follower takes its log start offset from the leader,
-     * whose crash may have undone a deletion, and its epochs from a remote segment, which starts them after that deletion.
+     * Returns the first offset that a replica can read. A follower takes its log start offset from the leader, whose crash
+     * may have undone a deletion, and its epochs from a remote segment, which starts them after that deletion (Kafka's
+     * {@code TierStateMachine.buildRemoteLogAuxState}).
      */
     long readableFrom(HostedPartition replica) {
         PartitionLog log = replica.log();

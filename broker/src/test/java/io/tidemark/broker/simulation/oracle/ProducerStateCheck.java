@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Checks that the producer state of a replica matches its log (INV-22). A replica need not know what only those batches
- * have told that compaction or DeleteRecords has removed.
+ * Checks that the producer state of a replica matches its log (INV-22). It need not know what only those batches
+ * have told that its {@link ProducerMemory} may lack.
  */
 final class ProducerStateCheck {
     private static final long NOTHING_OPEN = -1;
@@ -63,7 +63,7 @@ final class ProducerStateCheck {
                         .allMatch(id -> told.get(id).equals(remembered.get(id))
                                 || (model.mayLackRecords()
                                         && isWhatIsLeft(
-                                                model,
+                                                model.seenOn(node.id()).producers,
                                                 written.stream()
                                                         .filter(batch -> batch.producerId() == id)
                                                         .toList(),
@@ -75,13 +75,13 @@ final class ProducerStateCheck {
         }
     }
 
-    /** Returns whether each difference from the state that all batches of a producer give comes from a removed batch. */
-    private static boolean isWhatIsLeft(PartitionModel model, List<RecordBatch> batches, Last remembered, Last told) {
+    /** Returns whether each difference from the state that all batches of a producer give comes from a lacking batch. */
+    private static boolean isWhatIsLeft(ProducerMemory memory, List<RecordBatch> batches, Last remembered, Last told) {
         boolean lacksLast = false;
         boolean lacksData = false;
         boolean lacksMarker = false;
         for (RecordBatch batch : batches) {
-            lacksLast = model.isRemoved(batch.baseOffset());
+            lacksLast = memory.mayLack(batch.baseOffset());
             if (batch.isControl()) {
                 lacksMarker = lacksLast;
             } else {
@@ -96,7 +96,7 @@ final class ProducerStateCheck {
                 && (remembered.coordinatorEpoch == told.coordinatorEpoch
                         || (lacksMarker && remembered.coordinatorEpoch < told.coordinatorEpoch))
                 && (remembered.openSince == told.openSince
-                        || (told.openSince != NOTHING_OPEN && model.isRemoved(told.openSince)));
+                        || (told.openSince != NOTHING_OPEN && memory.mayLack(told.openSince)));
     }
 
     private static List<RecordBatch> written(PartitionModel model, HostedPartition replica) throws IOException {

@@ -197,7 +197,8 @@ public final class QuorumOracle {
                     "[INV-67] The quorum has two leaders of epoch " + leaderEpoch + ": " + other + " and " + node.id());
         }
         voters.onLeading(node, leader);
-        // A controller that was paused may win an old election later. It does not need metadata of later epochs.
+        // A controller that was paused may win an old election later. It does not need metadata of later epochs
+        // (Kafka's KafkaRaftClient.handleVoteResponse counts the votes whenever they arrive).
         Map.Entry<Integer, Integer> before = committedIn.lowerEntry(leaderEpoch);
         int due = before == null ? 0 : before.getValue();
         if (leader.endOffset() < due) {
@@ -213,7 +214,8 @@ public final class QuorumOracle {
         // A leader that commits its own removal from the voters resigns in the same event.
         boolean isLeading = node.isController() && last.ledEpoch == replica.leaderEpoch();
         if (highWatermark < 0 && isLeading) {
-            // A new leader has no high watermark until a record of its own epoch is committed.
+            // A new leader has no high watermark until a record of its own epoch is committed (Kafka's
+            // LeaderState.maybeUpdateHighWatermark).
             return;
         }
         if (highWatermark < last.highWatermark && last.highWatermark > 0) {

@@ -51,7 +51,7 @@ final class ReplicaOracle {
             seen.epochSinceUs = world.nowUs();
         }
         if (replica.isOffline() && highWatermark > endOffset) {
-            // The disk has failed while a follower restarted its log at a later offset.
+            // The disk has failed within PartitionLog.truncateTo or truncateFullyAndStartAt, and nobody reads the log.
             return;
         }
         if (highWatermark > endOffset || replica.logStartOffset() > highWatermark) {
@@ -81,15 +81,20 @@ final class ReplicaOracle {
                 throw new InvariantViolation("[INV-2] The last stable offset of " + model + " on broker " + node.id()
                         + " is " + replica.lastStableOffset() + ", above its high watermark of " + highWatermark);
             }
-            // A leader that does not know of an unclean election commits records that its successor lacks.
-            model.isForked |= isLeading && leaderEpoch < model.lineageEpoch;
-            if (leaderEpoch >= model.lineageEpoch && !model.isUnchecked()) {
+            // A leader may commit records and lose its log directory in one task, which the oracle sees only after it.
+            boolean hasLed = isLeading || (seen.isLeading && !isNewEpoch && replica.isOffline());
+            boolean isDeposed = leaderEpoch < model.lineageEpoch();
+            if (hasLed && isDeposed && !model.isUnchecked()) {
+                // Until it learns of an unclean election, a leader commits with its own ISR, which its successor is not
+                // in (Kafka's Partition.maybeIncrementLeaderHW).
+                int from = model.inheritedFrom(leaderEpoch);
+                model.lose(from, (int) highWatermark, model.values(replica, from, highWatermark));
+            }
+            if (!model.isUnchecked()) {
                 // After a loss of records, a new leader's high watermark may be above what is committed. It commits the
                 // records up to there.
                 long from = Math.min(Math.min(seen.highWatermark, highWatermark), model.committed.size());
-                // A leader may commit records and lose its log directory in one task.
-                boolean hasJustLed = seen.isLeading && !isNewEpoch && replica.isOffline();
-                onHighWatermark(node, model, replica, from, isLeading || hasJustLed);
+                onHighWatermark(node, model, replica, from, hasLed && !isDeposed);
             }
         }
         checkLatest(node, model, replica);
@@ -112,7 +117,7 @@ final class ReplicaOracle {
         if (leader != null
                 && decided != null
                 && decided.leaderEpoch() == leader.leaderEpoch()
-                && leader.leaderEpoch() >= model.lineageEpoch
+                && leader.leaderEpoch() >= model.lineageEpoch()
                 && !model.isUnchecked()
                 && leader.isLatestOffsetAvailable()
                 && leader.highWatermark() < model.committed.size()
@@ -150,7 +155,7 @@ final class ReplicaOracle {
             throw new InvariantViolation("[INV-8] Broker " + node.id() + " leads " + model + " in epoch "
                     + replica.leaderEpoch() + ", but its log has no start offset for that epoch: " + starts);
         }
-        // A log may go offline while a truncation rebuilds its producers.
+        // A log may go offline while PartitionLog.truncateTo rebuilds its producers, and is then no longer used.
         if (isCut && !replica.isOffline()) {
             ProducerStateCheck.check(node, model, replica);
         }
@@ -170,20 +175,25 @@ final class ReplicaOracle {
             throw new InvariantViolation("[one leader] " + model + " has two leaders of epoch " + leaderEpoch + ": "
                     + other + " and " + node.id());
         }
-        if (leaderEpoch < model.lineageEpoch
-                || models.isDeleted(model.topicId)
-                || isSuperseded(model, leaderEpoch)
-                || model.isUnchecked()) {
+        if (models.isDeleted(model.topicId) || model.isUnchecked()) {
             return;
         }
         ProducerStateCheck.check(node, model, replica);
         int due = model.committedBefore(leaderEpoch).size();
-        int kept = agreeing(model, model.values(replica, 0, model.committed.size()));
+        int kept = agreeing(model, replica);
+        if (leaderEpoch < model.lineageEpoch()) {
+            // A broker may learn of its election after a later one. If it lacks records, its clients lose them.
+            if (kept < due) {
+                model.lose(kept, model.committed.size(), model.committed.subList(kept, model.committed.size()));
+            }
+            return;
+        }
         String excuse = excuse(model, leaderEpoch);
         if (kept >= due) {
             if (excuse != null) {
                 // The previous leader may not know of this election yet, and what it still commits will be lost.
-                model.lineageEpoch = leaderEpoch;
+                model.beginLineage(leaderEpoch, model.committed.size());
+                model.tainted.remove(node.id());
             }
             return;
         }
@@ -200,24 +210,8 @@ final class ReplicaOracle {
                         model.committed.size() - kept,
                         kept);
         excusedCount++;
-        List<String> gone = model.committed.subList(kept, model.committed.size());
-        model.lost += gone.size();
-        gone.forEach(value -> {
-            model.acknowledged.remove(value);
-            model.acknowledgedOnce.remove(value);
-        });
-        gone.clear();
-        model.isForked = true;
-        model.lineageEpoch = leaderEpoch;
+        model.beginLineage(leaderEpoch, kept);
         model.tainted.remove(node.id());
-    }
-
-    /**
-     * Returns whether a later epoch already has a leader. A broker that was paused may learn of its election only after
-     * that leader has committed more.
-     */
-    private static boolean isSuperseded(PartitionModel model, int leaderEpoch) {
-        return model.leaders.keySet().stream().anyMatch(epoch -> epoch > leaderEpoch);
     }
 
     /**
@@ -225,7 +219,7 @@ final class ReplicaOracle {
      * whose leader never took over.
      */
     private static @Nullable String excuse(PartitionModel model, int leaderEpoch) {
-        for (int epoch = leaderEpoch; epoch > model.lineageEpoch; epoch--) {
+        for (int epoch = leaderEpoch; epoch > model.lineageEpoch(); epoch--) {
             String excuse = model.allowedLosses.get(epoch);
             if (excuse != null) {
                 return excuse;
@@ -234,10 +228,12 @@ final class ReplicaOracle {
         return null;
     }
 
-    private static int agreeing(PartitionModel model, List<String> values) {
+    /** Returns how many of the first committed records a replica has. */
+    private static int agreeing(PartitionModel model, HostedPartition replica) throws IOException {
+        List<String> values = model.values(replica, 0, model.committed.size());
         int count = Math.min(values.size(), model.committed.size());
         for (int i = 0; i < count; i++) {
-            if (!values.get(i).equals(model.committed.get(i))) {
+            if (!values.get(i).equals(model.committed.get(i)) || model.isOfOtherEpoch(replica, i)) {
                 return i;
             }
         }
@@ -264,25 +260,23 @@ final class ReplicaOracle {
             if (offset < model.committed.size()) {
                 boolean differs = !model.committed.get(offset).equals(values.get(i));
                 if (differs && model.misdated.get(offset)) {
-                    // As in Kafka, a leader that has copied a compacted log reports the end of an epoch too late.
+                    // A leader that has copied a compacted log reports the end of an epoch too late, because a follower
+                    // starts an epoch at the first batch that it gets of it (Kafka's UnifiedLog.append).
                     excusedCount++;
                     model.isForked = true;
-                    model.lineageEpoch = replica.leaderEpoch();
                     return;
                 }
-                // After a loss, a follower may still have old records below its high watermark.
-                if (differs && (isLeading || !model.hasLost())) {
+                // A follower keeps lost records until a fetch tells it to truncate (Kafka's Partition.readRecords).
+                if (differs && (isLeading || !model.isLost(offset))) {
                     throw new InvariantViolation("[INV-6] Broker " + node.id() + " has " + values.get(i) + " at offset "
                             + offset
                             + " of " + model + ", where " + model.at(offset) + " is committed; its high watermark is "
                             + highWatermark);
                 }
             } else if (isLeading) {
-                model.commit(values.get(i), replica.leaderEpoch());
-            } else if (offset >= model.committedAtClose
-                    && !model.hasLost()
-                    && !node.machine().diskFaults().hasFailed()) {
-                // With a failing disk, the broker may have been leader between two checks.
+                model.commit(values.get(i), replica);
+            } else if (offset >= model.committedAtClose && !model.isLost(offset) && !replica.isOffline()) {
+                // An offline replica may have become leader, committed and lost its disk between two checks.
                 throw new InvariantViolation(
                         "[INV-4] Follower " + node.id() + " of " + model + " has a high watermark of " + highWatermark
                                 + ", but no leader had more than " + model.committed.size());

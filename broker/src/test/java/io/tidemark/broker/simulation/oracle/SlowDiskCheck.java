@@ -11,7 +11,7 @@ import java.util.IdentityHashMap;
 
 /**
  * Checks that the appends to a log on a slow disk are at least its delay apart (INV-100). Coordinators append at once, and
- * delay their answers instead.
+ * delay their answers instead ({@code HostedCoordinatorLog.append}).
  */
 final class SlowDiskCheck {
     /** A clock may be fast by 2 %, and counts whole milliseconds. */

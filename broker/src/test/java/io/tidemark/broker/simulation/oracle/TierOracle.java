@@ -52,6 +52,7 @@ public final class TierOracle {
 
     void look(SimulatedNode node, PartitionModel model, HostedPartition replica) throws IOException {
         isUsed = true;
+        model.isTiered = true;
         model.archive.add(replica);
         long localStart = replica.log().localStartOffset();
         RemoteTier remote = replica.remote();
@@ -59,7 +60,8 @@ public final class TierOracle {
         if (state.equals(checked.put(replica, state))) {
             return;
         }
-        // A replica that was away learns of DeleteRecords only after the leader has removed the remote segments.
+        // A replica that was away learns of DeleteRecords only after the leader has removed the remote segments
+        // (Kafka's RemoteLogManager.RLMExpirationTask.cleanupExpiredRemoteLogSegments).
         if (remote != null
                 && !model.isUnchecked()
                 && !model.isDeleted(localStart - 1)

@@ -6,6 +6,7 @@ import io.tidemark.broker.simulation.world.InvariantViolation;
 import io.tidemark.broker.types.TopicPartition;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Checks that a transaction is complete only when each of its partitions has a marker of its own for it (INV-44). */
 final class DueMarkers {
@@ -22,8 +23,8 @@ final class DueMarkers {
     }
 
     /**
-     * As in Kafka, AddOffsetsToTxn may add a partition of a topic that is not created yet, and the coordinator sends no
-     * marker to a partition that its metadata lacks.
+     * AddOffsetsToTxn may add a partition of a topic that is not created yet, and the coordinator sends no marker to a
+     * partition that its metadata lacks (Kafka's {@code TransactionMarkerChannelManager.addTxnMarkersToBrokerQueue}).
      */
     void onPrepared(Step prepared, MetadataImage ofCoordinator) {
         Map<TopicPartition, Long> ends = new HashMap<>();
@@ -36,8 +37,11 @@ final class DueMarkers {
         due.put(prepared.id(), ends);
     }
 
-    void onComplete(Step prepared, boolean isCommit) {
+    void onComplete(Step prepared, boolean isCommit, Predicate<TopicPartition> hasLost) {
         for (TopicPartition partition : prepared.partitions()) {
+            if (hasLost.test(partition)) {
+                continue;
+            }
             PartitionTransactions log = logs.get(partition);
             PartitionTransactions.Span open = log == null ? null : log.open(prepared.producerId());
             long marker =

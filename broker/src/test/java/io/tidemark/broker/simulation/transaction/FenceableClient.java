@@ -76,7 +76,7 @@ abstract class FenceableClient extends CoordinatorClient {
     }
 
     final void unexpected(String what, ErrorCode error) {
-        transactionOracle.onUnexpected(machine.id(), what + " of " + id + ", " + owner + ", failed with " + error);
+        transactionOracle.onUnexpected(machine.id(), id, what + " of " + id + ", " + owner + ", failed with " + error);
         go();
     }
 
@@ -142,14 +142,21 @@ abstract class FenceableClient extends CoordinatorClient {
                                 () -> requests.commitOffset(owner, id.group(), "", topic, 1_000_000),
                                 TransactionalRequests::errorOfCommit),
                         // Like a write, this may arrive before the marker that fences the producer in that partition.
-                        sentUs -> transactionOracle.onSuccess(machine.id(), id, owner, sentUs, "commits offsets"),
+                        sentUs -> onOffsetsAccepted(owner, sentUs),
                         then);
+        }
+    }
+
+    /** Checks that offsets were not accepted from a fenced producer, unless the marker that fences it may be lost. */
+    final void onOffsetsAccepted(Owner asking, long sentUs) {
+        if (!transactionOracle.hasLostOffsets(id)) {
+            transactionOracle.onSuccess(machine.id(), id, asking, sentUs, "commits offsets");
         }
     }
 
     private void taken(String what) {
         transactionOracle.onUnexpected(
-                machine.id(), what + " of " + id + ", " + owner + ", was accepted after it was fenced");
+                machine.id(), id, what + " of " + id + ", " + owner + ", was accepted after it was fenced");
     }
 
     private void probeAsk(Question question, LongConsumer onTaken, Runnable then) {
@@ -182,7 +189,10 @@ abstract class FenceableClient extends CoordinatorClient {
                 requests.produceVersion(),
                 response -> {
                     ProduceResponse answer = (ProduceResponse) response;
-                    if (answer.responses().get(0).partitionResponses().get(0).errorCode() == 0) {
+                    // A partition that has lost a marker takes the transaction for open, and does not verify the write
+                    // (Kafka's UnifiedLog.maybeStartTransactionVerification).
+                    if (answer.responses().get(0).partitionResponses().get(0).errorCode() == 0
+                            && !transactionOracle.hasLostRecords(partition)) {
                         onTaken.accept(part, sentUs);
                     }
                     then.run();

@@ -97,8 +97,7 @@ final class MarkerReplayer extends SimulatedClient {
                 -1,
                 response -> {
                     if (isReplaced && error((WriteTxnMarkersResponse) response) == ErrorCode.NONE) {
-                        transactionOracle.onUnexpected(
-                                machine.id(), "[INV-45] " + marker + " was accepted with an older coordinator epoch");
+                        transactionOracle.onAcceptedAgain(marker);
                     }
                     then.run();
                 },

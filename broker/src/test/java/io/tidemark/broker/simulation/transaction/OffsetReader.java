@@ -75,11 +75,12 @@ final class OffsetReader extends CoordinatorClient {
                 world.nowUs());
         ask(question, (error, response) -> {
             if (error == ErrorCode.NONE) {
-                // A former coordinator that does not know of its successor may return an older offset.
+                // A former coordinator that does not know of its successor may return an older offset
+                // (Kafka's OffsetMetadataManager.fetchOffsets reads only the coordinator's own state).
                 long known = transactionOracle.isCoordinator(question.sentTo, id.group()) ? least[0] : -1;
                 take(((OffsetFetchResponse) response).groups().get(0), isStable, known);
             } else {
-                transactionOracle.onUnexpected(machine.id(), "OffsetFetch failed with " + error);
+                transactionOracle.onUnexpected(machine.id(), id, "OffsetFetch failed with " + error);
             }
             then.run();
         });
@@ -97,11 +98,11 @@ final class OffsetReader extends CoordinatorClient {
             case UNSTABLE_OFFSET_COMMIT -> {
                 if (!isStable) {
                     transactionOracle.onUnexpected(
-                            machine.id(), "[INV-52] OffsetFetch without requireStable failed with " + error);
+                            machine.id(), id, "[INV-52] OffsetFetch without requireStable failed with " + error);
                 }
             }
             case UNKNOWN_TOPIC_OR_PARTITION -> {}
-            default -> transactionOracle.onUnexpected(machine.id(), "OffsetFetch failed with " + error);
+            default -> transactionOracle.onUnexpected(machine.id(), id, "OffsetFetch failed with " + error);
         }
     }
 }

@@ -7,7 +7,6 @@ import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.record.RecordBatches;
 import io.tidemark.broker.replication.HostedPartition;
 import io.tidemark.broker.simulation.oracle.PartitionModel;
-import io.tidemark.broker.simulation.world.InvariantViolation;
 import io.tidemark.broker.types.TopicPartition;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -34,6 +33,8 @@ final class PartitionTransactions {
 
     /** Is notified of committed transactions and markers. */
     interface Listener {
+        void onViolation(long producerId, String what);
+
         void onBegin(PartitionTransactions log, Span span);
 
         /** @param span the transaction that the marker ends; null if none was open */
@@ -117,7 +118,8 @@ final class PartitionTransactions {
         Producer producer = producers.computeIfAbsent(batch.producerId(), id -> new Producer());
         EndTransactionMarker marker = EndTransactionMarker.of(batch);
         if (batch.producerEpoch() < producer.epoch) {
-            throw new InvariantViolation(
+            listener.onViolation(
+                    batch.producerId(),
                     (marker == null ? "[INV-33]" : "[INV-46]") + " Producer id " + batch.producerId()
                             + " has epoch " + batch.producerEpoch() + " at offset " + batch.baseOffset() + " of " + name
                             + " after epoch " + producer.epoch);
@@ -138,8 +140,10 @@ final class PartitionTransactions {
             spans.add(open);
             listener.onBegin(this, open);
         } else if (open.producerEpoch != batch.producerEpoch()) {
-            throw new InvariantViolation("[INV-48] Offset " + batch.baseOffset() + " of " + name + " continues " + open
-                    + " with epoch " + batch.producerEpoch());
+            listener.onViolation(
+                    batch.producerId(),
+                    "[INV-48] Offset " + batch.baseOffset() + " of " + name + " continues " + open + " with epoch "
+                            + batch.producerEpoch());
         }
         for (LogRecord record : batch.records()) {
             open.values.put(record.offset(), PartitionModel.text(record));
@@ -149,9 +153,11 @@ final class PartitionTransactions {
     private void onMarker(RecordBatch batch, EndTransactionMarker marker, Producer producer) {
         Span open = producer.open;
         if (marker.coordinatorEpoch() < producer.coordinatorEpoch) {
-            throw new InvariantViolation("[INV-45] The marker of producer id " + batch.producerId() + " at offset "
-                    + batch.baseOffset() + " of " + name + " has coordinator epoch " + marker.coordinatorEpoch()
-                    + ", but an earlier one has " + producer.coordinatorEpoch);
+            listener.onViolation(
+                    batch.producerId(),
+                    "[INV-45] The marker of producer id " + batch.producerId() + " at offset "
+                            + batch.baseOffset() + " of " + name + " has coordinator epoch " + marker.coordinatorEpoch()
+                            + ", but an earlier one has " + producer.coordinatorEpoch);
         }
         producer.coordinatorEpoch = marker.coordinatorEpoch();
         lastMarker = new MarkerReplayer.Marker(
@@ -192,15 +198,8 @@ final class PartitionTransactions {
         return producer == null ? null : producer.open;
     }
 
-    /** Returns the first open transaction; null if there is none. */
-    @Nullable
-    Span firstOpen() {
-        for (Span span : spans) {
-            if (span.isOpen()) {
-                return span;
-            }
-        }
-        return null;
+    List<Span> openSpans() {
+        return spans.stream().filter(Span::isOpen).toList();
     }
 
     /** Returns where the first transaction without a marker below the high watermark starts, or the high watermark. */

@@ -6,8 +6,8 @@ import io.tidemark.broker.replication.HostedPartition;
 import io.tidemark.broker.replication.HostedPartitions;
 import io.tidemark.broker.simulation.client.ReadCommittedView;
 import io.tidemark.broker.simulation.oracle.ClusterOracle;
-import io.tidemark.broker.simulation.oracle.PartitionModel;
 import io.tidemark.broker.simulation.transaction.TransactionalRequests.Owner;
+import io.tidemark.broker.simulation.world.CheckFamily;
 import io.tidemark.broker.simulation.world.InvariantViolation;
 import io.tidemark.broker.simulation.world.SimulatedNode;
 import io.tidemark.broker.simulation.world.World;
@@ -51,7 +51,11 @@ import org.jspecify.annotations.Nullable;
  *       was committed before the request ({@link #onOffset}).
  * </ul>
  *
- * <p>After an allowed loss of committed records in one of these topics, none of this holds and nothing is checked.
+ * <p>A partition that has lost committed records is no longer read, and the checks that need it end. For a partition of
+ * {@code __transaction_state}, those are the checks of its transactional ids: Kafka's
+ * {@code TransactionStateManager.loadTransactionMetadata} believes the log, so epochs are given out again, and
+ * {@code TransactionMarkerRequestCompletionHandler.onComplete} gives up a transaction whose marker is fenced. The last
+ * stable offsets and the reads of the other partitions are still checked.
  */
 final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommittedView.Oracle {
     private final World world;
@@ -66,7 +70,6 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
     private final Map<String, Long> acknowledgedOffsets = new HashMap<>();
     private final DueMarkers dueMarkers = new DueMarkers(logs);
     private MetadataImage imageOfCoordinator = MetadataImage.EMPTY;
-    private boolean isVoid;
     private long beganCount;
     private long committedCount;
 
@@ -98,12 +101,12 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
             if (isSameId
                     && (one.owner.equals(owner)
                             || (one.atUs < askedUs && one.owner.producerEpoch() > owner.producerEpoch()))) {
-                fail("[INV-48] " + id + " was assigned " + owner + " after " + one.owner);
+                fail(id, "[INV-48] " + id + " was assigned " + owner + " after " + one.owner);
             }
         }
         before.add(new Given(owner, world.nowUs()));
         if (!states.isInitialized(id.name(), owner.producerId(), owner.producerEpoch())) {
-            fail("[INV-48] " + id + " was assigned " + owner + " before that was durable");
+            fail(id, "[INV-48] " + id + " was assigned " + owner + " before that was durable");
         }
     }
 
@@ -113,8 +116,10 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
             boolean isNewer =
                     one.owner.producerId() != owner.producerId() || one.owner.producerEpoch() > owner.producerEpoch();
             if (isNewer && one.atUs < sentUs) {
-                fail("[INV-48] Client " + client + " " + what + " as " + owner + " of " + id + ", although " + one.owner
-                        + " was assigned before the request was sent");
+                fail(
+                        id,
+                        "[INV-48] Client " + client + " " + what + " as " + owner + " of " + id + ", although "
+                                + one.owner + " was assigned before the request was sent");
             }
         }
     }
@@ -148,13 +153,13 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
         committedCount += isCommit ? 1 : 0;
         int expectedEpoch = attempt.producerEpoch + (isVersionTwo ? 1 : 0);
         if (next.producerId() != attempt.producerId || next.producerEpoch() != expectedEpoch) {
-            fail("[INV-47] EndTxn of " + attempt + " returned an unexpected producer: " + next);
+            fail(attempt.id, "[INV-47] EndTxn of " + attempt + " returned an unexpected producer: " + next);
         }
         if (!states.isPrepared(next.producerId(), next.producerEpoch(), isCommit)) {
-            fail("[INV-44] EndTxn of " + attempt + " was answered before the decision was durable");
+            fail(attempt.id, "[INV-44] EndTxn of " + attempt + " was answered before the decision was durable");
         }
         if (attempt.isCommittedByMarker != null && attempt.isCommittedByMarker != isCommit) {
-            fail("[INV-43] The response to EndTxn of " + attempt + " contradicts the marker in the log");
+            fail(attempt.id, "[INV-43] The response to EndTxn of " + attempt + " contradicts the marker in the log");
         }
         if (isCommit && attempt.hasOffsets) {
             acknowledgedOffsets.merge(attempt.id.group(), (long) attempt.number, Math::max);
@@ -168,7 +173,7 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
         if (!mayBe) {
             attempt.fate = SimulatedTransaction.Fate.ABORTED;
             if (Boolean.TRUE.equals(attempt.isCommittedByMarker)) {
-                fail("[INV-43] EndTxn of " + attempt + " was rejected, but the transaction is committed");
+                fail(attempt.id, "[INV-43] EndTxn of " + attempt + " was rejected, but the transaction is committed");
             }
         }
     }
@@ -177,25 +182,25 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
     public void onRead(int client, TopicPartition partition, long offset, String value) {
         SimulatedTransaction attempt = attempt(value);
         PartitionTransactions log = logs.get(partition);
-        if (attempt == null || log == null) {
+        if (attempt == null || log == null || oracle.hasLost(partition)) {
             return;
         }
         if (offset >= log.lastStableOffset(log.end())) {
-            fail("[INV-40] Client " + client + " read " + value + " at offset " + offset + " of " + partition
-                    + ", but the last stable offset is " + log.lastStableOffset(log.end()));
+            throw new InvariantViolation("[INV-40] Client " + client + " read " + value + " at offset " + offset
+                    + " of " + partition + ", but the last stable offset is " + log.lastStableOffset(log.end()));
         }
         if (!log.committed().containsKey(offset)) {
-            fail("[INV-40] Client " + client + " read " + value + " at offset " + offset + " of " + partition
-                    + " as committed, but it belongs to " + attempt);
+            throw new InvariantViolation("[INV-40] Client " + client + " read " + value + " at offset " + offset
+                    + " of " + partition + " as committed, but it belongs to " + attempt);
         }
     }
 
     @Override
     public void onLatest(int client, TopicPartition partition, long offset) {
         PartitionTransactions log = logs.get(partition);
-        if (log != null && offset > log.lastStableOffset(log.end())) {
-            fail("[INV-41] Client " + client + " got the latest offset of " + partition + " as " + offset
-                    + ", but the last stable offset is " + log.lastStableOffset(log.end()));
+        if (log != null && !oracle.hasLost(partition) && offset > log.lastStableOffset(log.end())) {
+            throw new InvariantViolation("[INV-41] Client " + client + " got the latest offset of " + partition + " as "
+                    + offset + ", but the last stable offset is " + log.lastStableOffset(log.end()));
         }
     }
 
@@ -227,15 +232,22 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
      * @param least the last acknowledged offset when the request was sent
      */
     void onOffset(int client, TransactionalId id, long offset, boolean isStable, long least) {
+        if (hasLostOffsets(id)) {
+            return;
+        }
         SimulatedTransaction attempt = attempts.get("t" + id.number() + "." + offset);
         boolean isKnown = attempt != null && attempt.hasOffsets;
         if (offset >= 0 && (!isKnown || !isCommittedInLog(attempt))) {
-            fail("[INV-52] Client " + client + " got offset " + offset + " of " + id.group() + ", but it belongs to "
-                    + attempt);
+            fail(
+                    id,
+                    "[INV-52] Client " + client + " got offset " + offset + " of " + id.group() + ", but it belongs to "
+                            + attempt);
         }
         if (isStable && offset < least) {
-            fail("[INV-52] Client " + client + " got offset " + offset + " of " + id.group() + " as stable, but "
-                    + least + " was already committed");
+            fail(
+                    id,
+                    "[INV-52] Client " + client + " got offset " + offset + " of " + id.group() + " as stable, but "
+                            + least + " was already committed");
         }
     }
 
@@ -247,12 +259,25 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
         return mayBe && states.isPrepared(attempt.producerId, markerEpoch, true);
     }
 
-    void onUnexpected(int client, String what) {
-        fail("Client " + client + ": " + what);
+    void onUnexpected(int client, TransactionalId id, String what) {
+        fail(id, "Client " + client + ": " + what);
     }
 
-    private void fail(String what) {
-        if (!isVoid()) {
+    /** Checks the acceptance of a marker of an earlier coordinator. */
+    void onAcceptedAgain(MarkerReplayer.Marker marker) {
+        if (!oracle.hasLost(marker.partition())) {
+            throw new InvariantViolation("[INV-45] " + marker + " was accepted with an older coordinator epoch");
+        }
+    }
+
+    private void fail(TransactionalId id, String what) {
+        if (!hasLostState(id.name())) {
+            throw new InvariantViolation(what);
+        }
+    }
+
+    private void fail(long producerId, String what) {
+        if (!hasLostState(producerId)) {
             throw new InvariantViolation(what);
         }
     }
@@ -266,24 +291,34 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
         return name == null ? null : attempts.get(name);
     }
 
-    /** Returns whether committed records were lost in a case in which that is allowed. */
-    private boolean isVoid() {
-        if (!isVoid) {
-            for (PartitionModel model : oracle.existingPartitions()) {
-                isVoid |= isWatched(model.name.topic()) && model.hasLost();
+    /** Returns whether the coordinator of a transactional id has lost committed records. */
+    boolean hasLostState(String id) {
+        return oracle.hasLost(oracle.partitionOf(TransactionOptions.STATE_TOPIC, id));
+    }
+
+    /** A producer id that no record has named may come from a partition that is no longer read. */
+    private boolean hasLostState(long producerId) {
+        for (TransactionStateModel.Step step : states.lastSteps()) {
+            if (step.producerId() == producerId) {
+                return hasLostState(step.id());
             }
         }
-        return isVoid;
+        return hasLostAny(TransactionOptions.STATE_TOPIC);
     }
 
-    /** Returns whether the coordinators have lost committed records. */
-    boolean hasLostState() {
+    private boolean hasLostAny(String name) {
         return oracle.existingPartitions().stream()
-                .anyMatch(model -> model.name.topic().equals(TransactionOptions.STATE_TOPIC) && model.hasLost());
+                .anyMatch(model -> model.name.topic().equals(name) && model.hasLost());
     }
 
-    private boolean isWatched(String name) {
-        return isData(name) || name.equals(TransactionOptions.STATE_TOPIC);
+    /** Returns whether the coordinator of an id's group has lost committed records, which may include markers. */
+    boolean hasLostOffsets(TransactionalId id) {
+        return oracle.hasLost(oracle.partitionOf(TransactionOptions.OFFSETS_TOPIC, id.group()));
+    }
+
+    /** Returns whether a partition of the topic has lost committed records, which may include batches and markers. */
+    boolean hasLostRecords(int partition) {
+        return oracle.hasLost(new TopicPartition(topic, partition));
     }
 
     private boolean isData(String name) {
@@ -295,18 +330,17 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
     /** Checks the replicas of a node. The data has to be read before the transaction states that refer to it. */
     @Override
     public void look(SimulatedNode node, HostedPartitions hosted) throws IOException {
-        if (isVoid) {
-            return;
-        }
         for (HostedPartition replica : hosted.partitions()) {
-            if (isData(replica.topicPartition().topic())) {
+            if (isData(replica.topicPartition().topic()) && !oracle.hasLost(replica.topicPartition())) {
                 lookAtData(node, replica);
             }
         }
         for (HostedPartition replica : hosted.partitions()) {
-            if (replica.isLeader() && replica.topicPartition().topic().equals(TransactionOptions.STATE_TOPIC)) {
+            if (replica.isLeader()
+                    && replica.topicPartition().topic().equals(TransactionOptions.STATE_TOPIC)
+                    && !oracle.hasLost(replica.topicPartition())) {
                 imageOfCoordinator = hosted.image();
-                guarded(() -> states.read(replica));
+                states.read(replica);
             }
         }
     }
@@ -316,10 +350,10 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
                 logs.computeIfAbsent(replica.topicPartition(), name -> new PartitionTransactions(name, new Spans()));
         long highWatermark = replica.highWatermark();
         if (replica.isLeader() && highWatermark > log.end()) {
-            guarded(() -> log.read(replica, highWatermark));
+            log.read(replica, highWatermark);
         }
-        if (!replica.isLeader() && node.machine().diskFaults().hasFailed()) {
-            // With a failing disk, the broker may have been leader between two checks and committed its records.
+        if (replica.isOffline()) {
+            // The replica may have committed records as leader in the task in which it lost its disk.
             return;
         }
         // A replica with an older high watermark may not know the last committed markers yet.
@@ -327,32 +361,22 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
         long expected = log.lastStableOffset(log.end());
         long told = replica.lastStableOffset();
         if (isAllKnown ? told != expected : told > expected) {
-            fail("[INV-42] The last stable offset of " + log + " on broker " + node.id() + " is " + told
-                    + ", but the log that is committed up to " + log.end() + " gives " + expected);
-        }
-    }
-
-    /** Reads a log. */
-    private interface Reading {
-        void read() throws IOException;
-    }
-
-    /** Reads a log, and ignores violations if committed records were lost. */
-    private void guarded(Reading reading) throws IOException {
-        try {
-            reading.read();
-        } catch (InvariantViolation e) {
-            if (!isVoid()) {
-                throw e;
-            }
+            throw new InvariantViolation("[INV-42] The last stable offset of " + log + " on broker " + node.id()
+                    + " is " + told + ", but the log that is committed up to " + log.end() + " gives " + expected);
         }
     }
 
     private final class Spans implements PartitionTransactions.Listener {
         @Override
+        public void onViolation(long producerId, String what) {
+            fail(producerId, what);
+        }
+
+        @Override
         public void onBegin(PartitionTransactions log, PartitionTransactions.Span span) {
             if (!states.isAdded(log.name(), span.producerId, span.producerEpoch)) {
-                throw new InvariantViolation(
+                fail(
+                        span.producerId,
                         "[INV-50] Partition " + log + " has " + span + ", but was never added at the coordinator");
             }
         }
@@ -366,17 +390,22 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
                 EndTransactionMarker marker,
                 PartitionTransactions.@Nullable Span span) {
             if (!states.isPrepared(producerId, producerEpoch, marker.commit())) {
-                throw new InvariantViolation("[INV-44] The marker of producer id " + producerId + ", epoch "
-                        + producerEpoch
-                        + ", at offset " + offset + " of " + log + " says " + (marker.commit() ? "commit" : "abort")
-                        + ", which its coordinator has not decided");
+                fail(
+                        producerId,
+                        "[INV-44] The marker of producer id " + producerId + ", epoch "
+                                + producerEpoch
+                                + ", at offset " + offset + " of " + log + " says "
+                                + (marker.commit() ? "commit" : "abort")
+                                + ", which its coordinator has not decided");
             }
             if (span == null) {
                 return;
             }
             if (isVersionTwo && producerEpoch <= span.producerEpoch) {
-                throw new InvariantViolation("[INV-46] The marker at offset " + offset + " of " + log + " has epoch "
-                        + producerEpoch + ", which is not above that of " + span);
+                fail(
+                        producerId,
+                        "[INV-46] The marker at offset " + offset + " of " + log + " has epoch " + producerEpoch
+                                + ", which is not above that of " + span);
             }
             span.values.values().forEach(value -> onEnd(log, value, marker.commit()));
         }
@@ -391,8 +420,10 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
                             || attempt.fate == SimulatedTransaction.Fate.ABORTED
                     : attempt.fate == SimulatedTransaction.Fate.COMMITTED;
             if (isAgainst || (attempt.isCommittedByMarker != null && attempt.isCommittedByMarker != isCommit)) {
-                throw new InvariantViolation("[INV-43] " + value + " in " + log + " is "
-                        + (isCommit ? "committed" : "aborted") + ", which contradicts " + attempt);
+                fail(
+                        attempt.id,
+                        "[INV-43] " + value + " in " + log + " is " + (isCommit ? "committed" : "aborted")
+                                + ", which contradicts " + attempt);
             }
             attempt.isCommittedByMarker = isCommit;
         }
@@ -415,7 +446,7 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
                 // The next transaction has the same epoch.
                 askedEnds.remove(end(prepared.id(), prepared.producerId(), prepared.producerEpoch(), isCommit));
             }
-            dueMarkers.onComplete(prepared, isCommit);
+            dueMarkers.onComplete(prepared, isCommit, oracle::hasLost);
         }
     }
 
@@ -423,30 +454,39 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
 
     /** Describes a transaction that has not ended yet; empty if there is none. */
     String missing() {
-        if (isVoid()) {
-            return "";
-        }
-        TransactionStateModel.Step busy = states.firstBusy();
-        if (busy != null) {
-            return "a transaction has not ended: " + busy;
+        for (TransactionStateModel.Step step : states.lastSteps()) {
+            if (!step.isIdle() && !hasLostState(step.id())) {
+                return "a transaction has not ended: " + step;
+            }
         }
         for (PartitionTransactions log : logs.values()) {
-            if (log.firstOpen() != null) {
-                return "partition " + log + " still has " + log.firstOpen();
+            for (PartitionTransactions.Span open : log.openSpans()) {
+                if (!oracle.hasLost(log.name()) && !hasLostState(open.producerId)) {
+                    return "partition " + log + " still has " + open;
+                }
             }
         }
         return "";
     }
 
-    /** Returns whether no committed records were lost, so that the invariants hold. */
-    boolean isSound() {
-        return !isVoid();
-    }
-
+    /** A transaction that its coordinator has lost stays open, so a consumer may never get past it. */
     @Override
     public boolean isWhole(TopicPartition partition, long offset) {
         PartitionTransactions log = logs.get(partition);
-        return isVoid() || log == null || offset >= log.end();
+        return log == null || oracle.hasLost(partition) || offset >= log.lastStableOffset(log.end());
+    }
+
+    /** Returns whether {@link #lastOffset} is certain. The only marker that tells an outcome may be in a lost partition. */
+    boolean isLastOffsetKnown(TransactionalId id) {
+        long last = lastOffset(id);
+        return !hasLostState(id.name())
+                && !hasLostOffsets(id)
+                && attempts.values().stream()
+                        .noneMatch(attempt -> attempt.id == id
+                                && attempt.number > last
+                                && attempt.hasOffsets
+                                && attempt.fate == SimulatedTransaction.Fate.COMMIT_ASKED
+                                && attempt.acknowledged.keySet().stream().allMatch(this::hasLostRecords));
     }
 
     /** Returns the number of the last committed transaction with offsets; -1 if there is none. */
@@ -461,9 +501,6 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
     }
 
     void checkEnd() {
-        if (isVoid()) {
-            return;
-        }
         Map<Integer, Map<String, Integer>> counts = new HashMap<>();
         logs.forEach((partition, log) -> {
             if (partition.topic().equals(topic)) {
@@ -474,11 +511,16 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
         });
         for (SimulatedTransaction attempt : attempts.values()) {
             attempt.acknowledged.forEach((partition, values) -> {
+                if (hasLostRecords(partition)) {
+                    return;
+                }
                 for (String value : values) {
                     int count = counts.getOrDefault(partition, Map.of()).getOrDefault(value, 0);
                     if (count != (attempt.isCommitted() ? 1 : 0)) {
-                        throw new InvariantViolation("[INV-43] " + value + " in partition " + partition
-                                + " is committed " + count + " times, but belongs to " + attempt);
+                        fail(
+                                attempt.id,
+                                "[INV-43] " + value + " in partition " + partition + " is committed " + count
+                                        + " times, but belongs to " + attempt);
                     }
                 }
             });
@@ -488,11 +530,11 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
     @Override
     public void checkRead(int client, TopicPartition partition, List<String> kept) {
         PartitionTransactions log = logs.get(partition);
-        if (log == null || isVoid()) {
+        if (log == null || oracle.hasLost(partition)) {
             return;
         }
         Set<String> read = new HashSet<>(kept);
-        List<String> expected = log.committed().entrySet().stream()
+        List<String> expected = log.committed().headMap(log.lastStableOffset(log.end())).entrySet().stream()
                 .filter(one -> read.contains(one.getValue()) || !oracle.isRemoved(partition, one.getKey()))
                 .map(Map.Entry::getValue)
                 .toList();
@@ -510,8 +552,12 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
         }
     }
 
+    /** Adds the partitions that transactions write to, to the subjects of the checks. */
+    void count(Map<CheckFamily, CheckFamily.Extent> extents) {
+        logs.keySet().forEach(partition -> CheckFamily.TRANSACTIONS.count(extents, !oracle.hasLost(partition)));
+    }
+
     String summary() {
-        return beganCount + " transactions, " + committedCount + " acknowledged commits"
-                + (isVoid ? ", not checked after a loss of records" : "");
+        return beganCount + " transactions, " + committedCount + " acknowledged commits";
     }
 }

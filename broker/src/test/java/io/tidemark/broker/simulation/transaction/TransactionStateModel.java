@@ -11,6 +11,7 @@ import io.tidemark.broker.replication.HostedPartition;
 import io.tidemark.broker.simulation.world.InvariantViolation;
 import io.tidemark.broker.types.TopicPartition;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -155,6 +156,7 @@ final class TransactionStateModel {
             case EMPTY -> from == -1 || from == EMPTY || from == COMPLETE_COMMIT || from == COMPLETE_ABORT;
             case ONGOING -> from >= 0 && from != PREPARE_COMMIT && from != PREPARE_ABORT;
             case PREPARE_COMMIT -> from == ONGOING;
+            // In version 2, a client may abort without a transaction (Kafka's TransactionCoordinator.endTransaction).
             case PREPARE_ABORT ->
                 from == ONGOING
                         || (isVersionTwo && (from == EMPTY || from == COMPLETE_COMMIT || from == COMPLETE_ABORT));
@@ -210,14 +212,8 @@ final class TransactionStateModel {
         return initialized.contains(key(id, producerId, producerEpoch));
     }
 
-    /** Returns the state of an id whose transaction has not ended; null if there is none. */
-    @Nullable
-    Step firstBusy() {
-        for (Step step : last.values()) {
-            if (!step.isIdle()) {
-                return step;
-            }
-        }
-        return null;
+    /** Returns the last state of each transactional id. */
+    Collection<Step> lastSteps() {
+        return last.values();
     }
 }

@@ -3,12 +3,14 @@ package io.tidemark.broker.simulation.transaction;
 import io.tidemark.broker.simulation.client.ReadCommittedView;
 import io.tidemark.broker.simulation.client.SimulatedConsumer;
 import io.tidemark.broker.simulation.oracle.ClusterOracle;
+import io.tidemark.broker.simulation.world.CheckFamily;
 import io.tidemark.broker.simulation.world.SimulatedCluster;
 import io.tidemark.broker.simulation.world.SimulatedMachine;
 import io.tidemark.broker.simulation.world.SimulatedNode;
 import io.tidemark.broker.simulation.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** The transactional clients of a run. They share their topic with other producers. */
 public final class TransactionWorkload {
@@ -94,12 +96,8 @@ public final class TransactionWorkload {
 
     /** Returns what has not recovered yet, or an empty text. */
     public String missing() {
-        if (!transactionOracle.isSound()) {
-            // After a loss of records, brokers may reject the remaining markers, and then a transaction never ends.
-            return "";
-        }
         for (TransactionalId id : ids) {
-            if (!id.isAtRest()) {
+            if (!id.isAtRest() && !transactionOracle.hasLostState(id.name())) {
                 return id + " has a transaction without an outcome";
             }
         }
@@ -114,7 +112,7 @@ public final class TransactionWorkload {
         }
         for (int i = 0; i < ids.size(); i++) {
             long last = transactionOracle.lastOffset(ids.get(i));
-            if (offsetReaders.get(i).seen() != last) {
+            if (offsetReaders.get(i).seen() != last && transactionOracle.isLastOffsetKnown(ids.get(i))) {
                 return "the offset of " + ids.get(i).group() + " was last fetched as "
                         + offsetReaders.get(i).seen() + ", but " + last + " is committed";
             }
@@ -125,6 +123,12 @@ public final class TransactionWorkload {
     public void checkEnd() {
         transactionOracle.checkEnd();
         readers.forEach(SimulatedConsumer::checkRead);
+    }
+
+    /** Adds the transactional ids and their partitions to the subjects of the checks. */
+    public void count(Map<CheckFamily, CheckFamily.Extent> extents) {
+        ids.forEach(id -> CheckFamily.TRANSACTIONS.count(extents, !transactionOracle.hasLostState(id.name())));
+        transactionOracle.count(extents);
     }
 
     public String summary() {

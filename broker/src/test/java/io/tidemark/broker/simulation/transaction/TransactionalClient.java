@@ -198,7 +198,10 @@ final class TransactionalClient extends FenceableClient {
         });
     }
 
-    /** A replaced coordinator knows no later epoch, and still accepts a request for which it need not write. */
+    /**
+     * A replaced coordinator knows no later epoch, and still accepts a request for which it need not write (Kafka's
+     * {@code TransactionCoordinator.handleAddPartitionsToTransaction} and {@code endTransaction}).
+     */
     private void onAccepted(Question question, Owner asking, String what) {
         if (transactionOracle.isCoordinator(question.sentTo, id)) {
             transactionOracle.onSuccess(machine.id(), id, asking, question.sentUs, what);
@@ -264,8 +267,10 @@ final class TransactionalClient extends FenceableClient {
         Part part = batch.part;
         switch (error) {
             case NONE -> {
-                // A replaced leader lacks the marker that fences the producer, and still acknowledges a duplicate.
-                if (!batch.isUnanswered || !oracle.isReplaced(leader, topic(topic).id, part.partition())) {
+                // A replaced leader lacks the marker that fences the producer, and still acknowledges a duplicate
+                // (Kafka's UnifiedLog.analyzeAndValidateProducerState). So does a leader that has lost the marker.
+                if (!transactionOracle.hasLostRecords(part.partition())
+                        && (!batch.isUnanswered || !oracle.isReplaced(leader, topic(topic).id, part.partition()))) {
                     transactionOracle.onSuccess(machine.id(), id, writing, sentUs, "writes " + part.values());
                 }
                 // A coordinator that has lost records gives out epochs again, whose batches then count as duplicates.
@@ -275,7 +280,7 @@ final class TransactionalClient extends FenceableClient {
                         part.partition(),
                         answer.baseOffset(),
                         part.values(),
-                        !transactionOracle.hasLostState(),
+                        !transactionOracle.hasLostState(id.name()),
                         true);
                 transactionOracle.onWritten(attempt, part.partition(), part.values());
                 sequences.put(
@@ -303,9 +308,12 @@ final class TransactionalClient extends FenceableClient {
                     INVALID_TXN_STATE,
                     TRANSACTION_ABORTABLE -> giveUp(batch);
             case OUT_OF_ORDER_SEQUENCE_NUMBER -> {
-                transactionOracle.onUnexpected(
-                        machine.id(),
-                        "[INV-30] " + part + " of " + writing + " is out of order: " + answer.errorMessage());
+                if (!transactionOracle.hasLostRecords(part.partition())) {
+                    transactionOracle.onUnexpected(
+                            machine.id(),
+                            id,
+                            "[INV-30] " + part + " of " + writing + " is out of order: " + answer.errorMessage());
+                }
                 giveUp(batch);
             }
             default -> unexpected("Produce", error);
@@ -386,10 +394,11 @@ final class TransactionalClient extends FenceableClient {
             needsEpoch |= question.isUnanswered;
             switch (error) {
                 case NONE -> {
-                    transactionOracle.onSuccess(machine.id(), id, asking, question.sentUs, "commits offsets");
+                    onOffsetsAccepted(asking, question.sentUs);
                     if (isStranger) {
                         transactionOracle.onUnexpected(
                                 machine.id(),
+                                id,
                                 "[INV-51] Offsets of an unknown member of " + id.group() + " were accepted");
                     }
                     current.hasOffsets = true;
@@ -492,6 +501,7 @@ final class TransactionalClient extends FenceableClient {
                 partitions,
                 (part, sentUs) -> transactionOracle.onUnexpected(
                         machine.id(),
+                        id,
                         "[INV-50] A write outside a transaction was accepted: " + part + " of " + id + ", " + writing),
                 options.hasImplicitPartitions() ? this::next : this::initialize);
     }

@@ -1,0 +1,80 @@
+package io.tidemark.broker.simulation.oracle;
+
+import io.tidemark.broker.log.PartitionLog;
+import io.tidemark.broker.record.RecordBatch;
+import io.tidemark.broker.replication.HostedPartition;
+import java.io.IOException;
+import java.util.BitSet;
+
+/**
+ * The batches that the producer state of one replica need not reflect.
+ *
+ * <p>A replica forgets no producer when it removes a batch (Kafka's {@code
+ * ProducerStateManager.onLogStartOffsetIncremented} and {@code Cleaner.cleanSegments}). It only lacks the batches that it
+ * has never copied, and those that it no longer had when it rebuilt the state: after it has opened, moved or truncated its
+ * log ({@code UnifiedLog.rebuildProducerState}, {@code ProducerStateManager.truncateFullyAndStartAt}).
+ */
+final class ProducerMemory {
+    private final BitSet lacking = new BitSet();
+
+    /** The highest offset at which the local log has started when the state was rebuilt. */
+    private long rebuiltFrom;
+
+    private long startOffset;
+
+    boolean mayLack(long offset) {
+        return lacking.get((int) offset);
+    }
+
+    /**
+     * Returns whether the retry of a batch may not be recognized. A snapshot has only the last batch of each producer
+     * (Kafka's {@code ProducerStateManager.writeSnapshot}).
+     */
+    boolean mayMissRetry(long offset) {
+        return mayLack(offset) || offset < rebuiltFrom;
+    }
+
+    /**
+     * Notes what an event has done to a replica. Returns whether its log start offset has risen.
+     *
+     * @param seen the replica before the event, except for its {@link CompactionOracle}
+     */
+    boolean look(PartitionModel model, PartitionModel.Seen seen, HostedPartition replica) throws IOException {
+        PartitionLog log = replica.log();
+        boolean isRebuilt = seen.replica != replica
+                || seen.log != log
+                || log.logEndOffset() < seen.endOffset
+                || log.localStartOffset() > seen.endOffset
+                || isRestartedAtItsEnd(model, seen, replica);
+        if (isRebuilt) {
+            rebuiltFrom = Math.max(rebuiltFrom, log.localStartOffset());
+            lacking.set(0, (int) Math.max(startOffset, log.logStartOffset()));
+            if (log.config().tiered()) {
+                // The snapshot may be that of another replica (Kafka's TierStateMachine.buildProducerSnapshotFile).
+                model.seen.values().forEach(other -> lacking.or(other.producers.lacking));
+            }
+        }
+        if (seen.compaction != null && (isRebuilt || log.logEndOffset() > seen.endOffset)) {
+            lacking.or(seen.compaction.withoutBatch(isRebuilt ? 0 : seen.endOffset));
+        }
+        boolean hasRisen = log.logStartOffset() > startOffset;
+        startOffset = log.logStartOffset();
+        return hasRisen;
+    }
+
+    /**
+     * Returns whether a follower may have started anew, because its log ended where that of its leader starts. It does so if
+     * that offset is within a batch (Kafka's {@code Partition.appendRecordsToFollowerOrFutureReplica}), or if its last
+     * records may have diverged ({@code FollowerLog.mayHaveDiverged}).
+     */
+    private static boolean isRestartedAtItsEnd(PartitionModel model, PartitionModel.Seen seen, HostedPartition replica)
+            throws IOException {
+        long end = seen.endOffset;
+        if (end == 0 || replica.logStartOffset() != end || replica.isLeader() || replica.isOffline()) {
+            return false;
+        }
+        return seen.highWatermark < end
+                || (replica.logEndOffset() > end
+                        && new RecordBatch(model.archive.read(replica, end, Long.MAX_VALUE), 0).baseOffset() < end);
+    }
+}
