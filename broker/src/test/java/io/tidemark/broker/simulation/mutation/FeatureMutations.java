@@ -86,6 +86,19 @@ final class FeatureMutations {
                     "end <= logStartOffset",
                     "first.baseOffset() < logStartOffset"),
             new Mutation(
+                    "a log forgets the producers below its start offset",
+                    "INV-22",
+                    "log/PartitionLog",
+                    "epochs.startAt(newLogStartOffset);",
+                    """
+                    epochs.startAt(newLogStartOffset);
+                    producers.states().expire(producers.active().stream()
+                            .filter(one -> producers.states().state(one.producerId()).lastOffset() >= newLogStartOffset)
+                            .mapToLong(one -> one.lastTimestamp())
+                            .min()
+                            .orElse(Long.MAX_VALUE));
+                    """),
+            new Mutation(
                     "DeleteRecords passes the high watermark",
                     "INV-2",
                     "replication/LeaderLog",
