@@ -1,6 +1,7 @@
 package io.tidemark.broker.simulation.mutation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.tidemark.broker.simulation.ClusterSimulation;
 import java.io.IOException;
@@ -86,14 +87,18 @@ class ClusterMutationTest {
         String known = MutationTable.ofThisModule().runs().getOrDefault(name, "1");
         try (MutantLoader mutant = MutantLoader.of(mutation, folder)) {
             int most = Mutations.ALL.contains(mutation) ? MOST_SEEDS : MOST_SEEDS_OF_SOME_RUNS;
-            boolean isNoticed = Mutations.runsFor(mutation, known, most).stream()
-                    // Another test checks that the known run passes without a mutation.
-                    .anyMatch(run -> !mutant.failure(run).isEmpty()
-                            && (run.equals(known) || MutantLoader.passesWithoutMutation(run)));
-
-            assertThat(isNoticed)
-                    .as("mutant is detected by run %s, a scenario or one of the first %d seeds", known, most)
-                    .isTrue();
+            for (String run : Mutations.runsFor(mutation, known, most)) {
+                String failure = mutant.failure(run);
+                // Another test checks that the known run passes without a mutation.
+                if (!failure.isEmpty() && run.equals(known)) {
+                    return;
+                }
+                if (!failure.isEmpty() && MutantLoader.passesWithoutMutation(run)) {
+                    System.out.println("Replace a row of mutations.md: " + MutationHunt.rowOf(mutation, run, failure));
+                    return;
+                }
+            }
+            fail("Neither run %s, nor one of the first %d seeds, nor a scenario detects the mutant", known, most);
         }
     }
 

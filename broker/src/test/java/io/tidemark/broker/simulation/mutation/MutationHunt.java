@@ -9,7 +9,7 @@ import java.util.Map;
 
 /**
  * Searches for a run that detects each mutation, and writes the {@link MutationTable}. It tries the run in the table
- * first, then the scenarios, and then the seeds from 1 to the first argument. With a part of a name as the second
+ * first, then the seeds from 1 to the first argument, and then the scenarios. With a part of a name as the second
  * argument, it tries only the mutations that match, and prints the results without writing the table.
  */
 public final class MutationHunt {
@@ -45,13 +45,18 @@ public final class MutationHunt {
             for (String run : Mutations.runsFor(mutation, known, most)) {
                 String failure = mutant.failure(run);
                 if (!failure.isEmpty() && MutantLoader.passesWithoutMutation(run)) {
-                    return row(mutation, run, words(failure));
+                    return rowOf(mutation, run, failure);
                 }
             }
             return row(mutation, "none of " + most, "");
         } finally {
             MutantLoader.delete(folder);
         }
+    }
+
+    /** Returns the row of the table for a run that detects a mutation. */
+    static String rowOf(Mutation mutation, String run, String failure) {
+        return row(mutation, run, words(failure));
     }
 
     private static String row(Mutation mutation, String run, String words) {

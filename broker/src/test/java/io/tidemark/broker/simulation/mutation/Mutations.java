@@ -32,13 +32,16 @@ final class Mutations {
                 && FeatureMutations.mayShow(mutation, seed);
     }
 
-    /** Returns the runs to try for a mutation: the known one, all scenarios, and then the seeds from 1 to the last. */
+    /**
+     * Returns the runs to try for a mutation: the known one, the seeds from 1 to the last, and all scenarios. These come last,
+     * because a script also fails if a mutant only keeps it from its case, which says nothing about the oracles.
+     */
     static List<String> runsFor(Mutation mutation, String known, int lastSeed) {
         Set<String> runs = new LinkedHashSet<>(List.of(known));
-        Stream.of(Scenario.values()).forEach(scenario -> runs.add(scenario.name()));
         IntStream.rangeClosed(1, lastSeed)
                 .filter(seed -> mayShow(mutation, seed))
                 .forEach(seed -> runs.add(new RunName(seed, FeatureMutations.featuresFor(mutation)).toString()));
+        Stream.of(Scenario.values()).forEach(scenario -> runs.add(scenario.name()));
         return List.copyOf(runs);
     }
 
