@@ -83,7 +83,8 @@ class ClusterSimulationTest {
         "6421435880922+DELETION+DIRECTORIES+TIERING, a delivery count whose write has failed",
         "7730019287061+COMPACTION+DIRECTORIES+SLOW_DISK, an epoch whose first batches are compacted after an unclean election",
         "7730019287864+COMPACTION, a consumer that needs 500 fetches after the heal",
-        "7730019289087+DIRECTORIES+TIERING, a leader that acknowledges and loses its disk in one task"
+        "7730019289087+DIRECTORIES+TIERING, a leader that acknowledges and loses its disk in one task",
+        "7139309254520+COMPRESSION, a last stable offset that falls after the loss of a marker"
     })
     void whatKafkaAllowsIsNoViolation(String run, String what) {
         ClusterSimulation.Outcome outcome = new ClusterSimulation(run).run();

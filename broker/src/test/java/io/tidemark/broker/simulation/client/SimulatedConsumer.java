@@ -316,7 +316,8 @@ public final class SimulatedConsumer extends SimulatedClient {
                 if (data.errorCode() == 0) {
                     Position at = position(data.partitionIndex());
                     long before = Math.max(at.latestSeen, at.offset);
-                    if (data.offset() < before) {
+                    boolean mayBeReopened = view != null && oracle.hasLostFrom(known.id, data.partitionIndex(), before);
+                    if (data.offset() < before && !mayBeReopened) {
                         oracle.onRecordsGone(
                                 machine.id(),
                                 known.id,

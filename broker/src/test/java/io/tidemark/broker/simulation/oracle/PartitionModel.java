@@ -215,6 +215,10 @@ public final class PartitionModel {
         return isUnchecked() || (offset >= 0 && lostOffsets.get((int) offset));
     }
 
+    boolean hasLostFrom(long offset) {
+        return lostOffsets.length() > offset;
+    }
+
     /** Returns whether the producer of a value may have lost a committed record. */
     boolean hasLostOfProducer(String value) {
         return isUnchecked() || losers.contains(producerOf(value));
