@@ -102,6 +102,9 @@
     <profile>
       <!-- For .ci/verdicts benchmark. -->
       <id>bench-verdicts</id>
+      <properties>
+        <bench.pairs>TRANSACTIONS|IDEMPOTENT_CONSUMER|SPRING_BATCH|STREAMS_REPARTITION</bench.pairs>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -117,7 +120,7 @@
                 <configuration>
                   <executable>java</executable>
                   <classpathScope>test</classpathScope>
-                  <commandlineArgs>${argLine} -Xmx512m -classpath %classpath io.tidemark.gallery.VerdictBenchmark</commandlineArgs>
+                  <commandlineArgs>${argLine} -Xmx512m -Dtidemark.gallery.pairs=${bench.pairs} -classpath %classpath io.tidemark.gallery.VerdictBenchmark</commandlineArgs>
                 </configuration>
               </execution>
             </executions>

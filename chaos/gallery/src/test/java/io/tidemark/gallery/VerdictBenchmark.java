@@ -1,7 +1,6 @@
 package io.tidemark.gallery;
 
 import io.tidemark.Cluster;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -14,8 +13,7 @@ public final class VerdictBenchmark {
         int instances = arguments.length == 0 ? 1 : Integer.parseInt(arguments[0]);
         System.out.println(
                 "| application, " + instances + " instance(s) | 200 records | 2,000 records |\n|---|---|---|");
-        for (Pair pair :
-                List.of(Pair.TRANSACTIONS, Pair.IDEMPOTENT_CONSUMER, Pair.SPRING_BATCH, Pair.STREAMS_REPARTITION)) {
+        for (Pair pair : Pair.chosen().toList()) {
             System.out.printf(
                     Locale.ROOT,
                     "| %s | %.1f s | %.1f s |%n",
