@@ -78,7 +78,8 @@ class ManyClustersAtOnceIT {
                 .filter(Thread::isAlive)
                 // JUnit runs the tests in such a pool, which starts another thread when a test blocks one.
                 .filter(thread -> !(thread instanceof ForkJoinWorkerThread))
-                .map(thread -> thread.getName() + " #" + thread.getId())
+                // The JDK renames the thread that waits for a process when that ends, and an earlier test may have one.
+                .map(thread -> thread.getName().replaceFirst(" \\(pid \\d+\\)$", "") + " #" + thread.getId())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

@@ -280,7 +280,7 @@ public final class ClusterOracle {
     /**
      * Returns whether a committed record at this offset or a later one was lost. It may have been the marker of a transaction
      * that began below the offset, so the last stable offset may fall: a leader takes its open transactions from its own log
-     * (Kafka's {@code UnifiedLog.rebuildProducerState} and {@code ProducerStateManager.firstUnstableOffset}).
+     * (Kafka's {@code UnifiedLog.rebuildProducerState} and {@code UnifiedLog.firstUnstableOffset}).
      */
     public boolean hasLostFrom(Uuid topicId, int partition, long offset) {
         return model(topicId, partition).hasLostFrom(offset);
