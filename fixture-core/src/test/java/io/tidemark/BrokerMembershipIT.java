@@ -19,12 +19,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -59,6 +64,33 @@ class BrokerMembershipIT {
         assertThat(cluster.brokers()).extracting(ClusterNode::id).containsExactly(1, 2, 3);
         assertThat(cluster.topics()).containsExactly("orders");
         assertThat(cluster.partition("orders", 0)).hasHighWatermark(0).hasIsr(1, 2);
+    }
+
+    @Test
+    void aResetRemovesTheDynamicConfigsOfRemovedBrokers() throws Exception {
+        Admin admin = cluster.clients().admin();
+        cluster.addBroker();
+        for (int id : List.of(3, 4)) {
+            ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(id));
+            AlterConfigOp change = new AlterConfigOp(new ConfigEntry("message.max.bytes", "5000"), OpType.SET);
+            admin.incrementalAlterConfigs(Map.of(broker, List.of(change))).all().get();
+            cluster.removeBroker(id, HeldReplicas.ABANDON);
+        }
+
+        cluster.reset();
+
+        assertThat(cluster.brokers()).extracting(ClusterNode::id).containsExactly(1, 2, 3);
+        assertThat(cluster.addBroker().id()).isEqualTo(4);
+        for (String id : List.of("3", "4")) {
+            ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, id);
+            Config config = cluster.clients()
+                    .admin()
+                    .describeConfigs(List.of(broker))
+                    .all()
+                    .get()
+                    .get(broker);
+            assertThat(config.get("message.max.bytes").source()).isEqualTo(ConfigEntry.ConfigSource.DEFAULT_CONFIG);
+        }
     }
 
     @Test

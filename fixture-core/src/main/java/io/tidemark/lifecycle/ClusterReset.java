@@ -4,6 +4,7 @@ import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.MetadataReport.Resource;
 import io.tidemark.broker.faults.control.NodeReport;
+import io.tidemark.broker.metadata.ConfigResource;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.DeleteTopicsRequest;
 import io.tidemark.broker.protocol.message.DeleteTopicsRequest.DeleteTopicState;
@@ -19,6 +20,8 @@ import io.tidemark.errors.ClusterException;
 import io.tidemark.node.ClusterNodes;
 import io.tidemark.node.ClusterView;
 import io.tidemark.node.Readiness;
+import io.tidemark.settings.ClusterSpec;
+import io.tidemark.waiting.Uninterrupted;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -39,10 +42,12 @@ final class ClusterReset {
     private static final String TASK = "reset the cluster: ";
 
     private final ClusterNodes nodes;
+    private final ClusterMembership membership;
     private final long timeoutMs;
 
-    ClusterReset(ClusterNodes nodes) {
+    ClusterReset(ClusterNodes nodes, ClusterMembership membership) {
         this.nodes = nodes;
+        this.membership = membership;
         this.timeoutMs = nodes.timeoutMs();
     }
 
@@ -114,6 +119,7 @@ final class ClusterReset {
             });
             if (!change.configs().isEmpty()) {
                 request.resources().add(change);
+                addIfRemoved(resource);
             }
         }
         if (request.resources().isEmpty()) {
@@ -128,6 +134,16 @@ final class ClusterReset {
                 : nodes.callController(request, IncrementalAlterConfigsResponse.class, task);
         for (AlterConfigsResourceResponse result : response.responses()) {
             require(result.errorCode(), "the configs of [" + result.resourceName() + "]", result.errorMessage());
+        }
+    }
+
+    /** The configs of a removed broker stay in the metadata, and a controller changes only those of a registered one. */
+    private void addIfRemoved(Resource resource) {
+        if (resource.type() == ConfigResource.BROKER && !resource.name().isEmpty()) {
+            int id = Integer.parseInt(resource.name());
+            if (id < ClusterSpec.CONTROLLER_ID && !nodes.has(id)) {
+                Uninterrupted.run(() -> membership.addBroker(id));
+            }
         }
     }
 

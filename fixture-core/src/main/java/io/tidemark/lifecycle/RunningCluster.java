@@ -413,7 +413,7 @@ public final class RunningCluster {
             // one.
             refusals = firstFeatures.restore(nodes);
         }
-        new ClusterReset(nodes).run(firstConfigs);
+        new ClusterReset(nodes, membership).run(firstConfigs);
         Uninterrupted.run(membership::restore);
         security.healTokenServer();
         users.deleteUndeclared();
