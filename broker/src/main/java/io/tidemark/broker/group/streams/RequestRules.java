@@ -52,6 +52,12 @@ final class RequestRules {
             "Topology is set, but only a member that joins may send it", request -> request.topology() != null));
 
     private static final List<Rule<Topology>> TOPOLOGY = List.of(
+            new Rule<>(
+                    ErrorCode.STREAMS_INVALID_TOPOLOGY,
+                    "A changelog topic has a number of partitions; expected 0, because the number follows from the tasks",
+                    topology -> topology.subtopologies().stream()
+                            .flatMap(part -> part.stateChangelogTopics().stream())
+                            .anyMatch(topic -> topic.partitions() != 0)),
             invalid("The topology has a negative epoch", topology -> topology.epoch() < 0),
             new Rule<>(
                     ErrorCode.STREAMS_INVALID_TOPOLOGY,
@@ -60,13 +66,7 @@ final class RequestRules {
             invalid(
                     "A subtopology reads topics by a regular expression, which streams groups do not support yet",
                     topology -> topology.subtopologies().stream()
-                            .anyMatch(part -> !part.sourceTopicRegex().isEmpty())),
-            new Rule<>(
-                    ErrorCode.STREAMS_INVALID_TOPOLOGY,
-                    "A changelog topic has a number of partitions; expected 0, because the number follows from the tasks",
-                    topology -> topology.subtopologies().stream()
-                            .flatMap(part -> part.stateChangelogTopics().stream())
-                            .anyMatch(topic -> topic.partitions() != 0)));
+                            .anyMatch(part -> !part.sourceTopicRegex().isEmpty())));
 
     private RequestRules() {}
 
