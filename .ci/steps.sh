@@ -11,13 +11,15 @@ failed=()
 not_run=()
 foreground=
 background=
+watchdog=
+longest_step_minutes=
 engine=
 # Only .ci/full sets it, after these lines.
 unset LACKS_FILE
 
 clean_up() {
   local group
-  for group in $foreground $background; do
+  for group in $foreground $background $watchdog; do
     kill -- "-$group" 2> /dev/null || true
     wait "$group" || true
   done
@@ -39,8 +41,20 @@ step() {
   printf '\n=== %(%T)T %s\n' -1 "$1"
   spawn "${@:2}"
   foreground=$!
+  if [ -n "$longest_step_minutes" ]; then
+    spawn end_late "$1" "$foreground"
+    watchdog=$!
+  fi
   await "$1" "$foreground"
-  foreground=
+  [ -z "$watchdog" ] || kill -- "-$watchdog" 2> /dev/null || true
+  foreground='' watchdog=''
+}
+
+# end_late NAME GROUP   Ends a step that hangs, so that it fails and the other steps still run.
+end_late() {
+  sleep $((longest_step_minutes * 60))
+  echo "$1 has not ended within $longest_step_minutes minutes, and is stopped" >&2
+  kill -- "-$2"
 }
 
 # step_of_root NAME COMMAND...   A step that only root can run. For anybody else, the report lists it as not run.

@@ -10,7 +10,16 @@ public final class VerdictBenchmark {
 
     /** @param arguments the number of instances, 1 by default */
     public static void main(String[] arguments) throws Exception {
-        int instances = arguments.length == 0 ? 1 : Integer.parseInt(arguments[0]);
+        // Threads of killed Spring applications would keep the JVM alive, also after a failure.
+        Thread.currentThread().setUncaughtExceptionHandler((thread, error) -> {
+            error.printStackTrace();
+            System.exit(1);
+        });
+        measure(arguments.length == 0 ? 1 : Integer.parseInt(arguments[0]));
+        System.exit(0);
+    }
+
+    private static void measure(int instances) throws Exception {
         System.out.println(
                 "| application, " + instances + " instance(s) | 200 records | 2,000 records |\n|---|---|---|");
         for (Pair pair : Pair.chosen().toList()) {
