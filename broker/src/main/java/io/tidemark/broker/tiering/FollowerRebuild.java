@@ -1,5 +1,7 @@
 package io.tidemark.broker.tiering;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.tidemark.broker.disk.RemoteAccess.Operation;
 import io.tidemark.broker.journal.NodeLog;
 import io.tidemark.broker.log.remote.RemoteSegment;
@@ -8,6 +10,7 @@ import io.tidemark.broker.replication.RemoteTier;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -46,11 +49,42 @@ record FollowerRebuild(
                 .reduce((earlier, later) -> skips ? later : earlier)
                 .map(before -> calls.run(
                                 Operation.READ, before, () -> calls.reader().producerSnapshot(before))
-                        .thenAccept(producers -> restart(before.endOffset(), epochStarts, producers, leaderEpoch)))
-                .orElseGet(CompletableFuture::allOf);
+                        .thenAccept(producers -> restart(
+                                before.endOffset(), epochStarts, producers, Unpooled.EMPTY_BUFFER, leaderEpoch)))
+                .orElseGet(() -> segments.stream()
+                        .filter(segment -> segment.startOffset() < leader.localStartOffset()
+                                && segment.commonEndOffset(epochStarts, endOffset) >= leader.localStartOffset())
+                        .findFirst()
+                        .map(cut -> continueWithin(cut, epochStarts, leaderEpoch))
+                        .orElseGet(CompletableFuture::allOf));
     }
 
-    private void restart(long offset, Map<Integer, Long> epochStarts, byte[] producers, int leaderEpoch) {
+    /**
+     * The leader's local log begins within a segment whose end an unclean election has removed, so the producers that are
+     * stored with it are wrong. The follower takes those of the segment before, and appends the batches in between.
+     */
+    private CompletableFuture<Void> continueWithin(RemoteSegment cut, Map<Integer, Long> epochStarts, int leaderEpoch) {
+        Optional<RemoteSegment> before = segments.stream()
+                .filter(segment -> segment.endOffset() >= Math.max(cut.startOffset(), leader.logStartOffset())
+                        && segment.commonEndOffset(epochStarts, leader.localStartOffset()) == segment.endOffset())
+                .findFirst();
+        if (before.isEmpty() && cut.startOffset() > leader.logStartOffset()) {
+            return CompletableFuture.allOf();
+        }
+        long offset = before.map(RemoteSegment::endOffset).orElse(leader.logStartOffset());
+        StoreCalls calls = with.calls();
+        CompletableFuture<byte[]> producers = before.map(segment ->
+                        calls.run(Operation.READ, segment, () -> calls.reader().producerSnapshot(segment)))
+                .orElseGet(
+                        () -> CompletableFuture.completedFuture(calls.reader().withoutProducers()));
+        return producers.thenCompose(state -> calls.run(Operation.READ, cut, () -> calls.reader()
+                        .read(cut, offset, leader.localStartOffset(), Integer.MAX_VALUE)
+                        .toByteBuf())
+                .thenAccept(batches -> restart(offset, epochStarts, state, batches, leaderEpoch)));
+    }
+
+    private void restart(
+            long offset, Map<Integer, Long> epochStarts, byte[] producers, ByteBuf batches, int leaderEpoch) {
         if (!with.hosts(partition)
                 || partition.leaderEpoch() != leaderEpoch
                 || !partition.log().config().tiered()
@@ -60,6 +94,9 @@ record FollowerRebuild(
         LOG.info("Continue {} at {}: the records before are in remote storage", partition.topicPartition(), offset);
         try {
             partition.log().localTier().restartAt(leader.logStartOffset(), offset, epochStarts, producers);
+            if (batches.isReadable()) {
+                partition.log().appendAsFollower(batches, leaderEpoch, with.nowMs());
+            }
             partition.onTiersChanged();
         } catch (IOException e) {
             partition.failed("continue after the remote segments", e);

@@ -92,6 +92,16 @@ class ClusterSimulationTest {
         assertThat(outcome.isSound()).as("%s: %s", what, outcome.report()).isTrue();
     }
 
+    /** A power loss cuts the log of the later leader at 119, where its local segments begin. The remote one ends at 124. */
+    @Tag("slow")
+    @Test
+    void aFollowerCatchesUpWithAnUncleanLeaderWhoseLocalLogBeginsWithinARemoteSegment() {
+        ClusterSimulation.Outcome outcome = new ClusterSimulation("18831167304899+COMPACTION+DELETION+TIERING").run();
+
+        assertThat(outcome.isSound()).as(outcome.report()).isTrue();
+        assertThat(outcome.hasLost()).isTrue();
+    }
+
     /** This is the loss of the last replica standing, which KIP-966 ends. */
     @Test
     void withoutElrTheLastMemberOfTheIsrLeadsAgainAfterAPowerLoss() {

@@ -96,6 +96,11 @@ public record RemoteReader(RemoteStore store) {
                 Path.of(segment.id().toString()), store.readIndex(segment, Index.PRODUCER_SNAPSHOT)));
     }
 
+    /** Returns the content of a snapshot file for the start of a log. */
+    public byte[] withoutProducers() {
+        return ProducerSnapshot.format(List.of());
+    }
+
     private void scan(RemoteSegment segment, long offset, long endOffset, Predicate<RecordBatch> wantsMore)
             throws IOException {
         ByteBuffer index = ByteBuffer.wrap(store.readIndex(segment, Index.OFFSET));
