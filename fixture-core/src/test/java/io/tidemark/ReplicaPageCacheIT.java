@@ -64,7 +64,7 @@ class ReplicaPageCacheIT {
         assertThat(orders).eventually().hasLogEndOffset(1, RECORDS).hasLogEndOffset(2, RECORDS);
         ReplicaPageCache leader = orders.pageCache(orders.leader());
         PageCacheReport written = leader.residency();
-        assertThat(written.total().isFull()).as(written.toString()).isTrue();
+        assertWasNotDropped(written);
         assertThat(written.files()).hasSizeGreaterThan(1);
 
         // The last data sent to the follower may still be in a socket for a moment.
@@ -75,7 +75,7 @@ class ReplicaPageCacheIT {
         PageCacheReport follower = orders.pageCache(2).residency();
 
         assertThat(leader.residency().total().isNone()).isTrue();
-        assertThat(follower.total().isFull()).as(follower.toString()).isTrue();
+        assertWasNotDropped(follower);
         long readBefore = bytesReadFromDisks();
         assertThat(consume()).hasSize(RECORDS);
         assertThat(bytesReadFromDisks() - readBefore)
@@ -94,6 +94,14 @@ class ReplicaPageCacheIT {
                 .isThrownBy(() -> cluster.partition("orders", 0).pageCache(3).drop())
                 .withMessage("Could not drop the page cache of orders-0 on broker 3: Broker 3 hosts no replica of"
                         + " orders-0; it hosts []");
+    }
+
+    /** Linux may take single pages back at any time, also with free memory, if it reclaims proactively. A drop takes all. */
+    private static void assertWasNotDropped(PageCacheReport report) {
+        assertThat(report.files().values())
+                .as(report.toString())
+                .isNotEmpty()
+                .allMatch(segment -> segment.residentPages() > segment.pages() / 2);
     }
 
     private void produce() throws Exception {
