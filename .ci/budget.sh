@@ -62,6 +62,11 @@ rotation() {
     "-Drotation.turn=${TURN:-0} -Drotation.turns=$(turns "$1")"
 }
 
+# require_no_skipped REPORTS   Fails if Failsafe has skipped a test. With TURN, the rotation skips some on purpose.
+require_no_skipped() {
+  [ -n "${TURN:-}" ] || grep -q '<skipped>0</skipped>' "$1/failsafe-summary.xml" || fail "tests were skipped; $1 has the reasons"
+}
+
 # container_tests N   Prints the options of Maven that choose two container tests, and this turn's share of the other classes.
 # Of each class, a share of its tests runs.
 container_tests() {
