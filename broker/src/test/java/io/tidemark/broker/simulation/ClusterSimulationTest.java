@@ -80,7 +80,7 @@ class ClusterSimulationTest {
         "6421435872306+OLDER_RELEASE+SLOW_DISK, fewer replicas than min.insync.replicas before Kafka 3.7",
         "6421435873854+COMPACTION+COMPRESSION+DIRECTORIES+OLDER_RELEASE+TIERING, an abort at a replaced coordinator",
         "6421435876480, a share fetch that fails after its member has crashed",
-        "6421435880922+DELETION+DIRECTORIES+TIERING, a delivery count whose write has failed",
+        "6421435880922+DELETION+DIRECTORIES+TIERING+EMPTY_ASSIGNMENTS, a delivery count whose write has failed",
         "7730019287061+COMPACTION+DIRECTORIES+SLOW_DISK, an epoch whose first batches are compacted after an unclean election",
         "7730019287864+COMPACTION, a consumer that needs 500 fetches after the heal",
         "7730019289087+DIRECTORIES+TIERING, a leader that acknowledges and loses its disk in one task",

@@ -32,8 +32,8 @@
  *   <li><b>Cluster:</b> the seed determines three to five brokers, and one, three or five controllers, which are
  *       separate nodes or combined with brokers.
  *   <li><b>Faults:</b> kills, power losses, pauses, network partitions in one or both directions, broken and delayed
- *       links, slow and failing disks, wrong clocks. Meanwhile, admin clients reassign partitions, change configs, and
- *       add and remove voters.
+ *       links, slow and failing disks, wrong clocks. Meanwhile, admin clients add and reassign partitions, change
+ *       configs, and add and remove voters.
  *   <li><b>Checks:</b> {@code ClusterOracle} sees every node and checks the invariants after every event. At the end,
  *       all faults are healed and the cluster has to recover.
  *   <li><b>Transactions:</b> a quarter of the seeds have them. Clients take transactional ids from each other, on each

@@ -1,5 +1,6 @@
 package io.tidemark.broker.simulation.client;
 
+import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.AlterPartitionReassignmentsRequest;
 import io.tidemark.broker.protocol.message.CreatePartitionsRequest;
@@ -7,8 +8,11 @@ import io.tidemark.broker.protocol.message.CreateTopicsRequest;
 import io.tidemark.broker.protocol.message.CreateTopicsResponse;
 import io.tidemark.broker.protocol.message.DeleteTopicsRequest;
 import io.tidemark.broker.protocol.message.ElectLeadersRequest;
+import io.tidemark.broker.protocol.message.ElectLeadersResponse;
 import io.tidemark.broker.protocol.message.IncrementalAlterConfigsRequest;
 import io.tidemark.broker.simulation.oracle.ClusterOracle;
+import io.tidemark.broker.simulation.world.Coverage;
+import io.tidemark.broker.simulation.world.Feature;
 import io.tidemark.broker.simulation.world.SimulatedMachine;
 import io.tidemark.broker.simulation.world.World;
 import java.util.ArrayList;
@@ -105,7 +109,16 @@ public final class SimulatedAdmin extends SimulatedClient {
                 .setTopicPartitions(new ArrayList<>(List.of(new ElectLeadersRequest.TopicPartitions()
                         .setTopic(name)
                         .setPartitions(new ArrayList<>(List.of(partition))))));
-        loop.execute(() -> send(anyBroker(), request, -1, response -> {}, () -> {}));
+        loop.execute(() -> send(anyBroker(), request, -1, this::onElection, () -> {}));
+    }
+
+    private void onElection(ApiMessage response) {
+        if (((ElectLeadersResponse) response)
+                .replicaElectionResults().stream()
+                        .flatMap(topic -> topic.partitionResult().stream())
+                        .anyMatch(result -> ErrorCode.forCode(result.errorCode()) == ErrorCode.NONE)) {
+            world.trace().cover(Coverage.LEADER_ELECTED_ON_REQUEST);
+        }
     }
 
     public void createPartitions(String name, int count) {
@@ -113,7 +126,8 @@ public final class SimulatedAdmin extends SimulatedClient {
                 .setTimeoutMs(2_000)
                 .setTopics(new ArrayList<>(List.of(new CreatePartitionsRequest.CreatePartitionsTopic()
                         .setName(name)
-                        .setCount(count))));
+                        .setCount(count)
+                        .setAssignments(world.has(Feature.EMPTY_ASSIGNMENTS) ? new ArrayList<>() : null))));
         loop.execute(() -> send(anyBroker(), request, -1, response -> {}, () -> {}));
     }
 

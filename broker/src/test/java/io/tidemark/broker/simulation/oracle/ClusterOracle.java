@@ -131,6 +131,9 @@ public final class ClusterOracle {
         if (!byAll || isDeleted(topicId)) {
             return;
         }
+        if (model.isAdded) {
+            world.trace().cover(Coverage.ADDED_PARTITION_WRITTEN);
+        }
         for (int i = 0; i < values.size(); i++) {
             long offset = baseOffset + i;
             String value = values.get(i);

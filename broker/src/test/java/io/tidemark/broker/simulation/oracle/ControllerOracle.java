@@ -34,6 +34,7 @@ final class ControllerOracle {
         for (TopicImage topic : before.topics().byName().values()) {
             if (image.topics().topic(topic.id()) == null) {
                 models.delete(topic.id());
+                world.trace().cover(Coverage.TOPIC_DELETED);
             }
         }
         boolean isClusterChanged = !image.cluster().equals(before.cluster());
@@ -45,6 +46,8 @@ final class ControllerOracle {
             topic.partitions().forEach((number, registration) -> {
                 PartitionModel model = models.model(topic.id(), new TopicPartition(topic.name(), number));
                 PartitionRegistration old = model.decided;
+                model.isAdded |=
+                        old == null && known != null && !known.partitions().isEmpty();
                 if (old == null || !old.equals(registration)) {
                     onDecided(model, old, registration, before, image);
                 }
@@ -69,6 +72,9 @@ final class ControllerOracle {
                         now.leaderEpoch(),
                         now.partitionEpoch());
         model.decided = now;
+        if (!now.addingReplicas().isEmpty()) {
+            world.trace().cover(Coverage.REASSIGNMENT_BEGUN);
+        }
         if (old != null) {
             // A change of min.insync.replicas empties the ELR without raising the partition epoch (Kafka's
             // ConfigurationControlManager.createClearElrRecordsAsNeeded).

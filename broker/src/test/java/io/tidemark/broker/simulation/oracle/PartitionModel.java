@@ -56,6 +56,9 @@ public final class PartitionModel {
     /** Brokers that lost power and were not in sync since, with the broker epoch of the incarnation that lost it. */
     final Map<Integer, Long> tainted = new TreeMap<>();
 
+    /** Whether the partition is younger than its topic. */
+    boolean isAdded;
+
     /** Whether the cleaner runs on this partition. */
     boolean isCompacted;
 

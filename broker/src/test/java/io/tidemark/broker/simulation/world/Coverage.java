@@ -1,6 +1,6 @@
 package io.tidemark.broker.simulation.world;
 
-/** Something that the oracles have seen in a run. It shows that a {@link Feature} had an effect. */
+/** Something that the oracles have seen in a run. It shows that a {@link Feature} or an action of the operator had an effect. */
 public enum Coverage {
     SUPERSEDED_RECORD_REMOVED,
     ABORTED_RECORD_REMOVED,
@@ -23,5 +23,9 @@ public enum Coverage {
     LEADER_APPEND_DELAYED,
     FOLLOWER_APPEND_DELAYED,
     COLD_READ_DELAYED,
-    REMOTE_BATCH_READ
+    REMOTE_BATCH_READ,
+    ADDED_PARTITION_WRITTEN,
+    REASSIGNMENT_BEGUN,
+    LEADER_ELECTED_ON_REQUEST,
+    TOPIC_DELETED
 }

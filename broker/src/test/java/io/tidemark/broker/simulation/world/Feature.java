@@ -22,7 +22,9 @@ public enum Feature {
     /** The disks of brokers delay appends and cold reads, as with the faults of the fixture. */
     SLOW_DISK(30),
     /** Topics have tiered storage, with a store that fails and waits. Such topics cannot be compacted. */
-    TIERING(15);
+    TIERING(15),
+    /** CreatePartitions assigns no replicas, so the controller refuses it. No seed draws this; a test names it. */
+    EMPTY_ASSIGNMENTS(0);
 
     private final int sharePercent;
 
