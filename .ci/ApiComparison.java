@@ -11,50 +11,46 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javassist.CtMethod;
 import javassist.bytecode.AccessFlag;
-import javassist.bytecode.AttributeInfo;
-import javassist.bytecode.ByteArray;
 import javassist.bytecode.ClassFile;
 import javassist.bytecode.FieldInfo;
-import javassist.bytecode.MethodInfo;
-import javassist.bytecode.SignatureAttribute;
 
 /**
- * Compares the API of a release, and all types that its signatures reach, with new jars. {@code .ci/api} runs it.
+ * Compares the stored signatures of each release with new jars. {@code .ci/api} runs it.
  *
- * <p>Arguments: the release's pom, its classes as one jar, a file for the list of compared types, and the new jars.
+ * <p>Arguments: the files of {@code ApiSignatures}, {@code --}, and the new jars.
  */
 final class ApiComparison {
-    private static final Pattern LISTED = Pattern.compile("<include>(io\\.tidemark.*)</include>");
-    private static final Pattern TYPE = Pattern.compile("L(io/tidemark/[\\w/$]+)");
-
     public static void main(String[] arguments) throws IOException {
-        List<String> oldJars = List.of(arguments[1]);
-        List<String> newJars = List.of(arguments).subList(3, arguments.length);
-        Map<String, ClassFile> oldClasses = classesIn(oldJars);
+        int separator = List.of(arguments).indexOf("--");
+        List<String> newJars = List.of(arguments).subList(separator + 1, arguments.length);
         Map<String, ClassFile> newClasses = classesIn(newJars);
-        Map<String, String> api = reached(oldClasses, all(LISTED, Files.readString(Path.of(arguments[0]))));
-        Path list = Path.of(arguments[2]);
-        Files.createDirectories(list.getParent());
-        Files.write(
-                list,
-                api.keySet().stream().map(type -> type + ": " + api.get(type)).toList());
+        boolean areKept = separator > 0;
+        for (String release : List.of(arguments).subList(0, separator)) {
+            areKept &= isKept(release, newJars, newClasses);
+        }
+        System.exit(areKept ? 0 : 1);
+    }
+
+    private static boolean isKept(String release, List<String> newJars, Map<String, ClassFile> newClasses)
+            throws IOException {
+        List<String> oldJars = List.of(release);
+        Map<String, ClassFile> oldClasses = classesIn(oldJars);
+        Properties api = new Properties();
+        try (JarFile stored = new JarFile(release)) {
+            api.load(stored.getInputStream(stored.getEntry("types.txt")));
+        }
 
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.setAccessModifier(AccessModifier.PROTECTED);
@@ -79,72 +75,8 @@ final class ApiComparison {
                 breaks.forEach(line -> System.out.println("  " + line));
             }
         }
-        System.out.println(broken + " of " + compared.size() + " types are incompatible; " + list + " lists the types");
-        System.exit(broken > 0 || compared.isEmpty() ? 1 : 0);
-    }
-
-    /** Returns the names of the types that a program can use, each with the reason. */
-    private static Map<String, String> reached(Map<String, ClassFile> classes, List<String> listed) {
-        Map<String, String> reached = new TreeMap<>();
-        for (String name : classes.keySet()) {
-            boolean isListed =
-                    listed.contains(name.split("\\$")[0]) || listed.contains(name.substring(0, name.lastIndexOf('.')));
-            if (isListed && canBeNamed(name, classes)) {
-                reached.put(name, "listed as API");
-            }
-        }
-        Deque<String> open = new ArrayDeque<>(reached.keySet());
-        while (!open.isEmpty()) {
-            String from = open.remove();
-            for (String name : namedBy(classes.get(from))) {
-                if (classes.containsKey(name) && reached.putIfAbsent(name, "reached from " + from) == null) {
-                    open.add(name);
-                }
-            }
-        }
-        return reached;
-    }
-
-    private static boolean canBeNamed(String name, Map<String, ClassFile> classes) {
-        return isVisible(classes.get(name).getAccessFlags())
-                && (!name.contains("$") || canBeNamed(name.substring(0, name.lastIndexOf('$')), classes));
-    }
-
-    /** Returns the supertypes, the permitted subtypes, and the types in the signatures of visible members. */
-    private static List<String> namedBy(ClassFile type) {
-        List<String> names = new ArrayList<>(List.of(type.getInterfaces()));
-        names.add(type.getSuperclass());
-        names.addAll(namedBy("", type.getAttributes()));
-        for (FieldInfo field : type.getFields()) {
-            if (isVisible(field.getAccessFlags())) {
-                names.addAll(namedBy(field.getDescriptor(), field.getAttributes()));
-            }
-        }
-        for (MethodInfo method : type.getMethods()) {
-            if (isVisible(method.getAccessFlags())) {
-                names.addAll(namedBy(method.getDescriptor(), method.getAttributes()));
-            }
-        }
-        return names;
-    }
-
-    private static List<String> namedBy(String descriptor, List<AttributeInfo> attributes) {
-        List<String> names = new ArrayList<>(all(TYPE, descriptor));
-        for (AttributeInfo attribute : attributes) {
-            if (attribute instanceof SignatureAttribute generic) {
-                names.addAll(all(TYPE, generic.getSignature()));
-            } else if (Set.of("Exceptions", "PermittedSubclasses").contains(attribute.getName())) {
-                // Both are a count and indexes into the constant pool, of two bytes each.
-                for (int position = 2; position < attribute.get().length; position += 2) {
-                    names.add(attribute.getConstPool().getClassInfo(ByteArray.readU16bit(attribute.get(), position)));
-                }
-            }
-        }
-        return names.stream().map(name -> name.replace('/', '.')).toList();
-    }
-
-    private static boolean isVisible(int flags) {
-        return (flags & (AccessFlag.PUBLIC | AccessFlag.PROTECTED)) != 0;
+        System.out.println(release + ": " + (compared.size() - broken) + " of " + api.size() + " types are compatible");
+        return broken == 0 && !compared.isEmpty();
     }
 
     /** Returns the nearest supertypes from other libraries, which japicmp ignores because it does not have their jars. */
@@ -234,9 +166,5 @@ final class ApiComparison {
         return files.stream()
                 .map(file -> new JApiCmpArchive(new File(file), "n.a."))
                 .toList();
-    }
-
-    private static List<String> all(Pattern pattern, String text) {
-        return pattern.matcher(text).results().map(match -> match.group(1)).toList();
     }
 }

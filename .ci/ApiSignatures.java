@@ -1,0 +1,142 @@
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import javassist.bytecode.AccessFlag;
+import javassist.bytecode.AttributeInfo;
+import javassist.bytecode.ByteArray;
+import javassist.bytecode.ClassFile;
+import javassist.bytecode.FieldInfo;
+import javassist.bytecode.MethodInfo;
+import javassist.bytecode.SignatureAttribute;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+
+/**
+ * Stores the API of a release, and all types that its signatures reach, as class files without code. The entry
+ * {@code types.txt} says why each type is API. {@code .ci/api store} runs it.
+ *
+ * <p>Arguments: the release's pom, the folder of its classes, and the zip file to write.
+ */
+final class ApiSignatures {
+    private static final Pattern LISTED = Pattern.compile("<include>(io\\.tidemark.*)</include>");
+    private static final Pattern TYPE = Pattern.compile("L(io/tidemark/[\\w/$]+)");
+
+    public static void main(String[] arguments) throws IOException {
+        Path folder = Path.of(arguments[1]);
+        Map<String, ClassFile> classes = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file :
+                    files.filter(each -> each.toString().endsWith(".class")).toList()) {
+                ClassFile type = new ClassFile(new DataInputStream(new ByteArrayInputStream(Files.readAllBytes(file))));
+                classes.put(type.getName(), type);
+            }
+        }
+        Map<String, String> api = reached(classes, all(LISTED, Files.readString(Path.of(arguments[0]))));
+        if (api.isEmpty()) {
+            throw new IllegalArgumentException("The profile api of the release's pom lists none of its classes");
+        }
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(Path.of(arguments[2])))) {
+            StringBuilder list = new StringBuilder();
+            for (String type : api.keySet()) {
+                String file = type.replace('.', '/') + ".class";
+                ClassWriter signatures = new ClassWriter(0);
+                new ClassReader(Files.readAllBytes(folder.resolve(file)))
+                        .accept(signatures, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
+                add(zip, file, signatures.toByteArray());
+                list.append(type).append(": ").append(api.get(type)).append('\n');
+            }
+            add(zip, "types.txt", list.toString().getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /** The time is fixed, so that a release always gives the same file. */
+    private static void add(ZipOutputStream zip, String name, byte[] content) throws IOException {
+        ZipEntry entry = new ZipEntry(name);
+        entry.setTimeLocal(LocalDateTime.of(2026, 1, 1, 0, 0));
+        zip.putNextEntry(entry);
+        zip.write(content);
+    }
+
+    /** Returns the names of the types that a program can use, each with the reason. */
+    private static Map<String, String> reached(Map<String, ClassFile> classes, List<String> listed) {
+        Map<String, String> reached = new TreeMap<>();
+        for (String name : classes.keySet()) {
+            boolean isListed =
+                    listed.contains(name.split("\\$")[0]) || listed.contains(name.substring(0, name.lastIndexOf('.')));
+            if (isListed && canBeNamed(name, classes)) {
+                reached.put(name, "listed as API");
+            }
+        }
+        Deque<String> open = new ArrayDeque<>(reached.keySet());
+        while (!open.isEmpty()) {
+            String from = open.remove();
+            for (String name : namedBy(classes.get(from))) {
+                if (classes.containsKey(name) && reached.putIfAbsent(name, "reached from " + from) == null) {
+                    open.add(name);
+                }
+            }
+        }
+        return reached;
+    }
+
+    private static boolean canBeNamed(String name, Map<String, ClassFile> classes) {
+        return isVisible(classes.get(name).getAccessFlags())
+                && (!name.contains("$") || canBeNamed(name.substring(0, name.lastIndexOf('$')), classes));
+    }
+
+    /** Returns the supertypes, the permitted subtypes, and the types in the signatures of visible members. */
+    private static List<String> namedBy(ClassFile type) {
+        List<String> names = new ArrayList<>(List.of(type.getInterfaces()));
+        names.add(type.getSuperclass());
+        names.addAll(namedBy("", type.getAttributes()));
+        for (FieldInfo field : type.getFields()) {
+            if (isVisible(field.getAccessFlags())) {
+                names.addAll(namedBy(field.getDescriptor(), field.getAttributes()));
+            }
+        }
+        for (MethodInfo method : type.getMethods()) {
+            if (isVisible(method.getAccessFlags())) {
+                names.addAll(namedBy(method.getDescriptor(), method.getAttributes()));
+            }
+        }
+        return names;
+    }
+
+    private static List<String> namedBy(String descriptor, List<AttributeInfo> attributes) {
+        List<String> names = new ArrayList<>(all(TYPE, descriptor));
+        for (AttributeInfo attribute : attributes) {
+            if (attribute instanceof SignatureAttribute generic) {
+                names.addAll(all(TYPE, generic.getSignature()));
+            } else if (Set.of("Exceptions", "PermittedSubclasses").contains(attribute.getName())) {
+                // Both are a count and indexes into the constant pool, of two bytes each.
+                for (int position = 2; position < attribute.get().length; position += 2) {
+                    names.add(attribute.getConstPool().getClassInfo(ByteArray.readU16bit(attribute.get(), position)));
+                }
+            }
+        }
+        return names.stream().map(name -> name.replace('/', '.')).toList();
+    }
+
+    private static boolean isVisible(int flags) {
+        return (flags & (AccessFlag.PUBLIC | AccessFlag.PROTECTED)) != 0;
+    }
+
+    private static List<String> all(Pattern pattern, String text) {
+        return pattern.matcher(text).results().map(match -> match.group(1)).toList();
+    }
+}
