@@ -35,8 +35,9 @@ need() {
   command -v "$1" > /dev/null && return
   installs_packages || lacks "the program $1. On Debian and Ubuntu, install: ${*:2}"
   echo "Installing ${*:2}" >&2
-  apt-get -qq update
-  DEBIAN_FRONTEND=noninteractive apt-get -qq -o DPkg::Lock::Timeout=300 install --no-install-recommends "${@:2}" > /dev/null
+  # Two steps may need a package at the same time, and an update does not wait for the lock of apt.
+  flock /var/lib/apt apt-get -qq update
+  DEBIAN_FRONTEND=noninteractive flock /var/lib/apt apt-get -qq -o DPkg::Lock::Timeout=300 install --no-install-recommends "${@:2}" > /dev/null
 }
 
 # from_conda FOLDER ARGUMENT...   Installs packages of conda-forge in a folder.

@@ -11,6 +11,7 @@ failed=()
 not_run=()
 foreground=
 background=
+beside=()
 watchdog=
 longest_step_minutes=
 engine=
@@ -19,7 +20,7 @@ unset LACKS_FILE
 
 clean_up() {
   local group
-  for group in $foreground $background $watchdog; do
+  for group in $foreground $background "${beside[@]}" $watchdog; do
     kill -- "-$group" 2> /dev/null || true
     wait "$group" || true
   done
@@ -62,9 +63,9 @@ step_of_root() {
   if is_root; then step "$@"; else not_run+=("$1: it needs root"); fi
 }
 
-# await NAME PROCESS
+# await NAME PROCESS [START]
 await() {
-  local start=$SECONDS
+  local start=${3:-$SECONDS}
   if ! wait "$2"; then
     if [ -s "${LACKS_FILE:-}" ]; then
       not_run+=("$1: $(cat "$LACKS_FILE")")
@@ -146,11 +147,15 @@ inside() (
 # Copies the sources to a folder, with CRLF in all text files but scripts.
 copy_with_crlf() {
   copy_sources "$1"
-  grep -rIlZ --exclude-dir=.ci '' "$1" | xargs -0 perl -0777 -pi -e 's/\r?\n/\r\n/g unless /\A#!/'
+  convert_to_crlf "$1"
+}
+
+convert_to_crlf() {
+  grep -rIlZ --exclude-dir={.ci,.git,target} '' "$1" | xargs -0 perl -0777 -pi -e 's/\r?\n/\r\n/g unless /\A#!/'
 }
 
 report() {
-  printf '\nThe steps took %d min:\n' $((SECONDS / 60))
+  printf '\nThe steps took %d min %02d s:\n' $((SECONDS / 60)) $((SECONDS % 60))
   printf '%s\n' "${times[@]}"
   [ ${#not_run[@]} = 0 ] || printf 'NOT RUN: %s\n' "${not_run[@]}"
   [ ${#failed[@]} = 0 ] || fail "these steps:$(printf '\n  - %s' "${failed[@]}")"

@@ -30,7 +30,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # The API is compared with a released commit.
+          # The gate counts the commits.
           fetch-depth: 0
       - uses: actions/setup-java@v5
         with:

@@ -44,9 +44,6 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
-        with:
-          # The API is compared with released commits.
-          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin

@@ -1,0 +1,97 @@
+# shellcheck shell=bash
+# shellcheck disable=SC2154 # .ci/run has the variables
+# The parts of the gate that do not always run. A part runs if one of its files has changed, or if it is its turn.
+#   BASE   the commit that the checkout is compared with. The default is where the branch has left origin/main, or on main itself,
+#          the parent commit.
+#   TURN   chooses the part that runs unchanged, and the shares of tests. The default is the number of commits.
+#   PARTS  replaces the choice: "all", "none", or names such as "gallery pages". .ci/full runs all.
+
+# Each line has a part and its files, as pathspecs of Git. The long parts come first.
+part_files='
+gallery      .ci/verdicts chaos/gallery/src chaos/gallery/pom.xml chaos/src/main/*/judge/* chaos/src/main/*/exactlyonce/*
+java25       pom.xml .mvn fixture-junit5/src/main/*/nested/* fixture-junit5/drop-in/src/main/*/patch/*
+services     .ci/services chaos/src/*/gateway/* chaos/src/*Postgres* chaos/src/*MariaDb* chaos/src/*Redis*
+systems      .ci/systems .gitattributes broker/*/disk/* broker/src/main/*/network/* */PortReservation.java
+conformance  .ci/conformance broker/conformance broker/src/main
+pages        .ci/pages fixture-core/standalone/src/browser */src/main/*.css */src/main/*.js */src/main/*/html/* */src/main/*/page/*
+first_test   .ci/first-test README.md samples/docs
+class_path   .ci/class-path samples/class-path *pom.xml
+drop_in      .ci/drop-in samples/drop-in fixture-junit5/drop-in
+compat       .ci/compat fixture-core/libraries fixture-core/src/main/*/clients/* samples/src samples/pom.xml'
+
+part_gallery() { .ci/verdicts short; }
+part_services() { .ci/services; }
+part_conformance() { SHORT=1 .ci/conformance; }
+part_pages() { BUILT=1 .ci/pages; }
+part_first_test() { .ci/first-test; }
+part_class_path() { .ci/class-path short; }
+part_drop_in() { .ci/drop-in short; }
+
+part_compat() {
+  # The samples have to compile with the oldest versions too.
+  rm -r samples/target/test-classes
+  .ci/compat short
+}
+
+# All tests of fixture-junit5, which loads and changes classes, and a seventh of the others. Seven does not divide the number of
+# parts, so the share differs each time that this part has its turn.
+part_java25() {
+  TURN=$turn budget=100 exclude_other_tests "$PWD" 7 broker chaos fixture-core samples
+  all_tests env "JAVA_HOME=$newest"
+}
+
+# Java 25, CRLF, and the rules of macOS and Windows: the tests of ports and files, those that read the checkout, and the slow one of
+# code that differs between Java versions.
+part_systems() {
+  # The lint compiles the sources with CRLF. Here they keep their classes, and Maven copies the resources again.
+  convert_to_crlf .
+  find . -name '*.class' -exec touch {} +
+  JAVA_HOME=$newest named_tests .ci/systems/strict ports,files mvn -B -q -Pquick -pl samples -am verify \
+    "-Dtest=PortReservationTest,NettyNetworkTest,FileSystemDisk*Test,*PageCache*Test,LogDirectoryTest,ConfigEffectTest,Docs*Test,OrdersTest" \
+    "-Dit.test=FirstStepsIT,OwnLayoutIT,LogDirectoryMoveIT,ReplicaPageCacheIT,PowerLossIT,EveryLoginIT,ClientClockIT"
+}
+
+part_names() {
+  awk 'NF { print $1 }' <<< "$part_files"
+}
+
+default_base() {
+  local fork
+  if fork=$(git merge-base HEAD origin/main 2> /dev/null) && [ "$fork" != "$(git rev-parse HEAD)" ]; then echo "$fork"; else echo HEAD^; fi
+}
+
+# has_changed BASE PART
+has_changed() {
+  local row
+  read -ra row <<< "$(grep "^$2 " <<< "$part_files")"
+  ! git diff --quiet "$1" -- "${row[@]:1}" || [ -n "$(git ls-files --others --exclude-standard -- "${row[@]:1}")" ]
+}
+
+# Sets turn and chosen, and prints the choice.
+choose_parts() {
+  local base due part
+  turn=${TURN:-$(git rev-list --count HEAD)}
+  # With TURN, the scripts would run a share of their short forms.
+  unset TURN
+  chosen=()
+  case ${PARTS:-} in
+    all) mapfile -t chosen < <(part_names) ;;
+    none) ;;
+    '')
+      base=${BASE:-$(default_base)}
+      git cat-file -e "$base^{commit}" 2> /dev/null \
+        || fail "this clone has no commit [$base] to compare with. Set BASE or PARTS, or run \"git fetch --unshallow\""
+      due=$(part_names | TURN=$turn budget=100 share "$(part_names | wc -l)")
+      for part in $(part_names); do
+        if [ "$part" = "$due" ] || has_changed "$base" "$part"; then chosen+=("$part"); fi
+      done
+      echo "Compared with $(git rev-parse --short "$base"). It is the turn of $due."
+      ;;
+    *) read -ra chosen <<< "$PARTS" ;;
+  esac
+  for part in "${chosen[@]}"; do
+    grep -qxF -- "$part" <(part_names) || fail "there is no part [$part]. The parts are: $(part_names | xargs)"
+  done
+  echo "To repeat this run: TURN=$turn PARTS='${chosen[*]:-none}' .ci/run"
+  echo "Left to other turns and to .ci/full: [$(part_names | grep -vxFf <(printf '%s\n' "${chosen[@]}") | xargs)]"
+}
