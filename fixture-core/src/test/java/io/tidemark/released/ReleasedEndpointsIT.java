@@ -16,7 +16,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The routes of the fixture's HTTP servers in commit f5ae3ab3. Add to the lists; never remove. */
+/** The routes of the fixture's HTTP servers up to commit f3a7d3ce. Add to the lists; never remove. */
 @Timeout(120)
 class ReleasedEndpointsIT {
     @Test
@@ -27,6 +27,7 @@ class ReleasedEndpointsIT {
         assertThat(ServedMetric.values())
                 .extracting(ServedMetric::metricName)
                 .contains(
+                        "kafka_cluster_partition_laststableoffsetlag",
                         "kafka_consumergroup_lag",
                         "kafka_controller_kafkacontroller_activebrokercount",
                         "kafka_controller_kafkacontroller_activecontrollercount",
@@ -37,6 +38,8 @@ class ReleasedEndpointsIT {
                         "kafka_controller_kafkacontroller_preferredreplicaimbalancecount",
                         "kafka_log_logflushstats_logflushrateandtimems",
                         "kafka_log_logflushstats_logflushrateandtimems_count",
+                        "kafka_network_requestmetrics_localtimems",
+                        "kafka_network_requestmetrics_localtimems_count",
                         "kafka_network_requestmetrics_requests_total",
                         "kafka_network_requestmetrics_totaltimems",
                         "kafka_network_requestmetrics_totaltimems_count",
@@ -51,6 +54,7 @@ class ReleasedEndpointsIT {
                         "kafka_server_replicamanager_isrshrinks_total",
                         "kafka_server_replicamanager_leadercount",
                         "kafka_server_replicamanager_partitioncount",
+                        "kafka_server_replicamanager_partitionswithlatetransactionscount",
                         "kafka_server_replicamanager_underminisrpartitioncount",
                         "kafka_server_replicamanager_underreplicatedpartitions",
                         "up");

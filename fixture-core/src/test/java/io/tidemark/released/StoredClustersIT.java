@@ -40,7 +40,9 @@ class StoredClustersIT {
                 "data-fc9148a9",
                 "saved-fc9148a9",
                 "data-975964a3",
-                "saved-975964a3"
+                "saved-975964a3",
+                "data-f3a7d3ce",
+                "saved-f3a7d3ce"
             })
     void folderOpensWithAllItsContent(String name, @TempDir Path folder) throws Exception {
         unzip(file(name + ".zip"), folder);
@@ -64,7 +66,7 @@ class StoredClustersIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"recording-fc9148a9", "recording-975964a3"})
+    @ValueSource(strings = {"recording-fc9148a9", "recording-975964a3", "recording-f3a7d3ce"})
     void recordingOfALaterReleaseOpens(String name) throws Exception {
         ClusterRecording recording = ClusterRecording.read(file(name + ".zip"));
 
@@ -84,6 +86,24 @@ class StoredClustersIT {
                     .singleElement()
                     .satisfies(warning -> assertThat(warning.subject() + " " + warning.text())
                             .startsWith("connector ledger lacks the settings [connection.password, file]"));
+        }
+    }
+
+    @Test
+    void recordingThatHasHiddenOnlySecretsNamesThemAndKeepsTheOtherSettings() throws Exception {
+        ClusterRecording recording = ClusterRecording.read(file("connector-f3a7d3ce.zip"));
+
+        try (Cluster cluster = recording.open(recording.length())) {
+            assertThat(cluster.timeline())
+                    .filteredOn(event -> event.kind() == Kind.WARNING)
+                    .map(warning -> warning.subject() + " " + warning.text())
+                    .satisfiesExactlyInAnyOrder(
+                            text -> assertThat(text).startsWith("cluster lacks the configs [rsm.config.password]"),
+                            text -> assertThat(text)
+                                    .startsWith("connector ledger lacks the settings [connection.password]"));
+            assertThat(cluster.partition("configs", 0).committedRecords())
+                    .extracting(ReplicaRecord::valueText)
+                    .anySatisfy(value -> assertThat(value).contains("\"file\":\"ledger.txt\""));
         }
     }
 

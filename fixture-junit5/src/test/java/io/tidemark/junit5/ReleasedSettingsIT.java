@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
 /**
- * The configuration parameters and system properties {@code tidemark.*} up to commit 975964a3. Add to them; never remove.
+ * The configuration parameters and system properties {@code tidemark.*} up to commit f3a7d3ce. Add to them; never remove.
  * An error that names an unusable value shows that the setting is read.
  */
 @Isolated("sets system properties")
@@ -61,6 +61,8 @@ class ReleasedSettingsIT {
                         "tidemark.departures",
                         "tidemark.drop-in",
                         "tidemark.evidence.directory",
+                        "tidemark.evidence.errors",
+                        "tidemark.evidence.message",
                         "tidemark.evidence.recording.bytes",
                         "tidemark.http.hosts",
                         "tidemark.kafka.image",

@@ -41,6 +41,16 @@ class ReleasedScheduleTest {
     }
 
     @Test
+    void textOfTheFourthReleaseParsesToTheSameSteps() throws IOException {
+        try (InputStream file = getClass().getResourceAsStream("/released/schedule-f3a7d3ce.txt")) {
+            assertThat(Schedule.parse(new String(file.readAllBytes(), UTF_8)).steps())
+                    .hasSize(49)
+                    .containsAll(everyFault().steps())
+                    .containsAll(laterFaults().steps());
+        }
+    }
+
+    @Test
     void textWithSlowReadsAndLogDirectoriesParsesToTheSameSteps() throws IOException {
         Script script = Schedule.script();
         script.at(ofMillis(10)).slowLogDirectory(2, 1, ofMillis(15));
@@ -64,6 +74,16 @@ class ReleasedScheduleTest {
         try (InputStream file = getClass().getResourceAsStream("/released/random-975964a3.txt")) {
             assertThat(drawn).isEqualTo(Schedule.parse(new String(file.readAllBytes(), UTF_8)));
         }
+    }
+
+    /** Commit f3a7d3ce wrote its file from these steps and those of {@link #everyFault}. */
+    private static Schedule laterFaults() {
+        Script script = Schedule.script();
+        script.at(ofMillis(440)).killSilently(2);
+        script.at(ofMillis(450)).slowLogDirectory(2, 1, ofMillis(15));
+        script.at(ofMillis(460)).slowReads(1, ofMillis(40_000));
+        script.at(ofMillis(470)).maybe().slowColdReads(3, ofMillis(250));
+        return script.build();
     }
 
     private static Schedule everyFault() {

@@ -10,26 +10,29 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The registry answers as commit f5ae3ab3 did, and reads the topic that it wrote. See the README beside the files. */
+/** The registry answers as its releases did, and reads the topics that they wrote. See the README beside the files. */
 @Timeout(120)
 class ReleasedRegistryIT {
-    @Test
-    void everyRouteAnswersAsInTheRelease() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"f5ae3ab3", "f3a7d3ce"})
+    void everyRouteAnswersAsInTheRelease(String commit) throws Exception {
         try (Cluster cluster = start(Cluster.builder())) {
-            replay("writes-f5ae3ab3.txt", cluster);
-            replay("reads-f5ae3ab3.txt", cluster);
+            replay("writes-" + commit + ".txt", cluster);
+            replay("reads-" + commit + ".txt", cluster);
         }
     }
 
-    @Test
-    void storedTopicOpensWithAllItsContent() throws Exception {
-        ClusterRecording recording = ClusterRecording.read(file("schemas-f5ae3ab3.zip"));
+    @ParameterizedTest
+    @ValueSource(strings = {"f5ae3ab3", "f3a7d3ce"})
+    void storedTopicOpensWithAllItsContent(String commit) throws Exception {
+        ClusterRecording recording = ClusterRecording.read(file("schemas-" + commit + ".zip"));
 
         try (Cluster cluster = recording.open(recording.length(), ReleasedRegistryIT::start)) {
-            replay("reads-f5ae3ab3.txt", cluster);
+            replay("reads-" + commit + ".txt", cluster);
         }
     }
 
