@@ -11,10 +11,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.logging.Handler;
-import java.util.logging.Level;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.ILoggerFactory;
@@ -25,16 +21,16 @@ abstract class LogHook {
 
     final Consumer<LogLine> listener;
 
-    private LogHook(Consumer<LogLine> listener) {
+    LogHook(Consumer<LogLine> listener) {
         this.listener = listener;
     }
 
     /** Returns the hooks for the JDK's logging, which JBoss LogManager extends, and for the library behind SLF4J. */
     static List<LogHook> of(ILoggerFactory binding, Consumer<LogLine> listener) {
-        LogHook jdk = new Jdk(listener);
+        JdkHook jdk = new JdkHook(listener);
         return switch (binding.getClass().getName()) {
-            case "ch.qos.logback.classic.LoggerContext" -> List.of(jdk, new Logback(binding, listener));
-            case "org.apache.logging.slf4j.Log4jLoggerFactory" -> List.of(jdk, new Log4j(binding, listener));
+            case "ch.qos.logback.classic.LoggerContext" -> List.of(jdk, new Logback(binding, jdk));
+            case "org.apache.logging.slf4j.Log4jLoggerFactory" -> List.of(jdk, new Log4j(binding, jdk));
             case "org.slf4j.simple.SimpleLoggerFactory", "org.slf4j.impl.SimpleLoggerFactory" ->
                 List.of(jdk, new Simple(binding, listener));
             default -> List.of(jdk);
@@ -72,11 +68,15 @@ abstract class LogHook {
         void take(Object event) throws ReflectiveOperationException;
     }
 
-    /** Implements the interface {@code Appender} of Logback or of Log4j. */
-    private static Object appender(Class<?> type, Events events) {
+    /** Implements the interface {@code Appender} of Logback or of Log4j, or the listener to new configurations of Log4j. */
+    private static Object appender(Class<?> type, JdkHook jdk, Events events) {
         return Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> switch (method.getName()) {
                     case "doAppend", "append" -> pass(arguments[0], events);
+                    case "stop", "propertyChange" -> {
+                        jdk.renew();
+                        yield null;
+                    }
                     case "equals" -> self == arguments[0];
                     case "hashCode" -> System.identityHashCode(self);
                     case "isStarted", "ignoreExceptions" -> true;
@@ -94,50 +94,16 @@ abstract class LogHook {
         return null;
     }
 
-    private static final class Jdk extends LogHook {
-        private final Logger root = Logger.getLogger("");
-        private final Handler handler = new Handler() {
-            @Override
-            public void publish(LogRecord line) {
-                int level = line.getLevel().intValue();
-                if (level >= Level.WARNING.intValue()) {
-                    listener.accept(new LogLine(
-                            level > Level.WARNING.intValue(), String.valueOf(line.getMessage()), line.getThrown()));
-                }
-            }
-
-            @Override
-            public void flush() {}
-
-            @Override
-            public void close() {}
-        };
-
-        Jdk(Consumer<LogLine> listener) {
-            super(listener);
-        }
-
-        @Override
-        void attach() {
-            if (!List.of(root.getHandlers()).contains(handler)) {
-                root.addHandler(handler);
-            }
-        }
-
-        @Override
-        void detach() {
-            root.removeHandler(handler);
-        }
-    }
-
     private static final class Logback extends LogHook {
         private static final String APPENDER = "ch.qos.logback.core.Appender";
 
         private final Object root;
+        private final JdkHook jdk;
         private @Nullable Object appender;
 
-        Logback(ILoggerFactory binding, Consumer<LogLine> listener) {
-            super(listener);
+        Logback(ILoggerFactory binding, JdkHook jdk) {
+            super(jdk::hearOfLibrary);
+            this.jdk = jdk;
             root = binding.getLogger("ROOT");
         }
 
@@ -147,7 +113,7 @@ abstract class LogHook {
             if (appender == null) {
                 Method level =
                         load(root, "ch.qos.logback.classic.spi.ILoggingEvent").getMethod("getLevel");
-                appender = appender(type, event -> onEvent(event, String.valueOf(level.invoke(event))));
+                appender = appender(type, jdk, event -> onEvent(event, String.valueOf(level.invoke(event))));
             }
             // Logback adds an appender only once.
             root.getClass().getMethod("addAppender", type).invoke(root, appender);
@@ -176,23 +142,27 @@ abstract class LogHook {
 
     private static final class Log4j extends LogHook {
         private static final String PREFIX = "org.apache.logging.log4j.";
+        private static final String WATCHER = "java.beans.PropertyChangeListener";
 
         private final Object binding;
+        private final JdkHook jdk;
+        private @Nullable Object context;
+        private @Nullable Object watcher;
         /** The configuration of the root logger to which it is attached. */
         private @Nullable Object config;
 
-        Log4j(ILoggerFactory binding, Consumer<LogLine> listener) {
-            super(listener);
+        Log4j(ILoggerFactory binding, JdkHook jdk) {
+            super(jdk::hearOfLibrary);
+            this.jdk = jdk;
             this.binding = binding;
         }
 
         @Override
         void attach() throws ReflectiveOperationException {
-            Object current = get(
-                    load(binding, PREFIX + "LogManager")
-                            .getMethod("getRootLogger")
-                            .invoke(null),
-                    "get");
+            Object root = load(binding, PREFIX + "LogManager")
+                    .getMethod("getRootLogger")
+                    .invoke(null);
+            Object current = get(root, "get");
             if (!current.equals(config)) {
                 detach();
                 Class<?> type = load(binding, PREFIX + "core.Appender");
@@ -201,10 +171,12 @@ abstract class LogHook {
                         .getMethod("addAppender", type, level, load(binding, PREFIX + "core.Filter"))
                         .invoke(
                                 current,
-                                appender(type, this::onEvent),
+                                appender(type, jdk, this::onEvent),
                                 level.getField("WARN").get(null),
                                 null);
                 config = current;
+                context = get(root, "getContext");
+                watch("addPropertyChangeListener");
             }
         }
 
@@ -223,6 +195,22 @@ abstract class LogHook {
         void detach() throws ReflectiveOperationException {
             if (config != null) {
                 config.getClass().getMethod("removeAppender", String.class).invoke(config, NAME);
+                watch("removePropertyChangeListener");
+            }
+        }
+
+        private void watch(String method) throws ReflectiveOperationException {
+            if (context == null) {
+                return;
+            }
+            try {
+                Class<?> type = load(binding, WATCHER);
+                if (watcher == null) {
+                    watcher = appender(type, jdk, this::onEvent);
+                }
+                context.getClass().getMethod(method, type).invoke(context, watcher);
+            } catch (ClassNotFoundException | NoSuchMethodException e) {
+                // The appender works without it, and the next refresh renews the hook of the JDK.
             }
         }
     }
