@@ -1,6 +1,7 @@
 package io.tidemark.assertions;
 
 import io.tidemark.html.Html;
+import io.tidemark.secrets.Secrets;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -101,7 +102,10 @@ final class Difference {
     }
 
     /** Shows where two values differ, if that is in the part that is cut off. */
-    private static String inside(String expected, String actual) {
+    private static String inside(String wholeExpected, String wholeActual) {
+        // An excerpt may lack the name by which a secret is recognized.
+        String expected = Secrets.UNKNOWN.hide(wholeExpected);
+        String actual = Secrets.UNKNOWN.hide(wholeActual);
         int index = Arrays.mismatch(expected.toCharArray(), actual.toCharArray());
         return index < LONGEST_VALUE - 1
                 ? ""

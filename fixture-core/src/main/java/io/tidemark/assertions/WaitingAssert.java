@@ -1,6 +1,7 @@
 package io.tidemark.assertions;
 
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.secrets.Secrets;
 import io.tidemark.state.RecordText;
 import java.time.Duration;
 import java.util.List;
@@ -64,7 +65,7 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Ab
     <S> A check(Subject<S> subject, Expectation<S> expectation, @Nullable Eventually patience) {
         UnmetExpectation unmet = subject.unmet(expectation, patience);
         if (unmet != null) {
-            throw failure("%s", RecordText.shown(unmet.message()));
+            throw failure("%s", Secrets.UNKNOWN.hide(RecordText.shown(unmet.message())));
         }
         return myself;
     }

@@ -1,6 +1,7 @@
 package io.tidemark.effects;
 
 import io.tidemark.html.Html;
+import io.tidemark.secrets.SecretRule;
 import io.tidemark.secrets.Secrets;
 import java.util.HashSet;
 import java.util.List;
@@ -90,7 +91,7 @@ record Answer(String topic, List<Map<String, List<String>>> records) {
         }
         String first = original.iterator().next();
         boolean isShown = original.size() == 1
-                && !Names.isSecret(topic + "." + path)
+                && !SecretRule.hidesField(topic + "." + path)
                 && SHOWN.matcher(value).matches()
                 && SHOWN.matcher(first).matches();
         return shown(path) + (isShown ? " is [" + value + "] instead of [" + first + "]" : " differs");

@@ -2,6 +2,7 @@ package io.tidemark.effects;
 
 import io.tidemark.effects.Judgement.Kind;
 import io.tidemark.effects.Table.Column;
+import io.tidemark.secrets.SecretRule;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,8 +77,8 @@ record ComparedRows(String name, List<Column> columns, Map<List<String>, List<St
     /** Text is never shown: any column may hold a secret. Nothing is concluded from bytes, or from the end of a long text. */
     private Change change(Column column, String old, String now) {
         String place = name + "." + column.name();
-        boolean isShown = column.isNumber() && !Names.isSecret(place) && !old.isEmpty() && !now.isEmpty();
-        boolean mayBeGenerated = Names.isSecret(column.name())
+        boolean isShown = column.isNumber() && !SecretRule.hidesField(place) && !old.isEmpty() && !now.isEmpty();
+        boolean mayBeGenerated = Names.mayBeGenerated(column.name())
                 || column.isEncoded()
                 || now.equals(old)
                 || (column.isNumber()

@@ -8,7 +8,7 @@ public final class Names {
     private static final Pattern BOOKKEEPING = Pattern.compile(
             ".*_(version|revision|rev|optlock|etag|timestamp|ts|nanos|millis|latency|elapsed|attempts?|retry|retries|duplicates?"
                     + "|redeliveries|delivery_count|seen|next_val|locked)_.*|.*_(at|time|date|updated|modified|ms|ver)_");
-    private static final Pattern SECRET = Pattern.compile(
+    private static final Pattern GENERATED = Pattern.compile(
             ".*(passw|passcode|secret|token|credential|apikey|_(pass|pwd?|pin|otp|key|salt|hash|code|cv[cv]|ssn|card|pan)_).*");
     private static final Pattern ABOUT_DELIVERIES = Pattern.compile(
             ".*_(dlt|dlq|dead|deadletters?|retry|retries|errors?|failures?|duplicates?|attempts?|audit|aud|revinfo|logs?)_.*");
@@ -26,8 +26,9 @@ public final class Names {
         return BOOKKEEPING.matcher(words(column)).matches();
     }
 
-    public static boolean isSecret(String name) {
-        return SECRET.matcher(words(name)).matches();
+    /** Returns true for a column whose value may be random, such as a salted hash. */
+    static boolean mayBeGenerated(String name) {
+        return GENERATED.matcher(words(name)).matches();
     }
 
     /** Returns true for a field that says which instance has done the work, or at which attempt. */

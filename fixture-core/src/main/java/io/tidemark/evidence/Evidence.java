@@ -27,8 +27,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The history and the state of a cluster at one moment, to be analysed after the cluster was closed. The secrets of
- * configs are hidden; the records of applications are not.
+ * The history and the state of a cluster at one moment, to be analysed after the cluster was closed. Secrets are
+ * hidden in its texts and files; {@link #records()} has the records of applications as they are.
  *
  * <pre>{@code
  * Path page = Evidence.of(cluster, "OrdersTest.ordersAreKept", failure).writeTo(Path.of("target", "tidemark"));
@@ -195,8 +195,9 @@ public record Evidence(
         return text.append(failure.isEmpty() ? "" : "\n" + failure).toString();
     }
 
+    /** Returns an event, a record or a finding as the texts and the page show it. */
     static String shortened(Object line) {
-        return Html.shortened(line.toString(), LONGEST_LINE);
+        return Html.shortened(Secrets.UNKNOWN.hide(Html.shortened(line.toString(), LONGEST_LINE)), LONGEST_LINE);
     }
 
     /** Returns the events after the last reset. Those before it belong to other tests. */

@@ -4,6 +4,7 @@ import io.tidemark.html.Html;
 import io.tidemark.json.JsonValue.JsonArray;
 import io.tidemark.json.JsonValue.JsonObject;
 import io.tidemark.json.JsonValue.JsonString;
+import io.tidemark.secrets.SecretRule;
 import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -55,7 +56,7 @@ public final class JsonDifferences {
             matchCount++;
             leadingMatchCount += lines.isEmpty() ? 1 : 0;
         } else {
-            lines.add(path + ": expected " + shown(expected) + " but was " + shown(actual)
+            lines.add(path + ": expected " + shown(path, expected) + " but was " + shown(path, actual)
                     + (expected instanceof JsonObject && holdsObject(actual)
                             ? ", which is a string that contains JSON: the object was serialized twice"
                             : ""));
@@ -108,18 +109,18 @@ public final class JsonDifferences {
     }
 
     private void missing(String path, JsonValue expected) {
-        lines.add(path + ": expected " + shown(expected) + " but it is missing");
+        lines.add(path + ": expected " + shown(path, expected) + " but it is missing");
     }
 
     private void unexpected(String path, JsonValue actual) {
-        lines.add(path + ": not expected, but was " + shown(actual));
+        lines.add(path + ": not expected, but was " + shown(path, actual));
     }
 
     private static String child(String path, String name) {
         return PLAIN_NAME.matcher(name).matches() ? path + "." + name : path + "[" + new JsonString(name) + "]";
     }
 
-    private static String shown(JsonValue value) {
-        return Html.shortened(value.toString(), MAX_VALUE_CHARS);
+    private static String shown(String path, JsonValue value) {
+        return SecretRule.hidesUnder(path) ? SecretRule.HIDDEN : Html.shortened(value.toString(), MAX_VALUE_CHARS);
     }
 }

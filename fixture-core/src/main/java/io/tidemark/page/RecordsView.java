@@ -5,6 +5,7 @@ import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.files.ReplicaFiles;
 import io.tidemark.html.Html;
 import io.tidemark.html.HtmlTable;
+import io.tidemark.secrets.Secrets;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
@@ -134,6 +135,6 @@ final class RecordsView {
     }
 
     private static String shown(@Nullable String text, int length) {
-        return text == null ? "(null)" : Html.shortened(RecordText.shown(text), length);
+        return text == null ? "(null)" : Secrets.UNKNOWN.hide(Html.shortened(RecordText.shown(text), length));
     }
 }

@@ -48,20 +48,21 @@ final class ConnectRecords {
     static LogRecord hide(LogRecord record, Secrets secrets) {
         String key = text(record.key());
         ByteBuf value = record.value();
-        BinaryOperator<String> asText = (name, text) -> secrets.hide(text);
         if (isConfig(key, value)) {
             value = replace(
                     value, (name, text) -> SecretRule.hidesOfConnector(name, text, secrets) ? SecretRule.HIDDEN : text);
         } else if (key.equals("session-key") && text(value).contains("\"creation-timestamp\"")) {
             value = replace(value, (name, text) -> name.equals("key") ? SecretRule.HIDDEN : text);
         } else if (key.startsWith("status-") && text(value).contains("\"worker_id\"")) {
-            value = replace(value, asText);
+            value = replace(value, (name, text) -> secrets.hide(text));
         }
         return new LogRecord(
                 record.offset(),
                 record.timestamp(),
                 record.sequence(),
-                SOURCE_PARTITION.matcher(key).matches() ? replace(record.key(), asText) : record.key(),
+                SOURCE_PARTITION.matcher(key).matches()
+                        ? replace(record.key(), (name, text) -> secrets.hideInSetting(text))
+                        : record.key(),
                 value,
                 record.headers().stream()
                         .map(header -> hideError(header, secrets))

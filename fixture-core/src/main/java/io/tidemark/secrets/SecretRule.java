@@ -7,9 +7,7 @@ import io.tidemark.broker.protocol.metadata.ConfigRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Decides what a secret is. As in Kafka's DescribeConfigs, the value of a node is hidden if its config is a password or is
@@ -19,33 +17,6 @@ import java.util.stream.Stream;
 public final class SecretRule {
     /** Replaces a secret. It is valid in JSON, in URLs and as Base64. */
     public static final String HIDDEN = "hidden";
-
-    private static final String SECRET_WORD = "(?:pass(?:word|wd|phrase)|pwd|secret|token|credentials?|authorization"
-            + "|(?:access|account|api|encryption|keystore|license|private|secret|signing)[._-]?key"
-            + "|jaas[._]config|user[._]info|(?<![a-z])(?:pass|pin|sig))";
-    private static final Pattern SECRET_NAME = Pattern.compile("(?i)" + SECRET_WORD + "$");
-
-    /** The group of each form is the secret. Quantifiers are possessive or bounded, since texts can be long. */
-    private static final List<Pattern> FORMS = Stream.of(
-                    "PRIVATE KEY-----(?<!END [A-Z ]{0,30}-----)((?:[^-]++|-(?!----))++)",
-                    "LoginModule\\s++(?:required|requisite|sufficient|optional)\\s++((?:\"[^\"\\n]*+\"|[^;\\n])++)",
-                    "://[^\\s:/\"]{0,200}+:(?!\\d++[/?;,])([^\\s\"]{1,500})@",
-                    // With these schemes, a name without a password is that of a user or a container.
-                    "://(?<!(?:abfs|abfss|wasb|wasbs|ftp|ssh|mysql|postgres|postgresql)://)([^\\s:/?;@\"]{1,500}+)@",
-                    "[?&](?:key|code|auth|signature|x-amz-signature)=([^\\s&\"]{16,}+)",
-                    "(?:hooks\\.slack\\.com/\\w++|/api/webhooks|/webhookb2)/([^\\s\"]++)",
-                    // A JSON Web Token, and tokens whose issuers mark them.
-                    "\\b((?-i:eyJ[\\w-]{8,}+\\.[\\w-]{8,}+\\.[\\w-]*+|A[KS]IA[A-Z0-9]{16}\\b"
-                            + "|(?:xox[abpr]-|gh[opsu]_|github_pat_|glpat-|[sr]k_(?:live|test)_|AIza)[\\w-]{16,}+))",
-                    "\\bbearer ([\\w.~+/-]{20,}+=*+)",
-                    "jdbc:oracle:\\w++:[^\\s/@]{1,200}+/(\\S{1,500})@",
-                    "authorization\"? ?[=:] ?[\"\\[]?((?:basic|bearer) [^\\s\",\\]]++)",
-                    SECRET_WORD + "\"? ?[=:] ?\"((?:[^\"\\\\\\n]++|\\\\.)++)",
-                    SECRET_WORD + "'? ?[=:] ?'([^'\\n]++)",
-                    SECRET_WORD + "=\\{([^}\\n]++)",
-                    SECRET_WORD + "(?:=| = )(?![\"'{\\[])([^\\s,;&)}\\]]++)")
-            .map(form -> Pattern.compile(form, Pattern.CASE_INSENSITIVE))
-            .toList();
 
     private static final Pattern SWITCH_OR_COUNT = Pattern.compile("|true|false|-?\\d{1,5}");
 
@@ -83,22 +54,30 @@ public final class SecretRule {
     }
 
     private static boolean hides(String name, String value, boolean isKnown) {
-        return namesSecret(name)
+        return new SecretName(name).isCredential()
                 || (isKnown
-                        ? !hideIn(value).equals(value)
+                        ? SecretForms.IN_SETTING.changes(value)
                         : !SWITCH_OR_COUNT.matcher(value).matches());
     }
 
     static boolean hidesOfConnector(String name, String value, Secrets known) {
-        return OF_CONNECT.matcher(name).matches() ? !hideIn(value).equals(value) : hidesSetting(name, value, known);
+        return OF_CONNECT.matcher(name).matches()
+                ? SecretForms.IN_SETTING.changes(value)
+                : hidesSetting(name, value, known);
     }
 
     private static boolean hidesSetting(String name, String value, Secrets known) {
         return SecretSettings.hasSecret(name, value) || known.isRepeatedIn(name, value);
     }
 
-    static boolean namesSecret(String name) {
-        return SECRET_NAME.matcher(name).find();
+    /** Returns true if a report says only that a field, a header or a column differs. A doubt is enough for that. */
+    public static boolean hidesField(String path) {
+        return new SecretName(path).mayBeSecret();
+    }
+
+    /** Returns true if what is stored under a key or a path must not be shown, as under {@code user:7:password}. */
+    public static boolean hidesUnder(String key) {
+        return new SecretName(key).hasConfidentialPart();
     }
 
     /** Returns what is certainly secret in a config, such as the password in its URL. */
@@ -106,7 +85,9 @@ public final class SecretRule {
         boolean isWhole = !OF_CONNECT.matcher(name).matches() && SecretSettings.isSecret(name, value);
         List<String> found = new ArrayList<>(isWhole ? List.of(value) : List.of());
         String literal = SecretSettings.withoutReferences(value);
-        FORMS.forEach(form -> form.matcher(literal).results().forEach(match -> found.add(match.group(1))));
+        SecretForms.IN_SETTING
+                .find(literal)
+                .forEach(secret -> found.add(literal.substring(secret.start(), secret.end())));
         return found;
     }
 
@@ -115,18 +96,5 @@ public final class SecretRule {
         return SecretSettings.withoutReferences(value).isEmpty()
                 ? List.of()
                 : List.of(value, Secrets.setting(name, value));
-    }
-
-    /** Replaces everything that has the form of a secret. */
-    static String hideIn(String text) {
-        String shown = text;
-        for (Pattern form : FORMS) {
-            String before = shown;
-            shown = form.matcher(before)
-                    .replaceAll(match -> Matcher.quoteReplacement(before.substring(match.start(), match.start(1))
-                            + HIDDEN
-                            + before.substring(match.end(1), match.end())));
-        }
-        return shown;
     }
 }

@@ -1,6 +1,5 @@
 package io.tidemark.secrets;
 
-import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -10,14 +9,6 @@ import java.util.regex.Pattern;
 final class SecretSettings {
     /** The user chooses this part of a name, as in {@code transforms.maskPassword.replacement}. */
     private static final Pattern ALIAS = Pattern.compile("^(transforms|predicates|topic\\.creation)\\.[^.]++\\.");
-
-    private static final Pattern BETWEEN_WORDS = Pattern.compile("[^a-zA-Z]++|(?<=[a-z])(?=[A-Z])");
-
-    private static final Pattern NAMES_SECRET = Pattern.compile("pass(word|wd|phrase|code)|secret|credential"
-            + "|\\.(pass|pw|pwd|pin|sig|signature|salt|hmac|token|cookie|authorization|jaas|license|webhook|user\\.?info)\\."
-            + "|\\.(access|account|admin|api|app|application|auth|cipher|client|consumer|crypto|customer|data|(de|en)cryption"
-            + "|integration|keystore|master|private|sas|service|session|shared|signing|ssl|subscription|tls|write)"
-            + "\\.?keys?\\.((id|json|pem|base|value|content|data)\\.)?$");
 
     /** The last word of a setting that is about a secret without being one, such as {@code oauth2.token.url}. */
     private static final Pattern DESCRIBES = Pattern.compile("\\.(algorithm|alias|arn|bucket|class|classes|collection"
@@ -34,7 +25,7 @@ final class SecretSettings {
             "(?i)(auth|authorization|cookie|key|password|secret|signature|token)\"?\\s*+[:=]\\s*+[^\\s,|]");
 
     /** A config provider replaces this in the worker (KIP-297). */
-    private static final Pattern REFERENCE = Pattern.compile("\\$\\{[\\w.-]++:[^}]*+}");
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\{[\\w.-]++:[^}]{0,1000}+}");
 
     private static final Pattern HEX = Pattern.compile("\\p{XDigit}{32,}+");
     private static final Pattern BASE64 = Pattern.compile("(?=.*[A-Z])(?=.*[a-z])\\p{Alnum}[\\w+/-]{23,}+={0,2}");
@@ -46,7 +37,7 @@ final class SecretSettings {
     static boolean hasSecret(String name, String value) {
         String literal = withoutReferences(value);
         return isSecret(name, value)
-                || !SecretRule.hideIn(literal).equals(literal)
+                || SecretForms.IN_SETTING.changes(literal)
                 || (wordsOf(name).contains(".header")
                         && SECRET_HEADER.matcher(literal).find());
     }
@@ -60,8 +51,7 @@ final class SecretSettings {
         if (DESCRIBES.matcher(words).find()) {
             return WEBHOOK.matcher(words).find();
         }
-        return NAMES_SECRET.matcher(words).find()
-                || SecretRule.namesSecret(name)
+        return new SecretName(words).isOfSetting()
                 || (words.endsWith(".auth.") && !WAY_TO_LOG_IN.matcher(value).matches())
                 || (!words.endsWith(".id.") && looksGenerated(value));
     }
@@ -77,7 +67,6 @@ final class SecretSettings {
     }
 
     private static String wordsOf(String name) {
-        String own = ALIAS.matcher(name).replaceFirst("");
-        return BETWEEN_WORDS.matcher("." + own + ".").replaceAll(".").toLowerCase(Locale.ROOT);
+        return SecretName.wordsOf(ALIAS.matcher(name).replaceFirst(""));
     }
 }

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -20,6 +21,11 @@ public final class Secrets {
     /** Separates a name from its value, and is part of no password. */
     private static final String OF_SETTING = "\0";
 
+    private static final Pattern CUT = Pattern.compile(SecretForms.CUT);
+
+    /** No quote of a single value is longer. */
+    private static final int LONGEST_CUT = 400;
+
     private final Set<String> all;
     private final List<Pattern> known;
 
@@ -31,7 +37,7 @@ public final class Secrets {
                 .filter(value -> value.length() >= SHORTEST && !value.equals("password") && !value.equals("tidemark"))
                 // A text may have been hidden by form before, which ends a value at its first space or comma.
                 .flatMap(value ->
-                        Stream.of(value, SecretRule.hideIn(NAME + value).substring(NAME.length())))
+                        Stream.of(value, SecretForms.IN_TEXT.hide(NAME + value).substring(NAME.length())))
                 .distinct()
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .map(value -> Pattern.compile("(?<!\\p{Alnum})" + Pattern.quote(value) + "(?!\\p{Alnum})"))
@@ -49,10 +55,43 @@ public final class Secrets {
     }
 
     public String hide(String text) {
+        return SecretForms.IN_TEXT.hide(withoutBeginnings(withoutKnown(text)));
+    }
+
+    /** Hides less, for a value that an opened recording needs. */
+    String hideInSetting(String value) {
+        return SecretForms.IN_SETTING.hide(withoutKnown(value));
+    }
+
+    private String withoutKnown(String text) {
         String shown = text;
         for (Pattern value : known) {
             shown = value.matcher(shown).replaceAll(SecretRule.HIDDEN);
         }
-        return SecretRule.hideIn(shown);
+        return shown;
+    }
+
+    /** Hides what a shortened quote has left of a known value. */
+    private String withoutBeginnings(String text) {
+        StringBuilder shown = new StringBuilder();
+        int end = 0;
+        Matcher cut = CUT.matcher(text);
+        while (!known.isEmpty() && cut.find()) {
+            int start = startOfKnown(text, Math.max(end, cut.start() - LONGEST_CUT), cut.start());
+            shown.append(text, end, start).append(start < cut.start() ? SecretRule.HIDDEN : "");
+            end = cut.start();
+        }
+        return shown.append(text, end, text.length()).toString();
+    }
+
+    private int startOfKnown(String text, int from, int end) {
+        for (int start = from; start <= end - SHORTEST; start++) {
+            for (String value : all) {
+                if (text.regionMatches(start, value, 0, end - start) && !value.contains(OF_SETTING)) {
+                    return start;
+                }
+            }
+        }
+        return end;
     }
 }

@@ -1,8 +1,10 @@
 /**
- * Internal: keeps the secrets of configs out of the evidence and the recordings, which people upload.
+ * Internal: keeps secrets out of pages, summaries, messages and recordings, which CI keeps and people upload.
  *
- * <p>{@code SecretRule} decides what a secret is, and asks {@code SecretSettings} about connectors and remote stores. The
- * other classes know where configs are stored or repeated. The records of applications are never changed.
+ * <p>{@code SecretRule} decides what a secret is, by its name ({@code SecretName}) or its form ({@code SecretForms}). A text passes
+ * {@code Secrets.hide} where it is rendered: after all comparisons, and before it is escaped. Code that shows a value apart from its
+ * name asks {@code SecretRule.hidesField}. The other classes know where configs are stored or repeated. The records of applications
+ * are never changed, only the texts about them.
  * All classes are thread-safe.
  */
 @NullMarked

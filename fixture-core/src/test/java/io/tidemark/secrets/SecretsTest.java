@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.broker.config.BrokerConfigs;
 import java.util.List;
 import java.util.Objects;
+import java.util.Random;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +22,14 @@ class SecretsTest {
                 "password='a canary'",
                 "PlainLoginModule required user_shop=\"a;canary\" user_bank=canary;",
                 "mongodb://shop:can@ary/canary@db:27017/orders",
+                "  password: correct canary battery",
+                "Authorization: Token canary",
+                "Authorization: Digest username=\"shop\", response=\"canary\"",
+                "Cookie: theme=dark; sid=canary",
+                "password={bcrypt}$2a$canary",
+                "password=a;b)canary",
+                "{\"passwords\": [\n  \"a]\",\n  \"canary\"\n]}",
+                "mongodb://shop:canary\u2026",
                 "redis://:canary@cache",
                 "https://canary@git/orders",
                 "jdbc:postgresql://db/orders?user=shop&password=canary&ssl=true",
@@ -44,6 +54,18 @@ class SecretsTest {
             strings = {
                 "key=order-1, bypass=true",
                 "invalid token: it has expired",
+                "Unrecognized token 'order': was expecting a number",
+                "Basic authentication has failed, Bearer token is missing",
+                "Authorization: denied for topic orders",
+                "password: must not be blank",
+                "ssl.key.password = null",
+                "token-0: leader 1",
+                "client_secret: 1 row for each input",
+                "token:#: 1 row for each input",
+                "update users set token=?, salt = excluded.salt, pin = lower(?) where otp = $1",
+                "{\"tokens\": 12, \"code\": \"DE\", \"author\": \"Ann\", \"shipping\": 4}",
+                "Map<Token> at shop.Token.of(Token.java:12), Token::new",
+                "connecting to http://localhost:8081...",
                 "the password of test is wrong",
                 "delegation.token.max.lifetime.ms=5",
                 "http://registry:8081/users/a@b",
@@ -61,6 +83,90 @@ class SecretsTest {
 
         assertThat(secrets.hide("[one $mall, canary] is wrong")).isEqualTo("[hidden] is wrong");
         assertThat(secrets.hide(Secrets.UNKNOWN.hide("pwd=one $mall, canary"))).isEqualTo("pwd=hidden");
+    }
+
+    @Test
+    void hidesWhatAShortenedQuoteHasLeftOfAKnownValue() {
+        assertThat(new Secrets(List.of("canary-of-store")).hide("tried canary-of-s... and can..."))
+                .isEqualTo("tried hidden... and can...");
+    }
+
+    @Test
+    void twiceTheTextTakesTwiceTheSteps() {
+        List<String> pieces = List.of(
+                "password",
+                "token",
+                "Authorization: ",
+                "cookie=",
+                "password: ",
+                "pwd=",
+                "--pass ",
+                "<pin>",
+                "=",
+                ":",
+                " ",
+                "\n",
+                "\\",
+                "\"",
+                "'",
+                "[",
+                "{",
+                ")",
+                ",",
+                "a",
+                "Abc",
+                "a=b;",
+                "://",
+                "://a:",
+                "@",
+                "eyJ-",
+                "Basic ",
+                "Bearer ",
+                "${",
+                "LoginModule required ",
+                "PRIVATE KEY-----",
+                "jdbc:oracle:a:b/",
+                "...");
+        Random random = new Random(1);
+        Supplier<String> any = () -> pieces.get(random.nextInt(pieces.size()));
+        for (String piece : pieces) {
+            for (String repeated : List.of(piece, piece + any.get(), piece + any.get() + any.get())) {
+                String head = any.get();
+                String half = repeated.repeat(3_000 / repeated.length());
+
+                assertThat(stepsFor(head + half + half))
+                        .as("[%s], then many times [%s]", head, repeated)
+                        .isLessThan(stepsFor(head + half) * 5 / 2);
+            }
+        }
+    }
+
+    private static long stepsFor(String text) {
+        long[] steps = {0};
+        SecretForms.IN_TEXT.find(new CharSequence() {
+            @Override
+            public char charAt(int index) {
+                steps[0]++;
+                return text.charAt(index);
+            }
+
+            @Override
+            public int length() {
+                return text.length();
+            }
+
+            @Override
+            public CharSequence subSequence(int start, int end) {
+                steps[0] += end - start;
+                return text.substring(start, end);
+            }
+
+            @Override
+            public String toString() {
+                return text;
+            }
+        });
+        return steps[0];
     }
 
     @Test

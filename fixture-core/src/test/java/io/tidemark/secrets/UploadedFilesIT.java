@@ -64,9 +64,11 @@ class UploadedFilesIT {
                 .contains("has tried hidden")
                 .doesNotContain("canary");
         assertThat(List.of(Files.readString(folder.resolve("cluster.txt")), unpacked()))
-                .allSatisfy(text -> assertThat(text)
-                        .contains(OF_APPLICATION, "LedgerSink", "vault.login")
-                        .doesNotContain("canary"));
+                .allSatisfy(text ->
+                        assertThat(text).contains("LedgerSink", "vault.login").doesNotContain("canary"));
+        assertThat(unpacked()).contains(OF_APPLICATION);
+        assertThat(Files.readString(folder.resolve("cluster.txt")))
+                .contains(OF_APPLICATION.replace("of the application", "hidden"));
         try (Cluster opened = recording.open(recording.length())) {
             assertThat(opened.topic("state").committedRecords()).hasSize(7).noneMatch(record -> record.toString()
                     .contains("canary"));

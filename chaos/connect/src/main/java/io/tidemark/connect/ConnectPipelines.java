@@ -1,6 +1,7 @@
 package io.tidemark.connect;
 
 import io.tidemark.chaos.exactlyonce.Pipeline;
+import io.tidemark.secrets.Secrets;
 import java.util.Map;
 
 /** Runs workers with one connector as the instances of an application, behind the gateways of a verdict. */
@@ -44,7 +45,8 @@ record ConnectPipelines(Workers workers, String connector, Map<String, String> c
                         seen -> !seen.tasks().isEmpty() || !seen.errors().isEmpty())
                 .snapshot();
         if (!state.errors().isEmpty()) {
-            throw new IllegalStateException("Expected the connector to start, but " + state);
+            throw new IllegalStateException(
+                    "Expected the connector to start, but " + Secrets.UNKNOWN.hide(state.toString()));
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.connect;
 
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.secrets.Secrets;
 
 /**
  * Thrown when Kafka Connect refuses a request, for example for an invalid config. The message has the worker's reason.
@@ -18,7 +19,7 @@ public final class ConnectRequestException extends RuntimeException {
     private final int status;
 
     ConnectRequestException(String request, RestResponse response) {
-        super("Kafka Connect answered [" + request + "] with " + response
+        super("Kafka Connect answered [" + request + "] with " + Secrets.UNKNOWN.hide(response.toString())
                 + (response.body().contains("Failed to find any class")
                         ? "\nName the class in plugins, or its folder in pluginPath, where the workers are declared"
                         : ""));

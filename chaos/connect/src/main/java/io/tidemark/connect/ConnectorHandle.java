@@ -3,6 +3,7 @@ package io.tidemark.connect;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.connect.ConnectorState.State;
 import io.tidemark.errors.ClusterException;
+import io.tidemark.secrets.Secrets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -133,7 +134,7 @@ public final class ConnectorHandle {
 
     private ClusterException timeout(String expected) {
         return new ClusterException("Expected " + this + " to " + expected + " within " + Polling.TIMEOUT.toSeconds()
-                + " s, but:\n" + describeWorkers());
+                + " s, but:\n" + Secrets.UNKNOWN.hide(describeWorkers()));
     }
 
     String describeWorkers() {

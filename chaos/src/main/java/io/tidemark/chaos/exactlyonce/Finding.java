@@ -1,6 +1,7 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.chaos.judge.report.Redaction;
 import io.tidemark.chaos.judge.report.Violation;
 import java.util.List;
 
@@ -59,9 +60,9 @@ public record Finding(Kind kind, long number, String key, List<String> evidence)
 
     @Override
     public String toString() {
-        return (number == Violation.OF_A_TOTAL
+        return Redaction.inMessage((number == Violation.OF_A_TOTAL
                         ? "[" + key + "]"
                         : "[" + number + "]" + (key.isEmpty() ? " without a key" : " of key " + key))
-                + "\n      " + String.join("\n      ", evidence);
+                + "\n      " + String.join("\n      ", evidence));
     }
 }

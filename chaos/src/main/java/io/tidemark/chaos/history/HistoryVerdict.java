@@ -3,6 +3,7 @@ package io.tidemark.chaos.history;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.history.Anomaly.Kind;
+import io.tidemark.secrets.Secrets;
 import java.util.List;
 
 /**
@@ -83,7 +84,7 @@ public record HistoryVerdict(List<Anomaly> anomalies, List<String> unknown, Stri
         append(text, "faults", faults());
         append(text, "allowed", allowed());
         append(text, "unknown", unknown);
-        return text.toString();
+        return Secrets.UNKNOWN.hide(text.toString());
     }
 
     private static void append(StringBuilder text, String title, List<?> lines) {

@@ -1,5 +1,6 @@
 package io.tidemark.backend.process;
 
+import io.tidemark.secrets.Secrets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -34,6 +35,8 @@ public final class ProcessOutput {
     public String appendTo(String message) {
         List<String> last = lines();
         return message
-                + (last.isEmpty() ? ", without any output" : ". Its last output:\n  " + String.join("\n  ", last));
+                + (last.isEmpty()
+                        ? ", without any output"
+                        : ". Its last output:\n  " + Secrets.UNKNOWN.hide(String.join("\n  ", last)));
     }
 }

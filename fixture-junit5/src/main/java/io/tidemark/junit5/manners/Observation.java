@@ -2,6 +2,7 @@ package io.tidemark.junit5.manners;
 
 import io.tidemark.effects.Judgement;
 import io.tidemark.effects.Judgement.Kind;
+import io.tidemark.secrets.Secrets;
 import java.util.function.BiConsumer;
 
 /**
@@ -59,7 +60,7 @@ public record Observation(Section section, String sentence, Kind kind, String su
 
     /** Passes it on as report entries, from which {@link TestFindings} builds it again. */
     public void publish(BiConsumer<String, String> entries) {
-        entries.accept(section.key(), sentence);
+        entries.accept(section.key(), Secrets.UNKNOWN.hide(sentence));
         // JUnit refuses an empty value.
         BiConsumer<String, String> unlessEmpty = (key, text) -> {
             if (!text.isBlank()) {
@@ -74,6 +75,8 @@ public record Observation(Section section, String sentence, Kind kind, String su
 
     /** Returns all that the message of a failure says of it. */
     public String inOneLine() {
-        return ((subject.isEmpty() ? "" : subject + ": ") + sentence + " " + cure).strip();
+        return Secrets.UNKNOWN
+                .hide((subject.isEmpty() ? "" : subject + ": ") + sentence + " " + cure)
+                .strip();
     }
 }

@@ -7,6 +7,7 @@ import io.tidemark.junit5.manners.Section;
 import io.tidemark.nearmiss.NearMiss;
 import io.tidemark.nearmiss.Risk;
 import io.tidemark.nearmiss.RiskWatch;
+import io.tidemark.secrets.Secrets;
 import io.tidemark.settings.NearMisses;
 import io.tidemark.spi.TestRun;
 import java.util.ArrayList;
@@ -137,7 +138,8 @@ final class NearMissCheck {
             }
         }
         if (!failures.isEmpty()) {
-            throw new AssertionError("The test has passed only by luck:\n  " + String.join("\n  ", failures));
+            throw new AssertionError(
+                    "The test has passed only by luck:\n  " + Secrets.UNKNOWN.hide(String.join("\n  ", failures)));
         }
     }
 }

@@ -9,6 +9,7 @@ import io.tidemark.chaos.judge.observe.Trigger;
 import io.tidemark.chaos.judge.plan.RequestPlan;
 import io.tidemark.chaos.judge.run.Waits;
 import io.tidemark.names.KnownNames;
+import io.tidemark.secrets.Secrets;
 import io.tidemark.spi.TestRepeater.Settings;
 import io.tidemark.spi.TestRun;
 import io.tidemark.waiting.Deadline;
@@ -180,7 +181,7 @@ final class RunWithoutKill implements TestRun {
                 ? ""
                 : TopicContents.of(cluster).differenceTo(contents, settings.sameRecords());
         if (!difference.isEmpty()) {
-            throw new AssertionError(name + ": " + difference);
+            throw new AssertionError(name + ": " + Secrets.UNKNOWN.hide(difference));
         }
     }
 }

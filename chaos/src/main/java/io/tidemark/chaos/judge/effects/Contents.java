@@ -3,6 +3,7 @@ package io.tidemark.chaos.judge.effects;
 import io.tidemark.effects.Fields;
 import io.tidemark.effects.Names;
 import io.tidemark.html.Html;
+import io.tidemark.secrets.SecretRule;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,7 +21,11 @@ final class Contents {
 
     private static final int LONGEST_VALUE = 80;
 
+    /** Only the name of their place says what these fields hold. */
+    private static final Set<String> UNNAMED = Set.of("value", "field");
+
     private final Ids ids;
+    private final boolean holdsSecrets;
     private final Set<String> compared = new TreeSet<>();
     private final Set<String> leftOut = new TreeSet<>();
     /** They differ between twins. But one input must not get two of their values. */
@@ -29,6 +34,7 @@ final class Contents {
     /** @param effects those of each undisturbed input that has all of its effects */
     Contents(Place place, Map<Sample, List<Effect>> effects, Ids ids, Allowances allowances) {
         this.ids = ids;
+        this.holdsSecrets = SecretRule.hidesUnder(place.name());
         Map<Integer, List<Sample>> twins = effects.keySet().stream().collect(Collectors.groupingBy(Sample::position));
         for (String path : place.with(
                         effects.values().stream().flatMap(List::stream).toList())
@@ -115,7 +121,10 @@ final class Contents {
 
     /** Returns for example {@code value.state is [already used] instead of [used]}. */
     String describe(String path, Effect one, long number, Effect usual, long ofUsual) {
-        return Names.isSecret(path)
+        return SecretRule.hidesField(path)
+                        || one.isSecret()
+                        || usual.isSecret()
+                        || (holdsSecrets && UNNAMED.contains(path))
                 ? path + " differs"
                 : path + " is " + shown(path, one, number, number) + " instead of "
                         + shown(path, usual, ofUsual, number);

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.judge.effects;
 
+import io.tidemark.secrets.SecretRule;
 import java.util.List;
 import java.util.Map;
 
@@ -11,6 +12,11 @@ import java.util.Map;
  * @param where for example {@code bills-0 offset 7}
  */
 public record Effect(String key, Map<String, List<String>> fields, String where) {
+    /** Returns true if its key is the name of a secret, as the field {@code password} of a hash in Redis is. */
+    boolean isSecret() {
+        return SecretRule.hidesUnder(key);
+    }
+
     List<String> valuesAt(String path) {
         return fields.getOrDefault(path, List.of());
     }

@@ -4,6 +4,7 @@ import io.tidemark.chaos.judge.check.Observation.Input;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.effects.Fields;
 import io.tidemark.effects.Names;
+import io.tidemark.secrets.SecretRule;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.HashSet;
@@ -50,6 +51,10 @@ final class Totals {
      */
     private record Gauge(String field, @Nullable String row, boolean isOfLast) {
         static final Gauge COUNT = new Gauge("", null, false);
+
+        boolean isSecret() {
+            return SecretRule.hidesField(field) || (row != null && SecretRule.hidesUnder(row));
+        }
 
         String where(Place place) {
             return (place.kind() == Place.Kind.TABLE ? " in row [" : " of key [") + row + "]";
@@ -208,7 +213,7 @@ final class Totals {
         return changes.stream().allMatch(change -> change / changes.get(0) >= 0.5 && change / changes.get(0) <= 2)
                 ? Optional.of("in rounds of equal input, " + place.name() + "." + gauge.field() + gauge.where(place)
                         + " changed by "
-                        + (Names.isSecret(gauge.field())
+                        + (gauge.isSecret()
                                 ? "different amounts"
                                 : changes.stream().map(Totals::shown).toList()))
                 : Optional.empty();
@@ -301,7 +306,7 @@ final class Totals {
     private static Deviation wrongSum(Place place, Gauge gauge, double change, double expected, List<Sample> due) {
         String name = place.name() + "." + gauge.field();
         boolean hasSameSign = change * expected > 0;
-        String what = Names.isSecret(gauge.field())
+        String what = gauge.isSecret()
                 ? "changed by another amount than usual"
                 : move(change)
                         + (hasSameSign

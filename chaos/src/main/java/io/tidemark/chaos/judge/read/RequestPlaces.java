@@ -59,7 +59,7 @@ final class RequestPlaces {
         return seen.add(List.of(name, timeless)) || !(isConflict || IDEMPOTENT.contains(call.method()));
     }
 
-    private static Map<String, List<String>> fieldsOf(HttpCall call) {
+    static Map<String, List<String>> fieldsOf(HttpCall call) {
         String[] target = call.target().split("\\?", 2);
         Map<String, List<String>> fields = new TreeMap<>(Fields.of("path", target[0].getBytes(UTF_8)));
         fields.putAll(Fields.of("query", target.length > 1 ? target[1].getBytes(UTF_8) : null));

@@ -1,14 +1,10 @@
 package io.tidemark.chaos.judge.read;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.tidemark.chaos.gateway.redis.RedisReader;
 import io.tidemark.chaos.judge.effects.Effect;
 import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.judge.observe.Services;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
-import io.tidemark.effects.Fields;
-import io.tidemark.effects.Names;
 import io.tidemark.effects.Table;
 import io.tidemark.effects.TableReader;
 import java.sql.Connection;
@@ -19,8 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.StringJoiner;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -35,6 +29,7 @@ final class TablePlaces implements AutoCloseable {
 
     private final String service;
     private final Opener opener;
+    private final RowEffects rows = new RowEffects();
     private final Map<String, Converted> converted = new LinkedHashMap<>();
     private @Nullable Source source;
     private List<String> gaps = List.of();
@@ -98,30 +93,13 @@ final class TablePlaces implements AutoCloseable {
         Map<List<String>, Effect> byRow = new HashMap<>();
         List<Effect> effects = table.rows().stream()
                 .map(row -> byRow.computeIfAbsent(
-                        row, first -> known.containsKey(row) ? known.get(row) : effectOf(table, row)))
+                        row, first -> known.containsKey(row) ? known.get(row) : rows.effectOf(table, row)))
                 .toList();
         Set<String> generated = table.columns().stream()
                 .filter(Table.Column::isGenerated)
                 .map(Table.Column::name)
                 .collect(Collectors.toSet());
         return new Converted(table, byRow, new Place(table.name(), service, Place.Kind.TABLE, effects, generated));
-    }
-
-    private static Effect effectOf(Table table, List<String> row) {
-        Map<String, List<String>> fields = new TreeMap<>();
-        StringJoiner key = new StringJoiner(" ");
-        for (int index = 0; index < row.size(); index++) {
-            String column = table.columns().get(index).name();
-            fields.putAll(Fields.of(column, row.get(index).getBytes(UTF_8)));
-            if (table.keyColumns().contains(column) && !row.get(index).isEmpty()) {
-                key.add(
-                        Names.isSecret(column) && !column.equals("key")
-                                ? "#" + Integer.toHexString(row.get(index).hashCode())
-                                : row.get(index));
-            }
-        }
-        return new Effect(
-                key.toString(), fields, "a row of " + table.name() + (key.length() == 0 ? "" : " with the key " + key));
     }
 
     List<String> gaps() {

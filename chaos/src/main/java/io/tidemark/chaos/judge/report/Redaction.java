@@ -1,10 +1,29 @@
 package io.tidemark.chaos.judge.report;
 
+import io.tidemark.secrets.Secrets;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Hides secrets in every text of a report. */
-record Redaction(UnaryOperator<String> hide) {
+public record Redaction(UnaryOperator<String> hide) {
+    /** Users paste these calls. The name of a trial has no values, but may have SQL such as {@code token = lower(?)}. */
+    private static final Pattern REPEAT = Pattern.compile("\\.(?:onlyTrial|trialsBetween)\\(\".*+");
+
+    /** Hides the secrets in the message of a verdict, whose components stay as they are. */
+    public static String inMessage(String text) {
+        StringBuilder shown = new StringBuilder();
+        Matcher call = REPEAT.matcher(text);
+        int end = 0;
+        while (call.find()) {
+            shown.append(Secrets.UNKNOWN.hide(text.substring(end, call.start())))
+                    .append(call.group());
+            end = call.end();
+        }
+        return shown + Secrets.UNKNOWN.hide(text.substring(end));
+    }
+
     static Report of(Report report, UnaryOperator<String> hide) {
         Redaction all = new Redaction(hide);
         return new Report(

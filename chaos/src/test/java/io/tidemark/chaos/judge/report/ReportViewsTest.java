@@ -35,6 +35,13 @@ class ReportViewsTest {
                 .doesNotContain("hunter2", "\u001b");
     }
 
+    @Test
+    void messageKeepsTheCallThatRepeatsATrial() {
+        String call = "\n.onlyTrial(\"a kill after request to db (update a set token = b.id)\")\n";
+
+        assertThat(Redaction.inMessage("token=a" + call + "token=b")).isEqualTo("token=hidden" + call + "token=hidden");
+    }
+
     private static Report reportWith(String text) {
         TrialResult trial = new TrialResult(
                 new TrialResult.Label(text, ClientFault.KILL, "a kill after", text, TrialResult.Weight.AT_OUTPUT),
