@@ -319,7 +319,9 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
-              <test>OrdersSurviveLeaderLossIT</test>
+              <test>DemoIT</test>
+              <!-- Without it, Java 24 and later warn when the page cache is dropped. -->
+              <argLine>${argLine} --enable-native-access=ALL-UNNAMED</argLine>
             </configuration>
           </plugin>
         </plugins>

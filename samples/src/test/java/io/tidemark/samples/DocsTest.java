@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -37,6 +39,11 @@ class DocsTest {
             Path.of("micronaut", "src"),
             ROOT.resolve("fixture-core").resolve("containers").resolve("src"),
             ROOT.resolve("fixture-junit5").resolve("src"));
+
+    /** The tests from which the README's table quotes single lines. */
+    private static final List<Path> QUOTED = List.of(
+            Path.of("src/test/java/io/tidemark/samples/DemoIT.java"),
+            ROOT.resolve("fixture-core/containers/src/test/java/io/tidemark/containers/ContainerBackendIT.java"));
 
     private static final String START = "// docs: ";
     private static final String END = "// docs: end";
@@ -69,6 +76,43 @@ class DocsTest {
                         "the Java snippets of %s; copy the pieces that begin with [%s] in %s there",
                         pages(), START, SOURCES)
                 .containsExactlyInAnyOrderElementsOf(pieces);
+    }
+
+    @Test
+    void everyRowOfTheReadmesTableIsALineOfATest() throws IOException {
+        List<String> tested = new ArrayList<>();
+        for (Path source : QUOTED) {
+            for (String line : Files.readAllLines(source)) {
+                // A row leaves out the variable that gets the result, and the semicolon.
+                tested.add("`" + line.strip().replaceAll("^[\\w ]+ = |;$", "") + "`");
+            }
+        }
+        List<String> rows = Files.readAllLines(ROOT.resolve("README.md")).stream()
+                .dropWhile(line -> !line.equals("| to | write |"))
+                .takeWhile(line -> line.startsWith("|"))
+                .skip(2)
+                .map(row -> row.split("\\|", -1)[2].strip())
+                .toList();
+
+        assertThat(rows)
+                .isNotEmpty()
+                .filteredOn(row -> !tested.contains(row))
+                .as("rows of the README that are no line of %s", QUOTED)
+                .isEmpty();
+    }
+
+    @Test
+    void theReadmeCountsApacheKafkasTestsAsTheirListDoes() throws IOException {
+        List<String> results = Files.readAllLines(ROOT.resolve("broker/conformance/results.tsv")).stream()
+                .skip(1)
+                .map(row -> row.split("\t", -1)[1])
+                .filter(result -> !result.equals("left out"))
+                .toList();
+
+        assertThat(Files.readString(ROOT.resolve("README.md")))
+                .contains(
+                        String.format(Locale.ROOT, "Of %,d selected", results.size()),
+                        String.format(Locale.ROOT, "[%,d pass]", Collections.frequency(results, "passed")));
     }
 
     @Test
