@@ -34,6 +34,17 @@ class VerdictsIT {
     /** The pairs whose wrong form is not convicted with every seed. The manual lists them. */
     static final Set<Pair> KNOWN_MISSES = Set.of(Pair.OUTBOX_OVERTAKING, Pair.PARTIAL_SEEK);
 
+    /** The pairs whose mistake does only one kind of damage, so that any other finding is false. */
+    private static final Set<Pair> ONE_DAMAGE = Set.of(
+            Pair.TRANSACTIONS,
+            Pair.OFF_BY_ONE,
+            Pair.OFFSETS_OUTSIDE_TRANSACTION,
+            Pair.UNFENCED_TRANSACTION,
+            Pair.READ_UNCOMMITTED,
+            Pair.SECOND_LISTENER,
+            Pair.UNCHECKED_FLUSH,
+            Pair.UNORDERED_POOL);
+
     static Stream<Long> seeds() {
         return LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS).boxed();
     }
@@ -76,6 +87,12 @@ class VerdictsIT {
             assertThat(verdict.kinds())
                     .as("%s: %s", name, verdict)
                     .containsAnyOf(pair.damage, Finding.Kind.UNPROCESSED);
+        } else if (ONE_DAMAGE.contains(pair)) {
+            assertThat(verdict.kinds()).as("%s: %s", name, verdict).containsExactly(pair.damage);
+            if (pair == Pair.UNFENCED_TRANSACTION) {
+                assertThat(verdict.findings().get(0).evidence())
+                        .anyMatch(line -> line.startsWith("appeared after") && line.contains("zombie"));
+            }
         } else if (IS_SHORT || !KNOWN_MISSES.contains(pair)) {
             assertThat(verdict.kinds()).as("%s: %s", name, verdict).contains(pair.damage);
         }

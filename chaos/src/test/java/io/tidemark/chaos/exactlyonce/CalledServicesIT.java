@@ -14,10 +14,13 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests verdicts on a service that the test calls, and that uses a pool of connections. */
 @Tag("slow")
 @Timeout(120)
+@Execution(ExecutionMode.CONCURRENT)
 class CalledServicesIT extends Bookshop {
     @Test
     void rowWithoutItsEventIsNoPassInSilence() throws Exception {

@@ -18,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
@@ -26,10 +25,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests that a verdict without a script finds mistakes that only one kind of fault reveals, and names that fault. */
 @Tag("slow")
 @Timeout(300)
+@Execution(ExecutionMode.CONCURRENT)
 class DefaultVerdictIT {
     private final Cluster cluster = Cluster.builder()
             .brokers(3)
@@ -164,24 +166,6 @@ class DefaultVerdictIT {
                     producer.commitTransaction();
                 } catch (ExecutionException | KafkaException e) {
                     producer.abortTransaction();
-                }
-            }
-        }));
-    }
-
-    @Test
-    @SuppressWarnings("removal")
-    void commitWithoutTheGenerationLetsAZombieRepeat() throws Exception {
-        assertFinds(Kind.DUPLICATED, "zombie", verdict(2, life -> {
-            Consumer<String, String> consumer = life.consumer(Map.of());
-            Producer<String, String> producer = life.transactional();
-            while (!life.isOver()) {
-                ConsumerRecords<String, String> records = life.poll(consumer);
-                if (!records.isEmpty()) {
-                    producer.beginTransaction();
-                    WrongPipelines.sendAll(life, producer, records);
-                    producer.sendOffsetsToTransaction(life.after(records), new ConsumerGroupMetadata("billing"));
-                    producer.commitTransaction();
                 }
             }
         }));

@@ -16,10 +16,13 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests that a mistake in the test is named before any fault, and is not called a loss. */
 @Tag("slow")
 @Timeout(120)
+@Execution(ExecutionMode.CONCURRENT)
 class FirstRecordsIT extends Bookshop {
     /** Longer than the timeout of the tests. */
     private static final Duration NEVER = Duration.ofHours(1);

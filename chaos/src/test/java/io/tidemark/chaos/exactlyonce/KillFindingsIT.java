@@ -17,12 +17,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that {@link KillTest} does not blame a correct application for what its test does. */
 @Tag("slow")
 @Timeout(240)
+@Execution(ExecutionMode.CONCURRENT)
 class KillFindingsIT {
     private final Cluster cluster =
             Cluster.builder().topic("orders").topic("bills").start();

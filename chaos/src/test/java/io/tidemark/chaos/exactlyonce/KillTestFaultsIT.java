@@ -17,11 +17,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the faults of {@link KillTest} that leave the application running, and the kills of processes. */
 @Timeout(900)
+@Execution(ExecutionMode.CONCURRENT)
 class KillTestFaultsIT {
     @TempDir
     Path folder;

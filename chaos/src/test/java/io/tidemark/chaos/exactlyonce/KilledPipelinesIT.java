@@ -48,12 +48,6 @@ class KilledPipelinesIT {
     }
 
     @Test
-    void commitBeforeProcessingLoses() throws Exception {
-        assertFindings(
-                WrongLoops.commitsBeforeProcessingAndLives(), "killed after OFFSET_COMMIT 1: lost order-0 in bills");
-    }
-
-    @Test
     void writesOutsideOfTheTransactionAreRepeated() throws Exception {
         assertFindings(
                 WrongPipelines.writesOutsideOfTheTransaction(),
@@ -65,11 +59,6 @@ class KilledPipelinesIT {
     void loopWithoutTransactionsRepeats() throws Exception {
         assertFindings(
                 RightPipelines.carefulLoopThatNobodyKills(), "killed after PRODUCE 1: repeated order-0 in bills");
-    }
-
-    @Test
-    void transactionalLoopHolds() throws Exception {
-        assertFindings(RightPipelines.plainTransactionalLoop());
     }
 
     private void assertFindings(Body body, String... findings) throws Exception {

@@ -18,10 +18,13 @@ import org.apache.kafka.clients.producer.Producer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests the pages of a pass, a loss and a duplicate, and leaves them in {@code target/pages} for the tests in a browser. */
 @Tag("slow")
 @Timeout(300)
+@Execution(ExecutionMode.CONCURRENT)
 class VerdictPagesIT extends Bookshop {
     @Test
     void passListsWhatWasTriedAndWhatWasNot() throws Exception {

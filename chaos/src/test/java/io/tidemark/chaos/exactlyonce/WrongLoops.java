@@ -6,7 +6,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -14,7 +13,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -83,33 +81,6 @@ final class WrongLoops {
                 }
             }
         };
-    }
-
-    /** Puts records into a queue, and crashes after the next poll has committed their offsets. */
-    static Body commitsAutomaticallyWithAsyncWork() {
-        Trap trap = new Trap();
-        return life -> {
-            Consumer<String, String> consumer =
-                    life.consumer(Map.of("enable.auto.commit", "true", "auto.commit.interval.ms", "1"));
-            Producer<String, String> producer = life.producer(Map.of());
-            Deque<ConsumerRecord<String, String>> queue = new ArrayDeque<>();
-            while (!life.isOver() || !queue.isEmpty()) {
-                life.poll(consumer).forEach(queue::addLast);
-                ConsumerRecord<String, String> next = queue.peekFirst();
-                if (next != null && isCommitted(consumer, next)) {
-                    trap.spring();
-                }
-                if (trap.isSprung() && next != null) {
-                    producer.send(life.processed(queue.removeFirst())).get();
-                }
-            }
-        };
-    }
-
-    private static boolean isCommitted(Consumer<String, String> consumer, ConsumerRecord<String, String> record) {
-        TopicPartition partition = new TopicPartition(record.topic(), record.partition());
-        OffsetAndMetadata committed = consumer.committed(Set.of(partition)).get(partition);
-        return committed != null && committed.offset() > record.offset();
     }
 
     /** Sends without idempotence while the leader is paused, until the client has retried. */
@@ -186,25 +157,5 @@ final class WrongLoops {
                         && metric.getKey().group().equals("producer-metrics"))
                 .mapToDouble(metric -> (Double) metric.getValue().metricValue())
                 .sum();
-    }
-
-    /** Ignores the result of send(). One record is too large and fails. */
-    static Body ignoresErrorsOfSends() {
-        Trap trap = new Trap();
-        return life -> {
-            Consumer<String, String> consumer = life.consumer(Map.of());
-            Producer<String, String> producer = life.producer(Map.of("max.request.size", "500"));
-            while (!life.isOver()) {
-                ConsumerRecords<String, String> records = life.poll(consumer);
-                if (!records.isEmpty()) {
-                    for (ConsumerRecord<String, String> record : records) {
-                        String value = record.value() + (trap.isFirst() ? " is much too long".repeat(50) : "");
-                        producer.send(new ProducerRecord<>(life.instance().output(), record.key(), value));
-                    }
-                    producer.flush();
-                    consumer.commitSync(life.after(records));
-                }
-            }
-        };
     }
 }

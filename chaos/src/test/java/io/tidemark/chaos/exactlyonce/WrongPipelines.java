@@ -1,36 +1,22 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.chaos.exactlyonce.Application.Body;
-import io.tidemark.chaos.exactlyonce.Application.Death;
 import io.tidemark.chaos.exactlyonce.Application.Life;
 import io.tidemark.chaos.exactlyonce.Application.Trap;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Collections;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.awaitility.Awaitility;
@@ -128,93 +114,6 @@ final class WrongPipelines {
                 records -> {});
     }
 
-    /** Aborts a transaction and continues after its input, without processing it again. */
-    static Body swallowsAnAbort() {
-        Trap trap = new Trap();
-        return life -> {
-            Consumer<String, String> consumer = life.consumer(Map.of());
-            Producer<String, String> producer = life.transactional();
-            while (!life.isOver()) {
-                ConsumerRecords<String, String> records = life.poll(consumer);
-                if (records.isEmpty()) {
-                    continue;
-                }
-                producer.beginTransaction();
-                try {
-                    sendAll(life, producer, records);
-                    trap.spring();
-                    producer.sendOffsetsToTransaction(life.after(records), consumer.groupMetadata());
-                    producer.commitTransaction();
-                } catch (Death e) {
-                    producer.abortTransaction();
-                }
-            }
-        };
-    }
-
-    /**
-     * Another instance with the same transactional id starts in the middle of a transaction and aborts it. This
-     * instance then continues after the aborted input.
-     */
-    static Body sharesATransactionalId() {
-        Trap trap = new Trap();
-        return life -> {
-            Consumer<String, String> consumer = life.consumer(Map.of());
-            String shared = life.instance().group() + "-shared";
-            Producer<String, String> producer = life.transactional(shared);
-            while (!life.isOver()) {
-                ConsumerRecords<String, String> records = life.poll(consumer);
-                if (records.isEmpty()) {
-                    continue;
-                }
-                try {
-                    producer.beginTransaction();
-                    sendAll(life, producer, records);
-                    if (trap.isFirst()) {
-                        life.transactional(shared);
-                    }
-                    producer.sendOffsetsToTransaction(life.after(records), consumer.groupMetadata());
-                    producer.commitTransaction();
-                } catch (KafkaException e) {
-                    producer.close(Duration.ZERO);
-                    producer = life.transactional(shared);
-                }
-            }
-        };
-    }
-
-    /**
-     * Aborts a transaction after an error in one record and continues after that record, which loses the earlier
-     * records of the transaction.
-     */
-    static Body seeksPastAnError() {
-        Trap trap = new Trap();
-        return life -> {
-            Consumer<String, String> consumer = life.consumer(Map.of());
-            Producer<String, String> producer = life.transactional();
-            while (!life.isOver()) {
-                ConsumerRecords<String, String> records = life.poll(consumer);
-                if (records.isEmpty()) {
-                    continue;
-                }
-                producer.beginTransaction();
-                ConsumerRecord<String, String> at = records.iterator().next();
-                try {
-                    for (ConsumerRecord<String, String> record : records) {
-                        at = record;
-                        producer.send(life.processed(record));
-                        trap.spring();
-                    }
-                    producer.sendOffsetsToTransaction(life.after(records), consumer.groupMetadata());
-                    producer.commitTransaction();
-                } catch (Death e) {
-                    producer.abortTransaction();
-                    consumer.seek(new TopicPartition(at.topic(), at.partition()), at.offset() + 1);
-                }
-            }
-        };
-    }
-
     /** Commits its offsets in transactions, but writes its output with another producer. */
     static Body writesOutsideOfTheTransaction() {
         return life -> {
@@ -278,80 +177,6 @@ final class WrongPipelines {
             }
         }
         return values;
-    }
-
-    /** Commits the offset of the last record instead of the next one, and crashes. */
-    static Body commitsTheLastOffset() {
-        Trap trap = new Trap();
-        return life -> {
-            Consumer<String, String> consumer = life.consumer(Map.of());
-            Producer<String, String> producer = life.transactional();
-            while (!life.isOver()) {
-                ConsumerRecords<String, String> records = life.poll(consumer);
-                if (records.isEmpty()) {
-                    continue;
-                }
-                producer.beginTransaction();
-                sendAll(life, producer, records);
-                Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-                life.after(records)
-                        .forEach((partition, next) -> offsets.put(partition, new OffsetAndMetadata(next.offset() - 1)));
-                producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata());
-                producer.commitTransaction();
-                trap.spring();
-            }
-        };
-    }
-
-    /** Processes the records of one key in several threads, so that later records are sent first. */
-    static Body processesAKeyInSeveralThreads() {
-        return life -> {
-            Consumer<String, String> consumer = life.consumer(Map.of());
-            Producer<String, String> producer = life.transactional();
-            ExecutorService threads = Executors.newFixedThreadPool(10);
-            try {
-                while (!life.isOver()) {
-                    ConsumerRecords<String, String> records = life.poll(consumer);
-                    if (!records.isEmpty()) {
-                        producer.beginTransaction();
-                        sendBackwards(life, producer, records, threads);
-                        producer.sendOffsetsToTransaction(life.after(records), consumer.groupMetadata());
-                        producer.commitTransaction();
-                    }
-                }
-            } finally {
-                threads.shutdownNow();
-            }
-        };
-    }
-
-    private static void sendBackwards(
-            Life life,
-            Producer<String, String> producer,
-            ConsumerRecords<String, String> records,
-            ExecutorService threads)
-            throws Exception {
-        List<ConsumerRecord<String, String>> backwards =
-                StreamSupport.stream(records.spliterator(), false).collect(Collectors.toList());
-        Collections.reverse(backwards);
-        CountDownLatch[] turns = new CountDownLatch[backwards.size() + 1];
-        turns[0] = new CountDownLatch(0);
-        Deque<Future<?>> work = new ArrayDeque<>();
-        for (int i = 0; i < backwards.size(); i++) {
-            CountDownLatch before = turns[i];
-            CountDownLatch after = new CountDownLatch(1);
-            turns[i + 1] = after;
-            ConsumerRecord<String, String> record = backwards.get(i);
-            work.add(threads.submit(() -> {
-                before.await();
-                producer.send(life.processed(record));
-                after.countDown();
-                return null;
-            }));
-        }
-        for (Future<?> one : work) {
-            one.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        }
     }
 
     // ---- helpers

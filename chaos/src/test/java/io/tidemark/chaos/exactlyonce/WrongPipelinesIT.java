@@ -17,21 +17,23 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Tests that the exactly-once check finds the right fault in each of these wrong pipelines, with every seed. The build
  * tries one seed; {@code -Dtidemark.wrong.seeds} sets another number, and {@code -Dtidemark.wrong.seed} the first one.
+ * These runs have a script. The gallery has the common mistakes, which it judges without one.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(600)
 @Order(1)
+@Execution(ExecutionMode.CONCURRENT)
 class WrongPipelinesIT {
     private static final int SEEDS = Integer.getInteger("tidemark.wrong.seeds", 1);
     private static final long FIRST_SEED = Long.getLong("tidemark.wrong.seed", 1);
@@ -43,7 +45,7 @@ class WrongPipelinesIT {
     private final AtomicInteger runs = new AtomicInteger();
     private Cluster cluster;
 
-    @BeforeAll
+    @BeforeEach
     void startCluster() {
         cluster = newCluster("20000");
     }
@@ -56,7 +58,7 @@ class WrongPipelinesIT {
                 .start();
     }
 
-    @AfterAll
+    @AfterEach
     void closeCluster() {
         cluster.close();
     }
@@ -64,12 +66,6 @@ class WrongPipelinesIT {
     @Test
     void commitBeforeProcessingLoses() throws Exception {
         convict(1, WrongLoops::commitsBeforeProcessing, Kind.LOST);
-    }
-
-    @Test
-    @Tag("slow")
-    void commitBeforeProcessingLosesWithoutADeathOfItsOwn() throws Exception {
-        convict(1, WrongLoops::commitsBeforeProcessingAndLives, Kind.LOST);
     }
 
     @Test
@@ -90,18 +86,6 @@ class WrongPipelinesIT {
         assertThat(verdict.findings(Kind.DUPLICATED)).as(verdict.report()).anySatisfy(finding -> assertThat(
                         finding.evidence())
                 .anySatisfy(line -> assertThat(line).startsWith("the group went back to before it")));
-    }
-
-    @Test
-    @Tag("slow")
-    void automaticCommitWithAsyncWorkLoses() throws Exception {
-        convict(1, WrongLoops::commitsAutomaticallyWithAsyncWork, Kind.LOST);
-    }
-
-    @Test
-    @Tag("slow")
-    void ignoredErrorsOfSendsLose() throws Exception {
-        convict(1, WrongLoops::ignoresErrorsOfSends, Kind.LOST);
     }
 
     @Test
@@ -145,54 +129,8 @@ class WrongPipelinesIT {
 
     @Test
     @Tag("slow")
-    void offsetsOutsideOfTheTransactionDuplicate() throws Exception {
-        convictTransactional(1, WrongPipelines::commitsOffsetsOutsideOfTheTransaction, Kind.DUPLICATED);
-    }
-
-    @Test
-    void outputOutsideOfTheTransactionDuplicates() throws Exception {
-        convictTransactional(1, WrongPipelines::writesOutsideOfTheTransaction, Kind.DUPLICATED);
-    }
-
-    @Test
-    @Tag("slow")
-    void wrongIsolationShowsWhatWasAborted() throws Exception {
-        convictTransactional(1, WrongPipelines::readsUncommitted, Kind.ABORTED_VISIBLE);
-    }
-
-    @Test
-    @Tag("slow")
-    void swallowedAbortLoses() throws Exception {
-        convictTransactional(1, WrongPipelines::swallowsAnAbort, Kind.LOST);
-    }
-
-    @Test
-    @Tag("slow")
-    void sharedTransactionalIdLoses() throws Exception {
-        convictTransactional(1, WrongPipelines::sharesATransactionalId, Kind.LOST);
-    }
-
-    @Test
-    @Tag("slow")
-    void seekPastAnErrorLoses() throws Exception {
-        convictTransactional(1, WrongPipelines::seeksPastAnError, Kind.LOST);
-    }
-
-    @Test
-    @Tag("slow")
     void ownOutputWithoutIsolationLoses() throws Exception {
         convictTransactional(1, WrongPipelines::readsItsOwnOutputUncommitted, Kind.LOST);
-    }
-
-    @Test
-    void lastOffsetInPlaceOfTheNextDuplicates() throws Exception {
-        convictTransactional(1, WrongPipelines::commitsTheLastOffset, Kind.DUPLICATED);
-    }
-
-    @Test
-    @Tag("slow")
-    void keyInSeveralThreadsReorders() throws Exception {
-        convictTransactional(1, WrongPipelines::processesAKeyInSeveralThreads, Kind.REORDERED);
     }
 
     // ---- helpers
