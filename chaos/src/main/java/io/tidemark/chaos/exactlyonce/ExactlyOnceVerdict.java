@@ -43,7 +43,7 @@ public record ExactlyOnceVerdict(
 
     static ExactlyOnceVerdict of(Report result) {
         return new ExactlyOnceVerdict(
-                ReportText.summary(result),
+                ReportLines.summaryOf(result),
                 result.kills(),
                 result.killsAtWork(),
                 result.violations().stream()
@@ -58,7 +58,7 @@ public record ExactlyOnceVerdict(
      * the run had to end early, INDETERMINATE if the outcome of an input record is unknown, and HOLDS otherwise.
      */
     public Conclusion conclusion() {
-        return ReportLines.reportOf(unknown).conclusion(!findings.isEmpty(), killsAtWork);
+        return ReportLines.reportOf(unknown).conclusion(!findings.isEmpty(), wasDisturbed());
     }
 
     private boolean knowsWhyNotShown() {
@@ -66,14 +66,12 @@ public record ExactlyOnceVerdict(
     }
 
     private boolean wasDisturbed() {
-        return ReportLines.reportOf(unknown).wasDisturbed(killsAtWork);
+        return killsAtWork > 0 || ReportLines.hasDisturbingTrial(summary, unknown);
     }
 
     /** Returns the page of this verdict; empty if none was written, as with {@code tidemark.evidence.directory=off}. */
     public Optional<Path> page() {
-        return Optional.of(ReportLines.reportOf(unknown).page())
-                .filter(page -> !page.isEmpty())
-                .map(page -> Path.of(URI.create(page)));
+        return ReportLines.pageOf(summary, unknown).map(page -> Path.of(URI.create(page)));
     }
 
     /** Returns the kinds of findings, each once. */

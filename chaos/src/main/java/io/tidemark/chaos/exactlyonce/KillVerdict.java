@@ -34,7 +34,7 @@ public record KillVerdict(List<String> kills, List<AssertionError> findings, Lis
     static KillVerdict of(Report report, List<AssertionError> findings) {
         Stream<String> leftOut = Stream.concat(
                 report.gaps(Gap.Kind.NOT_TRIED).stream().map(Gap::why),
-                report.gaps(Gap.Kind.NOT_SHOWN).stream().map(gap -> "nothing shown: " + gap.why()));
+                report.gaps(Gap.Kind.NOT_SHOWN).stream().map(gap -> ReportLines.NOTHING_SHOWN + gap.why()));
         return new KillVerdict(
                 report.trials().stream()
                         .filter(TrialResult::wasInjected)
@@ -56,7 +56,7 @@ public record KillVerdict(List<String> kills, List<AssertionError> findings, Lis
             findings.forEach(failure::addSuppressed);
             throw failure;
         }
-        if (ReportLines.reportOf(leftOut).conclusion(false, kills.size()) == Conclusion.SHOWN_NOTHING) {
+        if (ReportLines.reportOf(leftOut).conclusion(false, !kills.isEmpty()) == Conclusion.SHOWN_NOTHING) {
             throw new AssertionError("\nExpecting the application to be put to the test, but:\n\n" + report());
         }
         return this;

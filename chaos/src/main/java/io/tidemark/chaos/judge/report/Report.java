@@ -29,15 +29,15 @@ public record Report(
     }
 
     public Conclusion conclusion() {
-        return conclusion(!violations.isEmpty(), killsAtWork);
+        return conclusion(!violations.isEmpty(), killsAtWork > 0 || hasDisturbingTrial());
     }
 
     /** Concludes with the findings and the kills of a verdict, which a test may have copied with other ones. */
-    public Conclusion conclusion(boolean hasFindings, int killsAtWork) {
+    public Conclusion conclusion(boolean hasFindings, boolean wasDisturbed) {
         if (hasFindings) {
             return Conclusion.BROKEN;
         }
-        if (!wasDisturbed(killsAtWork) || !gaps(Gap.Kind.NOT_SHOWN).isEmpty()) {
+        if (!wasDisturbed || !gaps(Gap.Kind.NOT_SHOWN).isEmpty()) {
             return Conclusion.SHOWN_NOTHING;
         }
         return gaps(Gap.Kind.UNKNOWN_OUTCOME).isEmpty() ? Conclusion.HOLDS : Conclusion.INDETERMINATE;
@@ -47,10 +47,9 @@ public record Report(
         return conclusion() == Conclusion.HOLDS || conclusion() == Conclusion.INDETERMINATE;
     }
 
-    public boolean wasDisturbed(int killsAtWork) {
-        return killsAtWork > 0
-                || trials.stream()
-                        .anyMatch(trial -> trial.wasInjected() && trial.label().weight() != TrialResult.Weight.INPUT);
+    boolean hasDisturbingTrial() {
+        return trials.stream()
+                .anyMatch(trial -> trial.wasInjected() && trial.label().weight() != TrialResult.Weight.INPUT);
     }
 
     public List<Gap> gaps(Gap.Kind kind) {

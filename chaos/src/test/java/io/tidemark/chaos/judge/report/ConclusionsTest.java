@@ -35,7 +35,7 @@ class ConclusionsTest {
     void runWithoutAFaultShowsNothingButMayFindSomething() {
         assertThat(conclude(List.of(trial(false, Outcome.NOT_REACHED)), List.of()))
                 .isEqualTo(Conclusion.SHOWN_NOTHING);
-        assertThat(new Coverage().report("", 0, 0, List.of()).conclusion(true, 0))
+        assertThat(new Coverage().report("", 0, 0, List.of()).conclusion(true, false))
                 .isEqualTo(Conclusion.BROKEN);
     }
 
