@@ -17,7 +17,7 @@ class EffectsIT {
             Set.of(Pair.IDEMPOTENT_CONSUMER, Pair.FRESH_IDEMPOTENCY_KEY, Pair.OFFSETS_OUTSIDE_TRANSACTION);
 
     /** Their damage is the order, or comes without a fault too. */
-    private static final Set<Pair> UNSEEN = Set.of(
+    static final Set<Pair> UNSEEN = Set.of(
             Pair.OVERTAKEN_RETRY,
             Pair.UNORDERED_POOL,
             Pair.OUTBOX_OVERTAKING,
@@ -48,7 +48,9 @@ class EffectsIT {
         } else if (pair == Pair.OUTBOX_CURSOR) {
             // With two instances it may lose a record without a fault, and undisturbed work then disagrees.
             assertThat(verdict.conclusion()).as("%s", verdict).isIn(Conclusion.BROKEN, Conclusion.SHOWN_NOTHING);
-        } else if (!VerdictsIT.KNOWN_MISSES.contains(pair)) {
+        } else if (KnownMiss.ALL.containsKey(pair)) {
+            assertThat(verdict.conclusion()).as("%s", verdict).isIn(Conclusion.BROKEN, Conclusion.HOLDS);
+        } else {
             assertThat(verdict.conclusion()).as("%s", verdict).isEqualTo(Conclusion.BROKEN);
         }
     }

@@ -7,13 +7,9 @@ import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.exactlyonce.ExactlyOnce;
 import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
 import io.tidemark.chaos.exactlyonce.Finding;
-import io.tidemark.chaos.judge.report.ReportLines;
-import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.requests.ClientFault;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -30,9 +26,6 @@ class VerdictsIT {
     private static final int SEEDS = Integer.getInteger("tidemark.gallery.seeds", 1);
     private static final String FORMS = System.getProperty("tidemark.gallery.forms", "correct|wrong");
     static final boolean IS_SHORT = Boolean.getBoolean("tidemark.gallery.short");
-
-    /** The pairs whose wrong form is not convicted with every seed. The manual lists them. */
-    static final Set<Pair> KNOWN_MISSES = Set.of(Pair.OUTBOX_OVERTAKING, Pair.PARTIAL_SEEK);
 
     /** The pairs whose mistake does only one kind of damage, so that any other finding is false. */
     private static final Set<Pair> ONE_DAMAGE = Set.of(
@@ -76,12 +69,18 @@ class VerdictsIT {
                 (cluster, database) ->
                         IS_SHORT ? pair.test(cluster, database).only(fault) : pair.test(cluster, database));
 
+        if (hasMistake && KnownMiss.ALL.containsKey(pair) && verdict.conclusion() == Conclusion.HOLDS) {
+            // It was put to the test all the same. KnownMissesIT shows that only the layout has hidden the mistake.
+            assertThat(ReleasedTrials.injectedIn(verdict))
+                    .as("%s", verdict)
+                    .containsAnyElementsOf(ReleasedTrials.of(pair).only(fault).names());
+            return;
+        }
         String name = "%s, %s, seed %d".formatted(pair, form, seed);
         if (!hasMistake) {
             assertThat(verdict.conclusion()).as("%s: %s", name, verdict).isEqualTo(Conclusion.HOLDS);
-            if (!IS_SHORT) {
-                assertThat(possibleTrials(verdict)).containsAll(releasedTrials(pair));
-            }
+            ReleasedTrials released = ReleasedTrials.of(pair);
+            assertHasTrials(IS_SHORT ? released.only(fault) : released, verdict, pair, seed);
         } else if (pair == Pair.RESET_TO_LATEST) {
             // If it skips every record of the new partition, it commits no offset there.
             assertThat(verdict.kinds())
@@ -93,43 +92,52 @@ class VerdictsIT {
                 assertThat(verdict.findings().get(0).evidence())
                         .anyMatch(line -> line.startsWith("appeared after") && line.contains("zombie"));
             }
-        } else if (IS_SHORT || !KNOWN_MISSES.contains(pair)) {
+        } else {
             assertThat(verdict.kinds()).as("%s: %s", name, verdict).contains(pair.damage);
         }
     }
 
-    /** {@code onlyTrial} takes any fault at any step. Some faults are tried at the first step, which a relay's timing decides. */
-    private static List<String> possibleTrials(ExactlyOnceVerdict verdict) {
-        List<TrialResult.Label> tried = ReportLines.reportOf(verdict.unknown()).trials().stream()
-                .map(TrialResult::label)
-                .toList();
-        return tried.stream()
-                .flatMap(fault -> tried.stream().map(step -> fault.fault() + " " + step.step()))
-                .distinct()
-                .toList();
-    }
-
-    /** Returns the names that users' programs may pass to {@code onlyTrial}. */
-    private static List<String> releasedTrials(Pair pair) throws IOException {
-        return Files.readAllLines(Path.of("src", "test", "resources", "trials-975964a3.txt")).stream()
-                .map(line -> line.split("\t", 2))
-                .filter(trial ->
-                        trial.length == 2 && List.of(trial[1].split(" ", -1)).contains(pair.name()))
-                .map(trial -> trial[0])
-                .toList();
+    /** A trial that the timing of the run has moved, or kept from its step, must still run when a test names it. */
+    private static void assertHasTrials(ReleasedTrials released, ExactlyOnceVerdict verdict, Pair pair, long seed)
+            throws Exception {
+        released.assertPlannedIn(verdict);
+        for (String trial : released.names()) {
+            if (!ReleasedTrials.injectedIn(verdict).contains(trial)) {
+                ExactlyOnceVerdict alone =
+                        judge(pair, "correct", seed, "one-trial", (cluster, database) -> pair.test(cluster, database)
+                                .onlyTrial(trial));
+                assertThat(ReleasedTrials.injectedIn(alone.assertHolds()))
+                        .as("%s", alone)
+                        .contains(trial);
+            }
+        }
     }
 
     /** Judges two instances, prints one line, and keeps the report. */
     static ExactlyOnceVerdict judge(
             Pair pair, String form, long seed, String mode, BiFunction<Cluster, Database, ExactlyOnce> test)
             throws Exception {
+        return judge(pair, form, seed, mode, Layout.USUAL, test);
+    }
+
+    static ExactlyOnceVerdict judge(
+            Pair pair,
+            String form,
+            long seed,
+            String mode,
+            Layout layout,
+            BiFunction<Cluster, Database, ExactlyOnce> test)
+            throws Exception {
         long startNanos = System.nanoTime();
         // Each rebalance waits for a heartbeat. The interval of a share group is the broker's.
         Map<String, String> config = pair == Pair.SHARE_CONSUMER ? Map.of() : Map.of("heartbeat.interval.ms", "500");
         try (Database database = new Database();
-                Cluster cluster = pair.start(Cluster.builder().brokers(3).seed(seed), 2)) {
+                Cluster cluster =
+                        pair.start(Cluster.builder().brokers(layout.brokers()).seed(seed), layout.partitions())) {
             ExactlyOnceVerdict verdict = test.apply(cluster, database)
-                    .pipeline(2, pair.application.pipeline(pair.ledgerUrl(database), form.equals("wrong"), config))
+                    .pipeline(
+                            layout.instances(),
+                            pair.application.pipeline(pair.ledgerUrl(database), form.equals("wrong"), config))
                     .verdict();
             Path reports = Files.createDirectories(Path.of("target", "verdicts"));
             Files.writeString(reports.resolve("%s-%s-%s-%d.txt".formatted(pair, form, mode, seed)), verdict.report());
