@@ -540,8 +540,7 @@ public final class ExactlyOnce {
      * Sets the timeout of each wait, for example for outputs or for the end of an instance; 60 seconds by default.
      *
      * <p>The wait for a missing output ends early if the output must be in order, and a later record with the same key
-     * has come out. With the default timeout, it also ends when the record cannot come any more: its offset is
-     * committed, no table or topic holds it, and a restart has emptied the memory of the instances.
+     * has come out. If it is only likely that the output will not come, the test prints a hint and goes on waiting.
      */
     public ExactlyOnce patience(Duration patience) {
         this.patience = patience;

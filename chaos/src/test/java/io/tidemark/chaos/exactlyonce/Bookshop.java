@@ -22,6 +22,8 @@ import org.junit.jupiter.api.BeforeEach;
 abstract class Bookshop {
     static final String BOOK = "merge into ledger(id) key(id) values (?)";
     static final String LEDGER = "create table if not exists ledger(seq identity, id varchar unique)";
+    /** For a test whose output never comes, without a proof of that. */
+    static final Duration SHORT_PATIENCE = Duration.ofSeconds(15);
 
     final Cluster cluster = Cluster.builder()
             .config("group.min.session.timeout.ms", "500")

@@ -158,6 +158,7 @@ abstract class DatabaseKills {
         ExactlyOnceVerdict verdict = ExactlyOnce.on(cluster)
                 .from("orders")
                 .onlyTrial("a kill after request to ledger-db (" + MARK + ")")
+                .patience(isAtomic ? Duration.ofMinutes(1) : Bookshop.SHORT_PATIENCE)
                 .pipeline(
                         1,
                         instance -> ledger(instance.bootstrapServers(), instance.jdbcUrl("ledger-db", url()), isAtomic))

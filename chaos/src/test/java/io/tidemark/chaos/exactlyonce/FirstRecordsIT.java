@@ -29,7 +29,7 @@ class FirstRecordsIT extends Bookshop {
 
     @Test
     void rowsWithoutALeadingNumberAreQuoted() {
-        test.toSink(this::ledger).patience(NEVER);
+        test.toSink(this::ledger).patience(SHORT_PATIENCE);
 
         assertThatThrownBy(() -> verdict((order, database, producer) -> run(database, BOOK, "ord-" + order.value())))
                 .isInstanceOf(IllegalStateException.class)
@@ -40,7 +40,7 @@ class FirstRecordsIT extends Bookshop {
     @Test
     void outputThatListsSeveralInputsIsRecognized() {
         List<String> invoice = new ArrayList<>();
-        test.to("bills").patience(NEVER);
+        test.to("bills").patience(SHORT_PATIENCE);
 
         assertThatThrownBy(() -> verdict((order, database, producer) -> {
                     invoice.add(order.value());
@@ -55,7 +55,7 @@ class FirstRecordsIT extends Bookshop {
 
     @Test
     void keysInAnotherFormatAreQuoted() {
-        test.to("bills").patience(NEVER).finalValues(orders -> Map.of("total", orders.size()));
+        test.to("bills").patience(SHORT_PATIENCE).finalValues(orders -> Map.of("total", orders.size()));
 
         assertThatThrownBy(() -> verdict((order, database, producer) -> send(producer, "bills", order)))
                 .hasMessageContainingAll("[total]", "One of its keys is [key-");
@@ -64,7 +64,7 @@ class FirstRecordsIT extends Bookshop {
     @Test
     void countsThatAreNoTextNeedADeserializer() {
         AtomicLong count = new AtomicLong();
-        test.to("bills").patience(NEVER).finalValues(orders -> Map.of("total", orders.size()));
+        test.to("bills").patience(SHORT_PATIENCE).finalValues(orders -> Map.of("total", orders.size()));
 
         assertThatThrownBy(() -> verdict((order, database, producer) -> producer.send(
                                 new ProducerRecord<>("bills", "total", "\0\0\0" + (char) count.incrementAndGet()))
@@ -76,7 +76,7 @@ class FirstRecordsIT extends Bookshop {
     void errorThatTheApplicationLogsIsQuoted() {
         Logger log = Logger.getLogger("billing");
         log.setFilter(line -> line.getMessage().contains("order 0"));
-        test.to("bills").patience(NEVER);
+        test.to("bills").patience(SHORT_PATIENCE);
 
         assertThatThrownBy(() -> verdict((order, database, producer) -> log.log(
                         Level.WARNING,
@@ -92,7 +92,7 @@ class FirstRecordsIT extends Bookshop {
 
     @Test
     void applicationThatDropsAllInputInSilenceGetsNoVerdict() {
-        test.to("bills").patience(NEVER);
+        test.to("bills").patience(SHORT_PATIENCE);
 
         assertThatThrownBy(() -> verdict((order, database, producer) -> {}))
                 .hasMessageContainingAll("has committed offsets past them", "Its log may say why");

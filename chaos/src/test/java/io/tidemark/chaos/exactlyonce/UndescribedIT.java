@@ -201,7 +201,7 @@ class UndescribedIT extends Bookshop {
 
     @Test
     void recordThatIsLostInTwoTablesHasItsStoryOnce() throws Exception {
-        test.onlyTrial("an error of request to db (" + BOOK + ")");
+        test.patience(SHORT_PATIENCE).onlyTrial("an error of request to db (" + BOOK + ")");
 
         ExactlyOnceVerdict verdict = verdict((order, database, producer) -> {
             if (tryToBook(order, database)) {

@@ -148,7 +148,7 @@ class UnseenOutputIT extends Bookshop {
 
     @Test
     void failingNumberFunctionIsNoLoss() {
-        test.to("bills").numbered(text -> Long.parseLong("#" + text)).patience(Duration.ofHours(1));
+        test.to("bills").numbered(text -> Long.parseLong("#" + text)).patience(SHORT_PATIENCE);
 
         assertThatThrownBy(() -> verdict((order, database, producer) -> send(producer, "bills", order)))
                 .hasMessageContaining("The test's own function")

@@ -6,6 +6,7 @@ import io.tidemark.chaos.judge.check.Observation.InputFate;
 import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.chaos.judge.observe.Step.Role;
 import io.tidemark.chaos.judge.observe.Timing;
+import io.tidemark.chaos.judge.report.Progress.Guess;
 import io.tidemark.chaos.judge.report.Violation;
 import io.tidemark.chaos.judge.run.SourceCalls;
 import io.tidemark.waiting.Deadline;
@@ -111,7 +112,8 @@ final class Backlog implements AutoCloseable {
     boolean isAllSetAside() {
         return !inputs.isEmpty()
                 && !hasOutput()
-                && inputs.stream().allMatch(input -> input.fate() == InputFate.EXCUSED);
+                && inputs.stream()
+                        .allMatch(input -> input.fate() == InputFate.EXCUSED || input.fate() == InputFate.ABORTED);
     }
 
     Optional<String> causeOfFirstDeadLetter() {
@@ -221,9 +223,9 @@ final class Backlog implements AutoCloseable {
         return checks.stream().flatMap(check -> check.violations().stream()).toList();
     }
 
-    /** Fails if outputs are missing because the test cannot recognize them. */
-    void requireRecognized(boolean isOver) {
-        checks.forEach(check -> check.requireRecognized(isOver));
+    /** Fails if outputs are missing because the test cannot recognize them. Called when the wait for them has ended. */
+    void requireRecognized() {
+        checks.forEach(check -> check.misreading(true).ifPresent(Misreading.Sign::fail));
     }
 
     /** Waits until the output is complete and the application at rest; returns false if output stays missing. */
@@ -305,15 +307,17 @@ final class Backlog implements AutoCloseable {
             Duration quiet = QUIET.plus(latency.multipliedBy(2));
             if (Timing.hasPassed(quiet, changedNanos) && Timing.hasPassed(quiet, examinedNanos)) {
                 examinedNanos = System.nanoTime();
-                if (isConsumed()) {
-                    requireRecognized(false);
-                }
-                if (checks.stream().anyMatch(check -> check.isWrongForGood(this::probe))
-                        || (hasEmptiedMemory
-                                && Timing.hasPassed(quiet, progressNanos)
-                                && run.areGroupsStable(false)
-                                && isKeptNowhere())) {
+                if (checks.stream().anyMatch(this::isWrongForGood)) {
                     return true;
+                }
+                if (hasEmptiedMemory
+                        && Timing.hasPassed(quiet, progressNanos)
+                        && run.areGroupsStable(false)
+                        && seemsKeptNowhere()) {
+                    run.progress.hint(
+                            Guess.LOSS,
+                            () -> "The output is probably lost: the offsets of its input are committed, and a"
+                                    + " restart has not brought it. Only a place that the test cannot see, such as a file, may still hold it.");
                 }
             }
             boolean isOver = patience.hasPassed();
@@ -327,6 +331,13 @@ final class Backlog implements AutoCloseable {
             return isOver;
         }
 
+        /** An output that the test may be misreading proves nothing. */
+        private boolean isWrongForGood(OutputCheck check) {
+            Optional<Misreading.Sign> sign = isConsumed() ? check.misreading(false) : Optional.empty();
+            sign.ifPresent(seen -> run.progress.hint(Guess.UNRECOGNIZED_OUTPUT, seen::hint));
+            return sign.isEmpty() && check.isWrongForGood(this::probe);
+        }
+
         private boolean hasStalled(Duration quiet, boolean isCutOff) {
             return (isCutOff && neverReconnects && Timing.hasPassed(quiet, progressNanos))
                     || Timing.hasPassed(
@@ -334,7 +345,7 @@ final class Backlog implements AutoCloseable {
                     || (!hasEmptiedMemory
                             && Timing.hasPassed(quiet.multipliedBy(2), progressNanos)
                             && run.traffic.isAtRest()
-                            && isKeptNowhere());
+                            && seemsKeptNowhere());
         }
 
         private void goOn() {
@@ -343,7 +354,7 @@ final class Backlog implements AutoCloseable {
         }
 
         private boolean restart(boolean isOver) {
-            if (!hasEmptiedMemory && isKeptNowhere()) {
+            if (!hasEmptiedMemory && seemsKeptNowhere()) {
                 hasEmptiedMemory = run.instances.restartSilent(life -> true);
                 return hasEmptiedMemory;
             }
@@ -351,10 +362,10 @@ final class Backlog implements AutoCloseable {
         }
 
         /**
-         * Returns true if only the memory of the instances can still have the missing records: Kafka will not deliver them
+         * Returns true if only the memory or a file of the instances can still have the missing records: Kafka will not deliver them
          * again, and the application writes nothing but its output. A test that has set its patience gets all of it.
          */
-        private boolean isKeptNowhere() {
+        private boolean seemsKeptNowhere() {
             return run.hasFaults()
                     && run.test.mayKill()
                     && run.test.patience().equals(Description.PATIENCE)

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -173,10 +174,10 @@ final class DescribedOutput implements OutputCheck {
     }
 
     @Override
-    public void requireRecognized(boolean isOver) {
-        if (outstanding > 0) {
-            new Misreading(run, target, reader).check(inputs, all, visible, outstanding, isOver);
-        }
+    public Optional<Misreading.Sign> misreading(boolean isOver) {
+        return outstanding == 0
+                ? Optional.empty()
+                : new Misreading(run, target, reader).find(inputs, all, visible, outstanding, isOver);
     }
 
     @Override
@@ -233,7 +234,7 @@ final class DescribedOutput implements OutputCheck {
                 .toList();
         abortedOutputs = Math.max(0, byPlace.size() - count(false));
         compare(last);
-        requireRecognized(true);
+        misreading(true).ifPresent(Misreading.Sign::fail);
         reader.failure()
                 .filter(failure -> outstanding > 0)
                 .ifPresent(failure -> run.coverage.suspect("the test's own function cannot read " + reader.unreadable()

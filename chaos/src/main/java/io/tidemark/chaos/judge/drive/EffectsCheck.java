@@ -298,9 +298,6 @@ final class EffectsCheck implements OutputCheck {
     }
 
     @Override
-    public void requireRecognized(boolean isOver) {}
-
-    @Override
     public boolean isAggregation() {
         return normal().filter(Normal::isAggregation).isPresent();
     }

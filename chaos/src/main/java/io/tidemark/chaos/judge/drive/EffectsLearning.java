@@ -38,7 +38,10 @@ final class EffectsLearning {
     boolean warmUp() {
         run.progress.doing("waiting for the first effects");
         try (Rejection rejection = new Rejection(run)) {
-            boolean hasEffects = rest.await(() -> sendRounds(1), true, () -> rejection.check(false));
+            boolean hasEffects = rest.await(() -> sendRounds(1), true, () -> {
+                rejection.checkDeadLetters();
+                rejection.check(false);
+            });
             rejection.check(!hasEffects);
             return hasEffects;
         }

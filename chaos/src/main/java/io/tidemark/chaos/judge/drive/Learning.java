@@ -31,15 +31,15 @@ final class Learning {
         run.input.beginTrial("");
         long first = run.input.nextNumber();
         // Without a description, the first records were those from which the effects were learned.
-        boolean isComplete = (run.test.effects() == null ? lookAtFirstRecords() : !run.isBroken())
-                && tryAbortedInput()
-                && learnSteps();
+        boolean isComplete = run.test.effects() == null
+                ? learnFromFirstRecords()
+                : !run.isBroken() && tryAbortedInput() && learnSteps();
         run.blame(run::causeWithoutTrial);
         run.backlog.endLearning(first);
         return isComplete || run.hasCaughtUp();
     }
 
-    private boolean lookAtFirstRecords() {
+    private boolean learnFromFirstRecords() {
         run.progress.doing("waiting for the first outputs");
         boolean isFirst = run.input.sent() == 0;
         try (Rejection rejection = new Rejection(run)) {
@@ -50,12 +50,16 @@ final class Learning {
                 }
                 return false;
             });
-            if (isFirst) {
-                run.backlog.requireRecognized(!isComplete);
-                rejection.check(!isComplete);
+            if (isFirst && !isComplete) {
+                run.backlog.requireRecognized();
+                rejection.check(true);
             }
             isComplete = isComplete && run.backlog.awaitEmpty();
             run.blame(run::causeWithoutTrial);
+            isComplete = isComplete && tryAbortedInput() && learnSteps();
+            if (isFirst) {
+                rejection.checkDeadLetters();
+            }
             return isComplete;
         }
     }

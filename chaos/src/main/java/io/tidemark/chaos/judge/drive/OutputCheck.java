@@ -5,6 +5,7 @@ import io.tidemark.chaos.judge.check.Observation.Input;
 import io.tidemark.chaos.judge.report.Violation;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -49,11 +50,13 @@ interface OutputCheck extends AutoCloseable {
     boolean isWrongForGood(Consumer<List<Input>> probe);
 
     /**
-     * Fails if the test cannot recognize what the application writes.
+     * Returns why the test seems not to recognize what the application writes.
      *
      * @param isOver true if no more output will come
      */
-    void requireRecognized(boolean isOver);
+    default Optional<Misreading.Sign> misreading(boolean isOver) {
+        return Optional.empty();
+    }
 
     /** Returns true if its values come from several input records. */
     boolean isAggregation();

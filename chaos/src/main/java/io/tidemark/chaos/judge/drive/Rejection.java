@@ -2,6 +2,7 @@ package io.tidemark.chaos.judge.drive;
 
 import io.tidemark.ClusterSecrets;
 import io.tidemark.chaos.judge.observe.Timing;
+import io.tidemark.chaos.judge.report.Progress.Guess;
 import io.tidemark.chaos.judge.run.ApplicationErrors;
 import io.tidemark.html.Html;
 import io.tidemark.logged.LoggedError;
@@ -13,7 +14,10 @@ import java.util.TreeMap;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Watches the first records, and finds out that the application rejects them. That is a mistake in the test. */
+/**
+ * Watches the first records, and finds out that the application rejects them. That is a mistake in the test. Neither an error nor a
+ * commit proves it, because the output may still come from a retry or a file. So these only cause a hint.
+ */
 final class Rejection implements AutoCloseable {
     private static final Duration AFTER_ERROR = Duration.ofSeconds(2);
     private static final Duration AFTER_COMMIT = Duration.ofSeconds(5);
@@ -31,14 +35,11 @@ final class Rejection implements AutoCloseable {
 
     /**
      * @param isOver true if the wait for the output has ended
-     * @throws IllegalStateException if the application rejects the input
+     * @throws IllegalStateException if it has ended, and the application has written nothing
      */
     void check(boolean isOver) {
         if (run.test.source() != null) {
             return;
-        }
-        if (run.backlog.isAllSetAside()) {
-            fail("has sent each of the first records to a dead letter topic");
         }
         if (run.backlog.size() == 0 || run.backlog.hasOutput() || !hasGotARecord()) {
             return;
@@ -47,24 +48,33 @@ final class Rejection implements AutoCloseable {
                 run.traffic.answeredOutputs().keySet().stream().anyMatch(step -> !run.backlog.isForErrors(step));
         boolean hasSkipped = run.backlog.hasCommittedAnExpectedRecord();
         errorNanos =
-                errorNanos == null && errors.first().isPresent() && (errors.isForGood() || (hasSkipped && !hasWritten))
+                errorNanos == null && errors.first().isPresent() && (errors.isSevere() || (hasSkipped && !hasWritten))
                         ? (Long) System.nanoTime()
                         : errorNanos;
-        // An application that holds its output back after its commit would lose it in a kill.
         boolean mayWriteElsewhere = !run.test.mayKill() || run.instances.hasHiddenWrites(run.instances.stages() - 1);
         commitNanos = commitNanos == null && !hasWritten && !mayWriteElsewhere && run.backlog.isAllCommitted()
                 ? (Long) System.nanoTime()
                 : commitNanos;
+        String what = "has got the first records, "
+                + (hasSkipped ? "has committed offsets past them, and has" : "and has") + " written no output";
+        if (isOver && (!hasWritten || errorNanos != null)) {
+            fail(what);
+        }
         if ((errorNanos != null && Timing.hasPassed(AFTER_ERROR, errorNanos))
-                || (commitNanos != null && !hasWritten && Timing.hasPassed(AFTER_COMMIT, commitNanos))
-                || (isOver && !hasWritten)) {
-            fail("has got the first records, " + (hasSkipped ? "has committed offsets past them, and has" : "and has")
-                    + " written no output");
+                || (commitNanos != null && !hasWritten && Timing.hasPassed(AFTER_COMMIT, commitNanos))) {
+            run.progress.hint(Guess.REJECTED_INPUT, () -> "The application may not accept the input. " + explain(what));
         }
         if (isOver) {
             errors.first()
                     .ifPresent(error -> run.coverage.suspect(
                             "at its first records, the application met " + LoggedError.quote(error)));
+        }
+    }
+
+    /** Fails if every record so far is in a dead letter topic, so that no output is left to wait for. */
+    void checkDeadLetters() {
+        if (run.test.source() == null && run.backlog.isAllSetAside()) {
+            fail("has sent each of the first records to a dead letter topic");
         }
     }
 
@@ -78,6 +88,12 @@ final class Rejection implements AutoCloseable {
     }
 
     private void fail(String what) {
+        throw new IllegalStateException(
+                "The application does not accept the input, so there is no verdict. " + explain(what),
+                errors.first().orElse(null));
+    }
+
+    private String explain(String what) {
         ProducerRecord<byte[], byte[]> first =
                 new TreeMap<>(run.input.records()).firstEntry().getValue();
         Optional<String> error = errors.first()
@@ -87,7 +103,7 @@ final class Rejection implements AutoCloseable {
                         .map(life -> life.pipeline().lastOutput())
                         .filter(text -> !text.isEmpty())
                         .findFirst());
-        String message = "The application does not accept the input, so there is no verdict. Before any fault, it "
+        String message = "Before any fault, it "
                 + what + ".\n"
                 + error.map(text -> "  Its error: " + text).orElse("  Its log may say why.") + "\n"
                 + "  The first record has the key [" + Html.shortened(RecordText.shown(first.key()), LONGEST_QUOTE)
@@ -100,9 +116,7 @@ final class Rejection implements AutoCloseable {
                         ? ""
                         : (run.test.effects() == null ? " If it drops them on purpose, say so with outputs(...)." : "")
                                 + " If it writes to a database, connect it to instance.jdbcUrl(...).");
-        throw new IllegalStateException(
-                ClusterSecrets.of(run.test.cluster()).hide(message),
-                errors.first().orElse(null));
+        return ClusterSecrets.of(run.test.cluster()).hide(message);
     }
 
     @Override

@@ -48,7 +48,8 @@ final class Rest {
     /**
      * Sends input, and waits until it is consumed and nothing changes any more. Returns false if nothing has changed.
      *
-     * @param isFirst true to wait for the commit too, after which an application that collects records has written them
+     * @param isFirst true to wait for the commit too, after which an application that collects records has written them,
+     *     and to wait for the first change as long as the patience of the test allows
      * @param look is called at each look, and may throw
      */
     boolean await(Runnable send, boolean isFirst, Runnable look) {
@@ -124,7 +125,8 @@ final class Rest {
             if (changes.isEmpty()) {
                 // What was written just before a late commit is seen only at one of the next looks.
                 uncommittedNanos = isCommitted ? uncommittedNanos : System.nanoTime();
-                return isCommitted
+                return !isFirst
+                        && isCommitted
                         && Timing.hasPassed(ample(), uncommittedNanos)
                         && Timing.hasPassed(RESTLESS.plus(ample()), consumedNanos);
             }

@@ -160,7 +160,7 @@ public final class VerdictRun implements AutoCloseable {
             return condition.getAsBoolean();
         });
         if (!holds) {
-            backlog.requireRecognized(true);
+            backlog.requireRecognized();
         }
         return holds;
     }
@@ -333,7 +333,7 @@ public final class VerdictRun implements AutoCloseable {
                                 || !output.promise().expected(number).isEmpty());
     }
 
-    /** Returns true if the application has no place where a record could wait for a later attempt. */
+    /** Returns true if the application has no visible place where a record could wait for a later attempt. */
     boolean writesOnlyItsOutput() {
         if (effects.isPresent()) {
             return instances.stages() == 1

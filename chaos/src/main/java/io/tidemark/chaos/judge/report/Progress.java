@@ -2,6 +2,8 @@ package io.tidemark.chaos.judge.report;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -12,9 +14,18 @@ public final class Progress implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private final Supplier<List<Integer>> joining;
+    private final Consumer<String> lines;
+    private final Set<Guess> hinted = ConcurrentHashMap.newKeySet();
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile String doing = "starting the application";
     private volatile int outstanding;
+
+    /** Why an output may be missing. None of these is certain before the wait has ended. */
+    public enum Guess {
+        REJECTED_INPUT,
+        UNRECOGNIZED_OUTPUT,
+        LOSS
+    }
 
     /** @param joining returns the instances that wait for a rebalance, which explains many long waits */
     public Progress(Supplier<List<Integer>> joining) {
@@ -24,7 +35,8 @@ public final class Progress implements AutoCloseable {
 
     Progress(Supplier<List<Integer>> joining, Duration interval, Consumer<String> lines) {
         this.joining = joining;
-        Thread printer = new Thread(() -> print(interval, lines), "exactly-once-progress");
+        this.lines = lines;
+        Thread printer = new Thread(() -> print(interval), "exactly-once-progress");
         printer.setDaemon(true);
         printer.start();
     }
@@ -37,7 +49,14 @@ public final class Progress implements AutoCloseable {
         outstanding = outputs;
     }
 
-    private void print(Duration interval, Consumer<String> lines) {
+    /** Prints a guess at once, unless one of its kind was printed before. */
+    public void hint(Guess guess, Supplier<String> text) {
+        if (hinted.add(guess)) {
+            lines.accept("ExactlyOnce waits for missing output until its patience(...) ends. " + text.get());
+        }
+    }
+
+    private void print(Duration interval) {
         try {
             for (Duration passed = interval;
                     !closed.await(interval.toMillis(), TimeUnit.MILLISECONDS);

@@ -73,8 +73,8 @@ public final class ApplicationErrors implements AutoCloseable {
         return Optional.ofNullable(first);
     }
 
-    /** Returns true if a thread has died, or a deserializer fails again and again. Waiting mends neither. */
-    public synchronized boolean isForGood() {
+    /** Returns true if a thread has died, or a deserializer fails again and again. Waiting rarely mends these. */
+    public synchronized boolean isSevere() {
         return hasEndedAThread || ofDeserializers >= 3;
     }
 
