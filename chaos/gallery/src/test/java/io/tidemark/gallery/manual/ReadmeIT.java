@@ -15,8 +15,8 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import org.h2.tools.Server;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -28,28 +28,30 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 /** Runs the verdict of the README on a schema without the unique key, and compares the findings with those printed there. */
 @ExtendWith(ReadmeIT.FailsWithThePrintedFindings.class)
 class ReadmeIT {
-    private Server h2;
-    private String url;
+    private @Nullable Server h2;
 
-    @BeforeEach
-    void startDatabase() throws SQLException {
+    private String startDatabase() throws SQLException {
         System.setProperty("h2.bindAddress", "127.0.0.1");
         h2 = Server.createTcpServer("-tcpPort", "0", "-ifNotExists").start();
-        url = "jdbc:h2:tcp://127.0.0.1:" + h2.getPort() + "/mem:readme;DB_CLOSE_DELAY=-1";
+        String url = "jdbc:h2:tcp://127.0.0.1:" + h2.getPort() + "/mem:readme;DB_CLOSE_DELAY=-1";
         JdbcTemplate jdbc = new JdbcTemplate(new DriverManagerDataSource(url));
         jdbc.execute("create table payment(id identity, order_id varchar, amount int)");
         jdbc.execute("create table account(name varchar primary key, balance int) as values ('shop', 0)");
+        return url;
     }
 
     @AfterEach
     void stopDatabase() {
-        h2.stop();
+        if (h2 != null) {
+            h2.stop();
+        }
     }
 
     // docs: readme-verdict
     @Test
     @KafkaCluster(topics = @Topic(name = "orders", partitions = 2))
     void paysEachOrderOnce(Cluster cluster) throws Exception {
+        String url = startDatabase(); // your own method, which returns a JDBC URL
         ExactlyOnce.on(cluster)
                 .from("orders")
                 .inputExample("{\"id\": \"order-${n}\", \"amount\": 30}")
