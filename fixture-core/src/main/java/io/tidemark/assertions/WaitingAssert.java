@@ -65,7 +65,14 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Ab
     <S> A check(Subject<S> subject, Expectation<S> expectation, @Nullable Eventually patience) {
         UnmetExpectation unmet = subject.unmet(expectation, patience);
         if (unmet != null) {
-            throw failure("%s", Secrets.UNKNOWN.hide(RecordText.shown(unmet.message())));
+            String message = RecordText.shown(unmet.message());
+            String shown = Secrets.UNKNOWN.hide(message);
+            throw failure(
+                    "%s",
+                    shown.equals(message)
+                            ? shown
+                            : shown
+                                    + "\nSecrets were compared, and are hidden here. The difference may be in one of them.");
         }
         return myself;
     }

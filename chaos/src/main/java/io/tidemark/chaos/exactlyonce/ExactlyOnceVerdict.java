@@ -4,6 +4,7 @@ import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.exactlyonce.Finding.Kind;
 import io.tidemark.chaos.judge.report.Gap;
+import io.tidemark.chaos.judge.report.Redaction;
 import io.tidemark.chaos.judge.report.Report;
 import io.tidemark.chaos.judge.report.ReportLines;
 import io.tidemark.chaos.judge.report.ReportText;
@@ -138,7 +139,7 @@ public record ExactlyOnceVerdict(
                     .forEach(line -> text.append("    ").append(line).append('\n'));
         }
         summary.lines().skip(1).forEach(line -> text.append(line).append('\n'));
-        return text.toString();
+        return Redaction.inMessage(text.toString());
     }
 
     private void append(StringBuilder text, Kind kind) {

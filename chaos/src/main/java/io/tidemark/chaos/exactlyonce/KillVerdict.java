@@ -3,6 +3,7 @@ package io.tidemark.chaos.exactlyonce;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.judge.report.Gap;
+import io.tidemark.chaos.judge.report.Redaction;
 import io.tidemark.chaos.judge.report.Report;
 import io.tidemark.chaos.judge.report.ReportLines;
 import io.tidemark.chaos.judge.report.TrialResult;
@@ -72,7 +73,7 @@ public record KillVerdict(List<String> kills, List<AssertionError> findings, Lis
         findings.forEach(
                 finding -> text.append("  ").append(finding.getMessage()).append('\n'));
         leftOut.forEach(reason -> text.append("  left out: ").append(reason).append('\n'));
-        return text
+        return Redaction.inMessage(text.toString())
                 + Stream.of(ClientFault.values())
                         .filter(kind -> ReportLines.reportOf(leftOut).trials().stream()
                                 .noneMatch(trial ->

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
+import io.tidemark.chaos.exactlyonce.KillVerdict;
 import io.tidemark.chaos.judge.report.Coverage;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.ReportFiles;
@@ -172,7 +173,8 @@ class PlantedSecretsIT {
             assertClean(
                     Files.readString(page),
                     Files.readString(Path.of(page.toString().replace(".html", ".md"))),
-                    new ExactlyOnceVerdict("orders", 1, 1, List.of(finding), List.of()).report());
+                    new ExactlyOnceVerdict(planted(), 1, 1, List.of(finding), List.of(planted())).report(),
+                    new KillVerdict(List.of(), List.of(new AssertionError(text)), List.of(planted())).report());
             assertThat(finding.key()).contains(MARK);
         }
     }

@@ -30,7 +30,7 @@ public final class Progress implements AutoCloseable {
     /** @param joining returns the instances that wait for a rebalance, which explains many long waits */
     public Progress(Supplier<List<Integer>> joining) {
         // Not a log line: tests often have no logger, or one that shows only warnings.
-        this(joining, INTERVAL, line -> System.err.println(line));
+        this(joining, INTERVAL, line -> System.err.println(Redaction.inMessage(line)));
     }
 
     Progress(Supplier<List<Integer>> joining, Duration interval, Consumer<String> lines) {
