@@ -1,6 +1,7 @@
 package io.tidemark.broker.simulation.client;
 
 import io.tidemark.broker.BrokerEnvironment.HostLimits;
+import io.tidemark.broker.metadata.TopicImage;
 import io.tidemark.broker.network.PeerClients;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
@@ -148,6 +149,15 @@ public abstract class SimulatedClient {
         }
         isRefreshing = true;
         ask();
+    }
+
+    /** Stands for {@code metadata.max.age.ms}, without the requests that would bring no new partition. */
+    protected void refreshIfGrown(String name) {
+        Topic known = topics.get(name);
+        TopicImage decided = known == null ? null : oracle.decided().topics().topic(known.id);
+        if (decided != null && decided.partitions().size() > known.leaders.size()) {
+            refresh();
+        }
     }
 
     private void ask() {

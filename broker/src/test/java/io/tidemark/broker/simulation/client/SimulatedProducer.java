@@ -123,6 +123,7 @@ public final class SimulatedProducer extends SimulatedClient {
             if (isEnding) {
                 return;
             }
+            refreshIfGrown(topic);
             Topic known = topic(topic);
             if (known != null && known.leaders.size() > lanes.size()) {
                 addLane();

@@ -30,6 +30,10 @@ final class ClassicProtocolMember extends CommittingMember {
     private static final long HEARTBEAT_MS = 250;
 
     private int generation = -1;
+    private boolean isLeader;
+
+    /** How many of the partitions that were added to the topics this member has assigned as the leader. */
+    private long addedAndAssigned;
 
     ClassicProtocolMember(Terms terms, SimulatedMachine machine, @Nullable String instanceId) {
         super(terms, machine, instanceId);
@@ -108,6 +112,8 @@ final class ClassicProtocolMember extends CommittingMember {
     }
 
     private void sync(JoinGroupResponse joined) {
+        isLeader = joined.leader().equals(memberId);
+        addedAndAssigned = joined.skipAssignment() ? 0 : addedAndKnown();
         SyncGroupRequest request = new SyncGroupRequest()
                 .setGroupId(groupId)
                 .setGenerationId(joined.generationId())
@@ -115,7 +121,7 @@ final class ClassicProtocolMember extends CommittingMember {
                 .setGroupInstanceId(instanceId)
                 .setProtocolType("consumer")
                 .setProtocolName(ASSIGNOR)
-                .setAssignments(joined.leader().equals(memberId) ? assignments(joined) : new ArrayList<>());
+                .setAssignments(isLeader ? assignments(joined) : new ArrayList<>());
         Question question = question(
                 LATEST_VERSION,
                 () -> request,
@@ -169,7 +175,20 @@ final class ClassicProtocolMember extends CommittingMember {
         groupOracle.onOwned(groupId, identity(), generation, owned);
     }
 
+    private long addedAndKnown() {
+        return oracle.existingPartitions().stream()
+                .filter(model -> model.isAdded && topics.contains(model.name.topic()))
+                .filter(model -> topic(model.name.topic()).leaders.containsKey(model.name.partition()))
+                .count();
+    }
+
     private void heartbeat() {
+        topics.forEach(this::refreshIfGrown);
+        // In this protocol the coordinator ignores new partitions (Kafka's ConsumerCoordinator.rejoinNeededOrPending).
+        if (isLeader && addedAndKnown() > addedAndAssigned) {
+            requestJoin();
+            return;
+        }
         HeartbeatRequest request = new HeartbeatRequest()
                 .setGroupId(groupId)
                 .setGenerationId(generation)

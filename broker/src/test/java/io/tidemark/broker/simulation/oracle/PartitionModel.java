@@ -57,7 +57,7 @@ public final class PartitionModel {
     final Map<Integer, Long> tainted = new TreeMap<>();
 
     /** Whether the partition is younger than its topic. */
-    boolean isAdded;
+    public boolean isAdded;
 
     /** Whether the cleaner runs on this partition. */
     boolean isCompacted;
