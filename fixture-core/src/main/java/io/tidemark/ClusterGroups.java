@@ -2,6 +2,7 @@ package io.tidemark;
 
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.coordinator.CoordinatorPartition;
+import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.LeaveGroupRequest;
 import io.tidemark.broker.protocol.message.LeaveGroupRequest.MemberIdentity;
@@ -14,16 +15,18 @@ import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.errors.UnsupportedByBackendException;
+import io.tidemark.inspection.CoordinatorRequests;
 import io.tidemark.inspection.GroupInspection;
 import io.tidemark.inspection.ShareGroupInspection;
 import io.tidemark.node.ClusterView;
-import io.tidemark.node.Node;
 import io.tidemark.node.Readiness;
+import io.tidemark.node.RepeatedCall.Answer;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.GroupState.Member;
 import io.tidemark.state.PartitionState;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Disturbs groups on purpose, of any type. Thread-safe.
@@ -156,12 +159,14 @@ public final class ClusterGroups {
         List<MemberIdentity> identities = members.stream()
                 .map(member -> new MemberIdentity().setMemberId(member.memberId()))
                 .toList();
-        LeaveGroupResponse response = cluster.members()
-                .broker(group.coordinator())
-                .call(
+        LeaveGroupResponse response = CoordinatorRequests.ofGroup(
+                        cluster.members(),
+                        group,
                         new LeaveGroupRequest().setGroupId(group.groupId()).setMembers(identities),
                         LeaveGroupResponse.class,
-                        "remove members of group " + group.groupId());
+                        LeaveGroupResponse::errorCode,
+                        "remove members of group " + group.groupId())
+                .response();
         if (response.errorCode() != ErrorCode.NONE.code()) {
             throw new ClusterException("Could not remove the members " + members + " of group " + group.groupId() + ": "
                     + ErrorCode.forCode(response.errorCode()));
@@ -170,28 +175,35 @@ public final class ClusterGroups {
 
     /** Sends the request with which a member leaves. Admin clients cannot remove members of share and streams groups. */
     private void leave(GroupState group, Member member) {
-        Node coordinator = cluster.members().broker(group.coordinator());
-        String task = "remove a member of group " + group.groupId();
-        short error = group.type().equals(GroupState.SHARE)
-                ? coordinator
-                        .call(
-                                new ShareGroupHeartbeatRequest()
-                                        .setGroupId(group.groupId())
-                                        .setMemberId(member.memberId())
-                                        .setMemberEpoch(LEAVING),
-                                ShareGroupHeartbeatResponse.class,
-                                task)
-                        .errorCode()
-                : coordinator
-                        .call(
-                                new StreamsGroupHeartbeatRequest()
-                                        .setGroupId(group.groupId())
-                                        .setMemberId(member.memberId())
-                                        .setMemberEpoch(LEAVING),
-                                StreamsGroupHeartbeatResponse.class,
-                                task)
-                        .errorCode();
-        if (error != ErrorCode.NONE.code()) {
+        if (group.type().equals(GroupState.SHARE)) {
+            leave(
+                    group,
+                    member,
+                    new ShareGroupHeartbeatRequest()
+                            .setGroupId(group.groupId())
+                            .setMemberId(member.memberId())
+                            .setMemberEpoch(LEAVING),
+                    ShareGroupHeartbeatResponse.class,
+                    ShareGroupHeartbeatResponse::errorCode);
+        } else {
+            leave(
+                    group,
+                    member,
+                    new StreamsGroupHeartbeatRequest()
+                            .setGroupId(group.groupId())
+                            .setMemberId(member.memberId())
+                            .setMemberEpoch(LEAVING),
+                    StreamsGroupHeartbeatResponse.class,
+                    StreamsGroupHeartbeatResponse::errorCode);
+        }
+    }
+
+    private <R extends ApiMessage> void leave(
+            GroupState group, Member member, ApiMessage request, Class<R> type, Function<R, Short> errorCode) {
+        Answer<R> answer = CoordinatorRequests.ofGroup(
+                cluster.members(), group, request, type, errorCode, "remove a member of group " + group.groupId());
+        short error = errorCode.apply(answer.response());
+        if (error != ErrorCode.NONE.code() && !answer.isRepetition(error, ErrorCode.UNKNOWN_MEMBER_ID)) {
             throw new ClusterException("Could not remove the member " + member + " of group " + group.groupId() + ": "
                     + ErrorCode.forCode(error));
         }

@@ -5,6 +5,7 @@ import io.tidemark.errors.ClusterException;
 import io.tidemark.lifecycle.LeaderElection;
 import io.tidemark.state.PartitionState;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
@@ -26,7 +27,7 @@ public final class ClusterLeadership {
 
     ClusterLeadership(Cluster cluster) {
         this.cluster = cluster;
-        this.election = new LeaderElection(cluster.members());
+        this.election = cluster.running().election();
     }
 
     /**
@@ -74,7 +75,7 @@ public final class ClusterLeadership {
             int preferred = state.replicas().get(0).brokerId();
             if (state.isr().contains(preferred)
                     && !cluster.members().connectivity().isCutOff(preferred)) {
-                elect(state.topic(), state.partition(), preferred);
+                electAny(state, List.of(preferred), 0);
             }
         }
     }
@@ -91,8 +92,8 @@ public final class ClusterLeadership {
         int moved = 0;
         for (PartitionState state : cluster.view().partitions()) {
             List<Integer> others = othersInSync(state);
-            if (!others.isEmpty()) {
-                elect(state.topic(), state.partition(), others.get(random.nextInt(others.size())));
+            if (!others.isEmpty()
+                    && electAny(state, others, random.nextInt(others.size())).isPresent()) {
                 moved++;
             }
         }
@@ -119,14 +120,32 @@ public final class ClusterLeadership {
     public int move(String topic, int partition) {
         PartitionState state = cluster.view().partition(topic, partition);
         List<Integer> others = othersInSync(state);
-        if (others.isEmpty()) {
-            throw new IllegalStateException(
-                    "No other broker can lead " + topic + "-" + partition + ": the ISR has no other one.\n" + state);
-        }
         int now = state.leader().orElse(-1);
-        int next = others.stream().filter(id -> id > now).findFirst().orElse(others.get(0));
-        elect(topic, partition, next);
-        return next;
+        int next = others.stream()
+                .filter(id -> id > now)
+                .findFirst()
+                .map(others::indexOf)
+                .orElse(0);
+        return electAny(state, others, next)
+                .orElseThrow(() -> new IllegalStateException("No other broker can lead " + topic + "-" + partition
+                        + ": the ISR has no other one.\n" + state));
+    }
+
+    /** Elects the candidate at an index, or the next one if a fault ends it first. Returns the one that was elected. */
+    private Optional<Integer> electAny(PartitionState state, List<Integer> candidates, int first) {
+        for (int i = 0; i < candidates.size(); i++) {
+            int id = candidates.get((first + i) % candidates.size());
+            Optional<Integer> elected = !cluster.members().has(id)
+                    ? Optional.empty()
+                    : cluster.members().broker(id).unlessEnded(() -> {
+                        elect(state.topic(), state.partition(), id);
+                        return id;
+                    });
+            if (elected.isPresent()) {
+                return elected;
+            }
+        }
+        return Optional.empty();
     }
 
     private static List<Integer> othersInSync(PartitionState state) {

@@ -8,6 +8,7 @@ import io.tidemark.broker.protocol.message.OffsetCommitResponse;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.broker.types.Uuid;
+import io.tidemark.inspection.CoordinatorRequests;
 import io.tidemark.inspection.PartitionInspection;
 import io.tidemark.settings.Habit;
 import io.tidemark.state.GroupState;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -69,14 +71,17 @@ public final class HabitControl {
                                             .generation()
                                             .orElse(-1));
         }
-        return cluster
-                .members()
-                .broker(group.coordinator())
-                .call(request, OffsetCommitResponse.class, "set an offset of group " + group.groupId())
-                .topics()
-                .stream()
-                .flatMap(topic -> topic.partitions().stream())
-                .allMatch(result -> result.errorCode() == ErrorCode.NONE.code());
+        Function<OffsetCommitResponse, Short> errorCode =
+                response -> response.topics().get(0).partitions().get(0).errorCode();
+        OffsetCommitResponse response = CoordinatorRequests.ofGroup(
+                        cluster.members(),
+                        group,
+                        request,
+                        OffsetCommitResponse.class,
+                        errorCode,
+                        "set an offset of group " + group.groupId())
+                .response();
+        return errorCode.apply(response) == ErrorCode.NONE.code();
     }
 
     /** Returns the last record that a consumer with {@code read_committed} gets. It keeps no other in memory. */

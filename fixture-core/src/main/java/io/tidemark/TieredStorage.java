@@ -98,7 +98,7 @@ public final class TieredStorage implements FaultyService<TieredStorage.Faults> 
         if (error != ErrorCode.NONE && error != ErrorCode.TOPIC_ALREADY_EXISTS) {
             throw new ClusterException("Could not " + task + ": " + error + ": " + result.errorMessage());
         }
-        Readiness.await(nodes, nodes.brokerIds(), List.of(topic.name()), nodes.timeoutMs());
+        Readiness.awaitAmong(nodes, nodes.brokerIds(), List.of(topic.name()), nodes.timeoutMs());
     }
 
     /** Does nothing: the brokers close their stores. */

@@ -9,16 +9,22 @@ import io.tidemark.broker.faults.control.MetadataReport.Topic;
 import io.tidemark.broker.faults.control.NodeCommand;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
-import io.tidemark.broker.protocol.message.ApiVersionsRequest;
+import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.ApiVersionsResponse;
+import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.node.ClusterNodes;
 import io.tidemark.node.Node;
 import io.tidemark.node.Outcome;
+import io.tidemark.node.RepeatedCall;
+import io.tidemark.node.RepeatedCall.Answer;
+import io.tidemark.state.GroupState;
 import io.tidemark.state.NodeState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,13 +73,32 @@ public final class CoordinatorRequests {
                 .orElse(null);
     }
 
+    /** Sends a request to the coordinator of a group, also if that changes meanwhile. */
+    public static <R extends ApiMessage> Answer<R> ofGroup(
+            ClusterNodes nodes,
+            GroupState group,
+            ApiMessage request,
+            Class<R> type,
+            Function<R, Short> errorCode,
+            String task) {
+        return new RepeatedCall<>(nodes, request, type, task)
+                .send(
+                        () -> {
+                            int elected = coordinator(nodes, InternalTopics.CONSUMER_OFFSETS, group.groupId());
+                            return Optional.of(elected < 0 ? group.coordinator() : elected)
+                                    .filter(nodes::has)
+                                    .map(nodes::broker);
+                        },
+                        node -> false,
+                        response -> switch (ErrorCode.forCode(errorCode.apply(response))) {
+                            case NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS -> true;
+                            default -> false;
+                        });
+    }
+
     /** Returns whether a running broker supports an API, which older releases of Apache Kafka may not. */
     static boolean serves(Node broker, ApiKey api, long timeoutMs) {
-        ApiVersionsResponse versions = ask(
-                broker,
-                new ApiVersionsRequest().setClientSoftwareName("tidemark").setClientSoftwareVersion("fixture"),
-                ApiVersionsResponse.class,
-                timeoutMs);
+        ApiVersionsResponse versions = ask(broker, Node.apiVersionsRequest(), ApiVersionsResponse.class, timeoutMs);
         return versions != null && versions.apiKeys().stream().anyMatch(served -> served.apiKey() == api.id());
     }
 
@@ -83,9 +108,12 @@ public final class CoordinatorRequests {
         if (broker.state() != NodeState.RUNNING) {
             return Optional.empty();
         }
+        CompletableFuture<R> reply = life.send(command);
         return Optional.ofNullable(Outcome.awaitUnless(
-                () -> broker.state() != NodeState.RUNNING || broker.current() != life,
-                life.send(command),
+                () -> broker.state() != NodeState.RUNNING
+                        || broker.current() != life
+                        || (reply.isDone() && broker.hasEnded(life)),
+                reply,
                 timeoutMs,
                 "ask " + broker));
     }

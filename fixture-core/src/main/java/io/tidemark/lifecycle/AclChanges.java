@@ -20,7 +20,6 @@ import io.tidemark.broker.protocol.message.DescribeAclsResponse.AclDescription;
 import io.tidemark.broker.protocol.message.DescribeAclsResponse.DescribeAclsResource;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.node.ClusterNodes;
-import io.tidemark.node.Node;
 import io.tidemark.node.Readiness;
 import io.tidemark.state.NodeState;
 import java.util.ArrayList;
@@ -31,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates and deletes ACLs. A change is in force on every running node on return. Thread-safe. */
 public final class AclChanges {
+    private static final String DESCRIBE = "describe the ACLs";
+
     private final ClusterNodes nodes;
 
     AclChanges(ClusterNodes nodes) {
@@ -69,7 +70,7 @@ public final class AclChanges {
 
     /** Deletes all ACLs. An authorizer of the user that fails to list any is taken to have none. */
     void deleteAll() {
-        DescribeAclsResponse listed = describe(nodes.runningBroker());
+        DescribeAclsResponse listed = describe();
         if (listed.errorCode() != ErrorCode.UNKNOWN_SERVER_ERROR.code()) {
             delete(acl -> true);
         }
@@ -103,7 +104,9 @@ public final class AclChanges {
                 nodes,
                 () -> nodes.brokers().stream()
                         .filter(broker -> broker.state() == NodeState.RUNNING)
-                        .filter(broker -> !isChanged.test(aclsOf(broker)))
+                        .filter(broker -> broker.callUnlessEnded(everything(), DescribeAclsResponse.class, DESCRIBE)
+                                .filter(known -> !isChanged.test(aclsIn(known)))
+                                .isPresent())
                         .toList(),
                 "Brokers still decide by other ACLs",
                 nodes.timeoutMs());
@@ -123,11 +126,15 @@ public final class AclChanges {
     /** Returns all ACLs of the cluster. */
     public List<Acl> all() {
         Readiness.awaitNewestMetadata(nodes);
-        return aclsOf(nodes.runningBroker());
+        return aclsIn(describe());
     }
 
-    private static DescribeAclsResponse describe(Node broker) {
-        DescribeAclsRequest everything = new DescribeAclsRequest()
+    private DescribeAclsResponse describe() {
+        return nodes.callBroker(everything(), DescribeAclsResponse.class, DESCRIBE);
+    }
+
+    private static DescribeAclsRequest everything() {
+        return new DescribeAclsRequest()
                 .setResourceTypeFilter(ResourceType.ANY.code())
                 .setResourceNameFilter(null)
                 .setPatternTypeFilter(PatternType.ANY.code())
@@ -135,11 +142,9 @@ public final class AclChanges {
                 .setHostFilter(null)
                 .setOperation(AclOperation.ANY.code())
                 .setPermissionType(Permission.ANY.code());
-        return broker.call(everything, DescribeAclsResponse.class, "describe the ACLs");
     }
 
-    private static List<Acl> aclsOf(Node broker) {
-        DescribeAclsResponse response = describe(broker);
+    private static List<Acl> aclsIn(DescribeAclsResponse response) {
         check(response.errorCode(), response.errorMessage());
         List<Acl> all = new ArrayList<>();
         for (DescribeAclsResource resource : response.resources()) {

@@ -91,6 +91,7 @@ public final class CertificateChanges {
     }
 
     private static boolean isServed(Node broker, String listener, Predicate<String> isExpected) {
-        return isExpected.test(ServedCertificate.at(broker.boundAddress(listener)));
+        return broker.unlessEnded(() -> isExpected.test(ServedCertificate.at(broker.boundAddress(listener))))
+                .orElse(false);
     }
 }

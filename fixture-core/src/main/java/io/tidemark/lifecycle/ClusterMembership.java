@@ -1,6 +1,7 @@
 package io.tidemark.lifecycle;
 
 import io.tidemark.backend.Capability;
+import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.UnregisterBrokerRequest;
 import io.tidemark.broker.protocol.message.UnregisterBrokerResponse;
@@ -11,6 +12,7 @@ import io.tidemark.node.ClusterNodes;
 import io.tidemark.node.Node;
 import io.tidemark.node.Outcome;
 import io.tidemark.node.Readiness;
+import io.tidemark.node.RepeatedCall.Answer;
 import io.tidemark.settings.ClusterSpec;
 import io.tidemark.settings.HeldReplicas;
 import io.tidemark.state.NodeState;
@@ -195,11 +197,15 @@ public final class ClusterMembership {
     }
 
     private void unregister(int id) {
-        UnregisterBrokerResponse response = nodes.callController(
+        MetadataReport before = nodes.view().metadata();
+        boolean wasRegistered = before == null || before.brokers().containsKey(id);
+        Answer<UnregisterBrokerResponse> answer = nodes.askController(
                 new UnregisterBrokerRequest().setBrokerId(id),
                 UnregisterBrokerResponse.class,
                 "unregister broker " + id);
-        if (response.errorCode() != ErrorCode.NONE.code()) {
+        UnregisterBrokerResponse response = answer.response();
+        if (response.errorCode() != ErrorCode.NONE.code()
+                && !(wasRegistered && answer.isRepetition(response.errorCode(), ErrorCode.BROKER_ID_NOT_REGISTERED))) {
             throw new ClusterException("Could not unregister broker " + id + ": "
                     + ErrorCode.forCode(response.errorCode())
                     + (response.errorMessage() == null ? "" : ": " + response.errorMessage()));

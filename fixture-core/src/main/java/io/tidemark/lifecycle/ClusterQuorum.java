@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** Adds and removes voters of the metadata quorum, as {@code kafka-metadata-quorum} does (KIP-853). */
@@ -120,20 +119,17 @@ final class ClusterQuorum {
         return Uuid.fromString(ClusterFolder.meta(folder).getProperty("directory.id"));
     }
 
-    /** @param done the error that a repeated request gets if an earlier attempt succeeded but its answer was lost */
+    /**
+     * @param done the error that a request gets if an earlier attempt succeeded. It is no conflict: the caller has checked the
+     *     voters, and changes them one at a time
+     */
     private void untilDone(String task, ErrorCode done, Question question) {
-        AtomicInteger attempts = new AtomicInteger();
         Answer answer = Wait.upTo(timeoutMs(), "the controllers to " + task)
                 .every(BACKOFF)
                 .failingOn(nodes::requireNoHalt)
-                .until(
-                        () -> {
-                            attempts.incrementAndGet();
-                            return question.ask();
-                        },
-                        last -> !NOT_YET.contains(ErrorCode.forCode(last.error())));
+                .until(question::ask, last -> !NOT_YET.contains(ErrorCode.forCode(last.error())));
         ErrorCode error = ErrorCode.forCode(answer.error());
-        if (error != ErrorCode.NONE && !(attempts.get() > 1 && error == done)) {
+        if (error != ErrorCode.NONE && error != done) {
             throw new ClusterException(
                     "Could not " + task + ": " + error + (answer.message() == null ? "" : ": " + answer.message()));
         }

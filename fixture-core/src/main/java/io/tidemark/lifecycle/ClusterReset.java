@@ -66,7 +66,9 @@ final class ClusterReset {
         }
         Readiness.awaitNothing(
                 nodes,
-                () -> remains(withoutRemoteMetadata(nodes.view()), brokerIds),
+                () -> remains(
+                        withoutRemoteMetadata(nodes.view()),
+                        nodes.connectivity().remainingOf(brokerIds)),
                 "The cluster is not empty",
                 timeoutMs);
     }
@@ -130,7 +132,7 @@ final class ClusterReset {
                 first.values().stream().anyMatch(configs -> configs.containsKey(BrokerConfigs.CORDONED_LOG_DIRS));
         String task = TASK + "restore its configs";
         IncrementalAlterConfigsResponse response = cordons
-                ? nodes.runningBroker().call(request, IncrementalAlterConfigsResponse.class, task)
+                ? nodes.callBroker(request, IncrementalAlterConfigsResponse.class, task)
                 : nodes.callController(request, IncrementalAlterConfigsResponse.class, task);
         for (AlterConfigsResourceResponse result : response.responses()) {
             require(result.errorCode(), "the configs of [" + result.resourceName() + "]", result.errorMessage());

@@ -10,9 +10,11 @@ import io.tidemark.errors.ClusterException;
 import io.tidemark.node.ClusterNodes;
 import io.tidemark.node.Readiness;
 import io.tidemark.settings.TopicSpec;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
@@ -23,25 +25,47 @@ final class ClusterTopics {
     /** The topics that the fixture has created. */
     private final Queue<Uuid> created = new ConcurrentLinkedQueue<>();
 
-    ClusterTopics(SplittableRandom random, ClusterNodes nodes) {
+    /** The topics that are being created. A second call for one of them waits, so that it cannot take the topic for its own. */
+    private final Set<String> underWay = new HashSet<>();
+
+    private final TopicCreation creation;
+
+    /** @param isShared true if others use the cluster too */
+    ClusterTopics(SplittableRandom random, ClusterNodes nodes, boolean isShared) {
+        this.creation = new TopicCreation(nodes, isShared, created::add);
         this.random = random;
         this.nodes = nodes;
     }
 
     /** Creates topics. On return they have their leaders, and every connected broker knows them and is in their ISRs. */
     List<String> create(List<TopicSpec> wanted, long timeoutMs) {
-        List<Integer> running = nodes.runningBrokerIds();
         // Read first, so that a broker that halts over the new topic fails the wait.
         List<Integer> connected = nodes.connectivity().connectedBrokerIds();
         List<TopicSpec> named = named(wanted);
-        if (!named.isEmpty()) {
-            TopicCreation.create(nodes, named, nodes.brokers().size(), running, timeoutMs, created::add);
-        }
         List<String> names = named.stream()
                 .map(topic -> Objects.requireNonNull(topic.name()))
                 .toList();
-        Readiness.awaitAmong(nodes, connected, names, timeoutMs);
+        Readiness.awaitNothing(nodes, () -> claim(names), "Another thread is still creating topics", timeoutMs);
+        try {
+            creation.create(named, timeoutMs);
+            Readiness.awaitAmong(nodes, connected, names, timeoutMs);
+        } finally {
+            release(names);
+        }
         return names;
+    }
+
+    /** Claims all names, or none. Returns those that another thread has. */
+    private synchronized List<String> claim(List<String> names) {
+        List<String> taken = names.stream().filter(underWay::contains).toList();
+        if (taken.isEmpty()) {
+            underWay.addAll(names);
+        }
+        return taken;
+    }
+
+    private synchronized void release(List<String> names) {
+        names.forEach(underWay::remove);
     }
 
     /** Returns the topics, with a random name for each one that has none. */

@@ -2,6 +2,7 @@ package io.tidemark.lifecycle;
 
 import io.tidemark.broker.metadata.FeatureRange;
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.broker.protocol.message.ApiVersionsResponse;
 import io.tidemark.broker.protocol.message.UpdateFeaturesRequest;
 import io.tidemark.broker.protocol.message.UpdateFeaturesRequest.FeatureUpdateKey;
 import io.tidemark.broker.protocol.message.UpdateFeaturesResponse;
@@ -21,14 +22,12 @@ record FeatureLevels(Map<String, Short> levels) {
     private static final byte SAFE_DOWNGRADE = 2;
 
     static FeatureLevels of(ClusterNodes nodes) {
-        return of(nodes.runningBroker());
+        return of(nodes.callBroker(Node.apiVersionsRequest(), ApiVersionsResponse.class, "read the features"));
     }
 
-    static FeatureLevels of(Node node) {
+    static FeatureLevels of(ApiVersionsResponse versions) {
         Map<String, Short> levels = new TreeMap<>();
-        node.apiVersions()
-                .finalizedFeatures()
-                .forEach(feature -> levels.put(feature.name(), feature.maxVersionLevel()));
+        versions.finalizedFeatures().forEach(feature -> levels.put(feature.name(), feature.maxVersionLevel()));
         return new FeatureLevels(levels);
     }
 

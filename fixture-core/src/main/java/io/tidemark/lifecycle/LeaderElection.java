@@ -1,5 +1,6 @@
 package io.tidemark.lifecycle;
 
+import io.tidemark.backend.BackendNode;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.AlterPartitionReassignmentsRequest;
 import io.tidemark.broker.protocol.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
@@ -11,11 +12,15 @@ import io.tidemark.broker.protocol.message.ElectLeadersResponse;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.node.ClusterNodes;
 import io.tidemark.node.ClusterView;
+import io.tidemark.node.Node;
 import io.tidemark.node.Readiness;
+import io.tidemark.node.RepeatedCall.Answer;
 import io.tidemark.state.PartitionState;
 import io.tidemark.waiting.Uninterrupted;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /** Asks the controller to elect leaders and to assign replicas. Thread-safe. */
 public final class LeaderElection {
@@ -40,21 +45,27 @@ public final class LeaderElection {
         List<Integer> reordered = new ArrayList<>(assignment);
         reordered.remove(Integer.valueOf(brokerId));
         reordered.add(0, brokerId);
+        Node broker = nodes.broker(brokerId);
+        BackendNode run = broker.current();
+        boolean wasUp = !broker.hasEnded(run);
         // Kafka's protocol can only elect the first replica of the assignment.
         Uninterrupted.run(() -> {
             assign(topic, partition, reordered);
             try {
-                electNow(PREFERRED, topic, partition);
+                // The controller's own balancing may have elected the preferred leader first.
+                electNow(PREFERRED, topic, partition, answer -> true);
             } finally {
                 assign(topic, partition, assignment);
             }
         });
-        awaitLeader(topic, partition, brokerId);
+        awaitLeader(topic, partition, brokerId, () -> wasUp && broker.hasEnded(run));
     }
 
     /** Elects a replica that is not in the ISR. Returns the new leader when it acts as such. */
-    public int electUnclean(String topic, int partition) {
-        electNow(UNCLEAN, topic, partition);
+    public synchronized int electUnclean(String topic, int partition) {
+        PartitionState before = nodes.view().partitionOrNull(topic, partition);
+        boolean hadNoLeader = before != null && before.leader().isEmpty();
+        electNow(UNCLEAN, topic, partition, answer -> hadNoLeader && answer.mayBeRepeated());
         Readiness.awaitNothing(
                 nodes,
                 () -> nodes.view().hasLeaderInOffice(topic, partition) ? List.of() : List.of("it has no leader"),
@@ -83,8 +94,9 @@ public final class LeaderElection {
                 "assign the replicas of");
     }
 
-    private void electNow(byte type, String topic, int partition) {
-        ElectLeadersResponse response = nodes.callController(
+    /** @param mayBeNeedless tells whether ELECTION_NOT_NEEDED is a success */
+    private void electNow(byte type, String topic, int partition, Predicate<Answer<?>> mayBeNeedless) {
+        Answer<ElectLeadersResponse> answer = nodes.askController(
                 new ElectLeadersRequest()
                         .setElectionType(type)
                         .setTimeoutMs((int) nodes.timeoutMs())
@@ -92,10 +104,11 @@ public final class LeaderElection {
                                 List.of(new TopicPartitions().setTopic(topic).setPartitions(List.of(partition)))),
                 ElectLeadersResponse.class,
                 "elect a leader of " + topic + "-" + partition);
+        ElectLeadersResponse response = answer.response();
         require(response.errorCode(), topic, partition, "elect a leader of");
         response.replicaElectionResults().forEach(result -> result.partitionResult().stream()
-                // The controller's own balancing may have elected the preferred leader first.
-                .filter(elected -> type == UNCLEAN || elected.errorCode() != ErrorCode.ELECTION_NOT_NEEDED.code())
+                .filter(elected ->
+                        !mayBeNeedless.test(answer) || elected.errorCode() != ErrorCode.ELECTION_NOT_NEEDED.code())
                 .forEach(elected -> require(elected.errorCode(), topic, partition, "elect a leader of")));
     }
 
@@ -106,10 +119,15 @@ public final class LeaderElection {
         }
     }
 
-    private void awaitLeader(String topic, int partition, int brokerId) {
+    private void awaitLeader(String topic, int partition, int brokerId, BooleanSupplier hasEnded) {
         Readiness.awaitNothing(
                 nodes,
                 () -> {
+                    if (hasEnded.getAsBoolean()) {
+                        // It was elected, and a fault has ended it since.
+                        nodes.requireNoHalt();
+                        return List.of();
+                    }
                     ClusterView view = nodes.view();
                     PartitionState state = view.partition(topic, partition);
                     return view.hasLeaderInOffice(topic, partition)

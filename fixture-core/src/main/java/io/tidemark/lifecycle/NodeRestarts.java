@@ -161,7 +161,7 @@ public final class NodeRestarts {
             return Optional.empty();
         }
         Readiness.awaitNewestMetadata(nodes);
-        return FeatureLevels.of(anyJoinedNode(node))
+        return FeatureLevels.of(anyJoinedNode(node).apiVersions())
                 .beyond(supported)
                 .map(levels -> "release " + StaticConfigs.release(config) + " " + levels);
     }

@@ -74,8 +74,8 @@ public final class QuotaChanges {
 
     private List<DescribeClientQuotasResponse.EntryData> all() {
         Readiness.awaitNewestMetadata(nodes);
-        DescribeClientQuotasResponse quotas = nodes.runningBroker()
-                .call(new DescribeClientQuotasRequest(), DescribeClientQuotasResponse.class, "describe the quotas");
+        DescribeClientQuotasResponse quotas = nodes.callBroker(
+                new DescribeClientQuotasRequest(), DescribeClientQuotasResponse.class, "describe the quotas");
         List<DescribeClientQuotasResponse.EntryData> entries = quotas.entries();
         return entries == null ? List.of() : entries;
     }

@@ -1,5 +1,6 @@
 package io.tidemark.lifecycle;
 
+import io.tidemark.backend.BackendNode;
 import io.tidemark.broker.transport.LinkPurpose;
 import io.tidemark.control.Obstacles;
 import io.tidemark.errors.ClusterException;
@@ -106,12 +107,18 @@ final class Recovery {
     }
 
     private void restart(Node node) {
+        BackendNode ended = node.current();
         listener.accept(node);
         if (obstacles.hasDiskFault(node.id())) {
             onFaultyDisk.add(node);
         }
         try {
             nodes.restart(node, () -> {});
+        } catch (IllegalStateException e) {
+            // The thread that has ended the node may have restarted it first.
+            if (ended.equals(node.current()) && !node.state().isUp()) {
+                throw e;
+            }
         } catch (ClusterException e) {
             if (!onFaultyDisk.contains(node) || Thread.currentThread().isInterrupted()) {
                 throw e;

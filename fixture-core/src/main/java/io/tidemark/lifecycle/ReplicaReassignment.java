@@ -50,7 +50,9 @@ final class ReplicaReassignment {
 
     private String unfinished(PartitionState before, List<Integer> replicas) {
         PartitionState now = nodes.view().partitionOrNull(before.topic(), before.partition());
-        return now == null || (now.replicaIds().equals(replicas) && now.isr().size() == replicas.size())
+        return now == null
+                        || (now.replicaIds().equals(replicas)
+                                && now.isr().containsAll(nodes.connectivity().remainingOf(replicas)))
                 ? ""
                 : "of " + replicas + " for " + now;
     }

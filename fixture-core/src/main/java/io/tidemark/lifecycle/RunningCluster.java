@@ -62,6 +62,7 @@ public final class RunningCluster {
     private final ClusterMembership membership;
     private final NodeRestarts restarts;
     private final ClusterTopics topics;
+    private final LeaderElection election;
     private final ClusterHealing healing;
     private final FaultLog faultLog;
     private final Settling settling;
@@ -104,7 +105,8 @@ public final class RunningCluster {
         this.settling = new Settling(nodes, control, faultLog::warn);
         this.membership = new ClusterMembership(nodes, layout, control, faultLog);
         this.restarts = new NodeRestarts(nodes, layout, control, this::failover, faultLog);
-        this.topics = new ClusterTopics(random, nodes);
+        this.topics = new ClusterTopics(random, nodes, existing != null);
+        this.election = new LeaderElection(nodes);
         this.healing = new ClusterHealing(
                 nodes,
                 control,
@@ -326,6 +328,10 @@ public final class RunningCluster {
     /** Returns the static configs of a node that are not the declared ones. */
     public SortedMap<String, String> changedConfigs(Node node) {
         return layout.configs().changesIn(layout.configs().of(node.id()));
+    }
+
+    public LeaderElection election() {
+        return election;
     }
 
     public Failover failover() {

@@ -12,6 +12,7 @@ import io.tidemark.broker.security.sasl.ScramHash;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.node.ClusterNodes;
 import io.tidemark.node.Readiness;
+import io.tidemark.node.RepeatedCall.Answer;
 import io.tidemark.security.ClusterSecurity;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -58,9 +59,9 @@ public final class UserChanges {
         upsert(Map.of(user, password));
     }
 
-    public void delete(String user) {
+    public synchronized void delete(String user) {
         requireScram();
-        mechanisms.forEach(hash -> deleteCredential(user, hash.id()));
+        mechanisms.forEach(hash -> deleteCredential(user, hash.id(), mayHave(user, hash)));
         security.remove(user);
     }
 
@@ -74,15 +75,10 @@ public final class UserChanges {
     /** Deletes the SCRAM credentials that the cluster did not start with, also those that an admin client has created. */
     void deleteUndeclared() {
         Map<String, String> declared = security.declaredPasswords();
-        DescribeUserScramCredentialsResponse all = nodes.runningBroker()
-                .call(
-                        new DescribeUserScramCredentialsRequest().setUsers(null),
-                        DescribeUserScramCredentialsResponse.class,
-                        "list the users");
-        all.results().forEach(user -> user.credentialInfos().forEach(credential -> {
+        describe().results().forEach(user -> user.credentialInfos().forEach(credential -> {
             if (!declared.containsKey(user.user())
                     || mechanisms.stream().noneMatch(hash -> hash.id() == credential.mechanism())) {
-                deleteCredential(user.user(), credential.mechanism());
+                deleteCredential(user.user(), credential.mechanism(), true);
             }
         }));
         security.passwords().keySet().stream()
@@ -90,10 +86,27 @@ public final class UserChanges {
                 .forEach(security::remove);
     }
 
-    private void deleteCredential(String user, byte mechanism) {
+    private DescribeUserScramCredentialsResponse describe() {
+        return nodes.callBroker(
+                new DescribeUserScramCredentialsRequest().setUsers(null),
+                DescribeUserScramCredentialsResponse.class,
+                "list the users");
+    }
+
+    /** Returns false if a credential is known to be missing. Only brokers list them. */
+    private boolean mayHave(String user, ScramHash hash) {
+        Readiness.awaitNewestMetadata(nodes);
+        return nodes.runningBrokerIds().isEmpty()
+                || describe().results().stream()
+                        .filter(known -> known.user().equals(user))
+                        .flatMap(known -> known.credentialInfos().stream())
+                        .anyMatch(credential -> credential.mechanism() == hash.id());
+    }
+
+    private void deleteCredential(String user, byte mechanism, boolean exists) {
         AlterUserScramCredentialsRequest request = new AlterUserScramCredentialsRequest();
         request.deletions().add(new ScramCredentialDeletion().setName(user).setMechanism(mechanism));
-        alter(request);
+        alter(request, exists);
     }
 
     /** A request may name each user only once, so each mechanism has its own. */
@@ -101,7 +114,7 @@ public final class UserChanges {
         for (ScramHash hash : mechanisms) {
             AlterUserScramCredentialsRequest request = new AlterUserScramCredentialsRequest();
             passwords.forEach((user, password) -> addTo(request, new Login(hash, user, password)));
-            alter(request);
+            alter(request, false);
         }
         passwords.forEach(security::setPassword);
     }
@@ -123,11 +136,12 @@ public final class UserChanges {
                         .setSaltedPassword(hashed(login)));
     }
 
-    private void alter(AlterUserScramCredentialsRequest request) {
-        AlterUserScramCredentialsResponse response =
-                nodes.callController(request, AlterUserScramCredentialsResponse.class, "change the users");
-        for (AlterUserScramCredentialsResult result : response.results()) {
-            if (result.errorCode() != ErrorCode.NONE.code()) {
+    private void alter(AlterUserScramCredentialsRequest request, boolean deletesExisting) {
+        Answer<AlterUserScramCredentialsResponse> answer =
+                nodes.askController(request, AlterUserScramCredentialsResponse.class, "change the users");
+        for (AlterUserScramCredentialsResult result : answer.response().results()) {
+            if (result.errorCode() != ErrorCode.NONE.code()
+                    && !(deletesExisting && answer.isRepetition(result.errorCode(), ErrorCode.RESOURCE_NOT_FOUND))) {
                 throw new ClusterException("Could not change user [" + result.user() + "]: "
                         + ErrorCode.forCode(result.errorCode()) + ", " + result.errorMessage());
             }

@@ -5,6 +5,10 @@
  *
  * <h2>Changes to a running cluster</h2>
  *
+ * <p><b>Repeated requests:</b> {@code RepeatedCall} sends a request again if its node ends or loses its role. A forwarding broker
+ * does so too, without saying it, and even after a failover while it still tries the voters in turn. A change that is refused the
+ * second time therefore reads the state first and keeps other threads out. The refusal then shows that its own attempt succeeded.
+ *
  * <p><b>Heal:</b> {@code ClusterHealing} ends faults, and {@code Recovery} restarts nodes and waits for them. Faults of other
  * owners may stay, so it asks {@code Connectivity} what can recover at all.
  *

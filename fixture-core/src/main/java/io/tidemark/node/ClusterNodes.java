@@ -2,12 +2,17 @@ package io.tidemark.node;
 
 import io.tidemark.backend.HaltCheck;
 import io.tidemark.broker.protocol.ApiMessage;
+import io.tidemark.broker.quorum.ControllerErrors;
+import io.tidemark.errors.ClusterException;
+import io.tidemark.node.RepeatedCall.Answer;
 import io.tidemark.state.NodeState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -189,18 +194,57 @@ public final class ClusterNodes implements HaltCheck {
         return Map.of("bootstrap.servers", addresses, "security.protocol", "PLAINTEXT");
     }
 
-    /** Returns a broker that runs. */
-    public Node runningBroker() {
+    private Optional<Node> anyRunningBroker() {
         return brokers().stream()
                 .filter(broker -> broker.state() == NodeState.RUNNING)
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException(
-                        "No broker of the cluster at " + bootstrapServers() + " runs; restart one first"));
+                .findFirst();
     }
 
-    /** Sends a request to the controller, like {@link Node#call}. */
+    /** Returns a broker that runs. */
+    public Node runningBroker() {
+        return anyRunningBroker().orElseThrow(this::noBroker);
+    }
+
+    private IllegalStateException noBroker() {
+        return new IllegalStateException(
+                "No broker of the cluster at " + bootstrapServers() + " runs; restart one first");
+    }
+
+    /** Sends a request to the controller that has the same answer if it is carried out twice. */
     public <R extends ApiMessage> R callController(ApiMessage request, Class<R> type, String task) {
-        return controllerEndpoint().call(request, type, task);
+        return askController(request, type, task).response();
+    }
+
+    /** Sends a request to the controller, also if that or the broker on the way to it changes meanwhile. */
+    public <R extends ApiMessage> Answer<R> askController(ApiMessage request, Class<R> type, String task) {
+        AtomicBoolean isReplaced = new AtomicBoolean();
+        return new RepeatedCall<>(this, request, type, task)
+                .send(
+                        // A controller that is being added can be elected before it counts among the voters here.
+                        () -> Optional.of(
+                                isReplaced.get()
+                                        ? anyRunningBroker().orElseGet(this::controller)
+                                        : controllerEndpoint()),
+                        Node::isBroker,
+                        response -> {
+                            isReplaced.set(ControllerErrors.saysNotController(response));
+                            return isReplaced.get();
+                        });
+    }
+
+    /** Sends a request to any running broker, and to another if that one ends. */
+    public <R extends ApiMessage> R callBroker(ApiMessage request, Class<R> type, String task) {
+        try {
+            return new RepeatedCall<>(this, request, type, task)
+                    .send(this::anyRunningBroker, node -> false, response -> false)
+                    .response();
+        } catch (ClusterException e) {
+            requireNoHalt();
+            if (anyRunningBroker().isEmpty()) {
+                throw noBroker();
+            }
+            throw e;
+        }
     }
 
     /** Runs a task while no node writes to its files: the nodes that run are paused until it ends. */

@@ -1,6 +1,7 @@
 package io.tidemark.node;
 
 import io.tidemark.state.NodeState;
+import java.util.Collection;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.BiPredicate;
@@ -31,6 +32,19 @@ public record Connectivity(ClusterNodes nodes) {
                 .filter(broker -> broker.state() == NodeState.RUNNING && isConnected(broker))
                 .map(Node::id)
                 .toList();
+    }
+
+    /**
+     * Returns those of some brokers that a call still waits for. It leaves out the ones that a fault has taken away since the call
+     * began, unless that is all of them. A broker that has halted stays, so that it fails the wait.
+     */
+    public List<Integer> remainingOf(Collection<Integer> brokerIds) {
+        List<Integer> remaining = nodes.brokers().stream()
+                .filter(broker -> brokerIds.contains(broker.id()))
+                .filter(broker -> broker.state() == NodeState.FAILED || isConnected(broker))
+                .map(Node::id)
+                .toList();
+        return remaining.isEmpty() ? List.copyOf(brokerIds) : remaining;
     }
 
     /** Returns true if a node cannot learn what the controllers decide. */

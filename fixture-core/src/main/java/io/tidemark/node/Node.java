@@ -36,6 +36,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -72,6 +73,9 @@ public final class Node {
     private volatile NodeState state = NodeState.STARTING;
     private volatile BackendNode current;
     private volatile boolean hadFlippedBit;
+
+    /** The last run that was asked to shut down. It drops its requests before its state changes. */
+    private volatile @Nullable BackendNode stopping;
 
     /** Completes when the node is ready after its last restart. */
     private volatile CompletableFuture<Void> joined = CompletableFuture.allOf();
@@ -175,12 +179,13 @@ public final class Node {
         return apiVersions().apiKeys().stream().anyMatch(api -> api.apiKey() == apiKey);
     }
 
+    public static ApiVersionsRequest apiVersionsRequest() {
+        return new ApiVersionsRequest().setClientSoftwareName("tidemark").setClientSoftwareVersion("fixture");
+    }
+
     /** Returns the APIs and the features that the node advertises. */
     public ApiVersionsResponse apiVersions() {
-        return call(
-                new ApiVersionsRequest().setClientSoftwareName("tidemark").setClientSoftwareVersion("fixture"),
-                ApiVersionsResponse.class,
-                "read the API versions of " + this);
+        return call(apiVersionsRequest(), ApiVersionsResponse.class, "read the API versions of " + this);
     }
 
     /**
@@ -190,6 +195,30 @@ public final class Node {
      */
     public <R extends ApiMessage> R call(ApiMessage request, Class<R> type, String task) {
         return type.cast(Outcome.await(current.send(new CallApi(request)), timeout.toMillis(), task, control.halts()));
+    }
+
+    /** Like {@link #call}, but returns nothing if the node is down, or ends before it answers. */
+    public <R extends ApiMessage> Optional<R> callUnlessEnded(ApiMessage request, Class<R> type, String task) {
+        return unlessEnded(() -> call(request, type, task));
+    }
+
+    /** Returns the result of an operation that needs this node, or nothing if it fails because the node has ended. */
+    public <T> Optional<T> unlessEnded(Supplier<T> operation) {
+        BackendNode run = current;
+        try {
+            return hasEnded(run) ? Optional.empty() : Optional.of(operation.get());
+        } catch (ClusterException | IllegalStateException e) {
+            if (!hasEnded(run) || Thread.currentThread().isInterrupted()) {
+                throw e;
+            }
+            requireNoHalt();
+            return Optional.empty();
+        }
+    }
+
+    /** Returns true if a run of this node is over, or is being shut down. */
+    public boolean hasEnded(BackendNode run) {
+        return !state().isUp() || !run.equals(current) || run.equals(stopping);
     }
 
     /** Returns the folder of the node, which is its log directory or contains several. */
@@ -343,6 +372,7 @@ public final class Node {
         if (state() != NodeState.RUNNING) {
             throw refused("stop", state() == NodeState.PAUSED ? "resume it first" : "restart it first");
         }
+        stopping = current;
         try {
             await(current.shutdown(), "stop");
         } catch (ClusterException e) {

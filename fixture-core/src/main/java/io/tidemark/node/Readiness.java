@@ -34,12 +34,15 @@ public final class Readiness {
         awaitNothing(nodes, () -> missing(nodes.view(), brokerIds, topics), "The cluster is not ready", timeoutMs);
     }
 
-    /** Like {@link #await}, but a replica on any other broker may be missing from its ISR. */
+    /** Like {@link #await}, but waits for no replica on another broker, or on one that a fault takes away meanwhile. */
     public static void awaitAmong(
             ClusterNodes nodes, Collection<Integer> brokerIds, Collection<String> topics, long timeoutMs) {
         awaitNothing(
                 nodes,
-                () -> missing(nodes.view(), brokerIds, topics, (replica, leader) -> brokerIds.contains(replica)),
+                () -> {
+                    List<Integer> remaining = nodes.connectivity().remainingOf(brokerIds);
+                    return missing(nodes.view(), remaining, topics, (replica, leader) -> remaining.contains(replica));
+                },
                 "The cluster is not ready",
                 timeoutMs);
     }

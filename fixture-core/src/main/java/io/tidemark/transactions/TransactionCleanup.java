@@ -50,7 +50,7 @@ public record TransactionCleanup(ClusterNodes nodes) {
                             && producer.transactionStartOffset().isPresent());
             if (isOpen) {
                 state.get().leader().ifPresent(leader -> nodes.broker(leader)
-                        .call(abortMarker(orphan), WriteTxnMarkersResponse.class, "abort " + orphan));
+                        .callUnlessEnded(abortMarker(orphan), WriteTxnMarkersResponse.class, "abort " + orphan));
             }
             return !isOpen;
         });
