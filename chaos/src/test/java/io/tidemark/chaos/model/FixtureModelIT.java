@@ -1,5 +1,7 @@
 package io.tidemark.chaos.model;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -12,11 +14,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -39,12 +45,14 @@ import org.junit.jupiter.api.parallel.Isolated;
  *   <li>{@code from} and {@code sequences}: the first seed, and the number of seeds;
  *   <li>{@code parallel}: how many sequences run at a time;
  *   <li>{@code claims}: how many assertions on records, and how many on the cluster, are tried after a call;
+ *   <li>{@code during}: the percentage of changes to a healthy cluster during which a fault is injected, by default 75;
  *   <li>{@code shrink}: how many failures are shrunk, each for about two minutes at most; 0 for none.
  * </ul>
  */
 @Isolated
 class FixtureModelIT {
     private static final int SEQUENCES = 120;
+    private static final int LEAST_FOR_OVERLAPS = 50;
     private static final int SHRINK_RUNS = 60;
     private static final Duration SHRINK_TIME = Duration.ofMinutes(2);
     /** Below the range from which clusters and the system take ports. */
@@ -53,6 +61,7 @@ class FixtureModelIT {
     private static final int PORTS_PER_CLUSTER = 10;
 
     private final Set<Operation> performed = ConcurrentHashMap.newKeySet();
+    private final Queue<Map.Entry<Operation, Overlap.Type>> overlaps = new ConcurrentLinkedQueue<>();
     private final AtomicInteger shrinksLeft = new AtomicInteger(Integer.getInteger("tidemark.model.shrink", 3));
     private final AtomicLong nextPorts = new AtomicLong(ProcessHandle.current().pid());
 
@@ -91,11 +100,19 @@ class FixtureModelIT {
         } finally {
             threads.shutdownNow();
         }
+        System.out.println(overlaps.size() + " faults took effect during a call in " + sequences + " sequences: "
+                + overlaps.stream().collect(groupingBy(Map.Entry::getValue, TreeMap::new, counting())) + " "
+                + overlaps.stream().collect(groupingBy(Map.Entry::getKey, TreeMap::new, counting())));
         assertThat(failures)
                 .withFailMessage(
                         "%s of %s sequences fail. Repeat one with -Dtidemark.model.from=SEED -Dtidemark.model.sequences=1%n%s",
                         failures.size(), sequences, String.join("\n", failures))
                 .isEmpty();
+        if (Overlaps.areOn() && sequences >= LEAST_FOR_OVERLAPS) {
+            assertThat(overlaps)
+                    .as("the faults that took effect during a call")
+                    .hasSizeGreaterThanOrEqualTo(sequences / 10);
+        }
         if (from == 1 && sequences >= SEQUENCES) {
             assertThat(performed).as("the operations that were not skipped").contains(Operation.values());
         }
@@ -138,6 +155,7 @@ class FixtureModelIT {
         Throwable thrown = catchThrowable(trial::run);
         ClusterFiles.delete(saved);
         performed.addAll(trial.performed);
+        overlaps.addAll(trial.overlaps);
         return Optional.ofNullable(thrown).map(cause -> new Failure(trial.transcript, cause));
     }
 

@@ -51,7 +51,7 @@ final class GroupCalls {
             trial.oneOf(kill);
             NodeCalls.down(trial, former, NodeState.KILLED);
         } else {
-            trial.oneOf(move);
+            trial.underFault(Overlaps.SEPARATE_CONTROLLERS, () -> trial.oneOf(move));
             assertThat(coordinator.getAsInt()).as("the coordinator").isNotEqualTo(former);
         }
     }

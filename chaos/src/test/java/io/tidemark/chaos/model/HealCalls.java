@@ -26,7 +26,7 @@ final class HealCalls {
     }
 
     static void heal(Trial trial) {
-        trial.chaos("heal()", Chaos::heal);
+        trial.underFault(Overlaps.SEPARATE_CONTROLLERS, () -> trial.chaos("heal()", Chaos::heal));
         healed(trial, trial.depth());
     }
 
@@ -121,7 +121,17 @@ final class HealCalls {
             return;
         }
         boolean hadChanges = trial.model.has(Kind.SECURITY) || trial.model.has(Kind.QUOTA);
-        trial.call("cluster.reset()", trial.cluster::reset);
+        Runnable reset = () -> trial.call("cluster.reset()", trial.cluster::reset);
+        boolean keepsBrokers = trial.model.brokers().equals(trial.shape.brokerIds());
+        if (trial.underFault(
+                id -> trial.model.brokers().contains(id)
+                        ? keepsBrokers
+                        : trial.shape.voterIds().contains(id),
+                reset)) {
+            // The end of a broker has moved leaders, so the cluster does not look like a new one.
+            assertThat(trial.cluster.topics()).isEqualTo(trial.whenNew.get("topics"));
+            reset.run();
+        }
         trial.model = new Model(trial.shape);
         assertThat(ClusterChecks.appearance(trial.cluster, trial.model.hasLongSessions()))
                 .as("the cluster after a reset")

@@ -15,13 +15,15 @@ final class LeaderCalls {
     static void elect(Trial trial) {
         int former = trial.orders(0).leader();
         trial.withOne(trial.orders(0).isr().stream().filter(id -> id != former).toList(), id -> {
-            trial.oneOf(
-                    new ChaosCall("leadership().elect('orders', 0, " + id + ")", chaos -> chaos.leadership()
-                            .elect("orders", 0, id)),
-                    new ChaosCall("leadership().flap('orders', 0, 1)", chaos -> chaos.leadership()
-                            .flap("orders", 0, 1)),
-                    new ChaosCall("leadership().shuffle()", chaos -> chaos.leadership()
-                            .shuffle()));
+            trial.underFault(
+                    Overlaps.SEPARATE_CONTROLLERS,
+                    () -> trial.oneOf(
+                            new ChaosCall("leadership().elect('orders', 0, " + id + ")", chaos -> chaos.leadership()
+                                    .elect("orders", 0, id)),
+                            new ChaosCall("leadership().flap('orders', 0, 1)", chaos -> chaos.leadership()
+                                    .flap("orders", 0, 1)),
+                            new ChaosCall("leadership().shuffle()", chaos -> chaos.leadership()
+                                    .shuffle())));
             trial.injected(Kind.LEADERS, Model.NO_NODE);
             assertThat(Wire.write(trial.cluster.broker(former), "orders", 0, 1, "never")
                             .error())

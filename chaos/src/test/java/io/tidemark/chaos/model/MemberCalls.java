@@ -18,8 +18,12 @@ final class MemberCalls {
             return;
         }
         if (model.brokers().size() == trial.shape.brokers()) {
-            model.nodes.put(
-                    trial.get("cluster.addBroker()", trial.cluster::addBroker).id(), NodeState.RUNNING);
+            trial.underFault(
+                    Overlaps.ANY_NODE,
+                    () -> model.nodes.put(
+                            trial.get("cluster.addBroker()", trial.cluster::addBroker)
+                                    .id(),
+                            NodeState.RUNNING));
             trial.check();
         }
         if (trial.below(3) > 0) {
@@ -39,9 +43,11 @@ final class MemberCalls {
     }
 
     private static void remove(Trial trial, int id, HeldReplicas held) {
-        trial.call(
-                "cluster.removeBroker(" + id + ", HeldReplicas." + held.name() + ")",
-                () -> trial.cluster.removeBroker(id, held));
+        trial.underFault(
+                Overlaps.SEPARATE_CONTROLLERS,
+                () -> trial.call(
+                        "cluster.removeBroker(" + id + ", HeldReplicas." + held.name() + ")",
+                        () -> trial.cluster.removeBroker(id, held)));
         trial.model.nodes.remove(id);
         trial.model.end(fault -> fault.nodeId() == id);
     }
@@ -53,17 +59,21 @@ final class MemberCalls {
         }
         trial.hasChangedVoters = true;
         if (model.voters.size() < 3) {
-            int added = trial.get("cluster.addController()", trial.cluster::addController)
-                    .id();
-            model.voters.add(added);
-            model.nodes.put(added, NodeState.RUNNING);
+            trial.underFault(Overlaps.ANY_NODE, () -> {
+                int added = trial.get("cluster.addController()", trial.cluster::addController)
+                        .id();
+                model.voters.add(added);
+                model.nodes.put(added, NodeState.RUNNING);
+            });
             if (trial.below(2) == 0) {
                 return;
             }
             trial.check();
         }
         int id = trial.pick(List.copyOf(model.voters));
-        trial.call("cluster.removeController(" + id + ")", () -> trial.cluster.removeController(id));
+        trial.underFault(
+                other -> other != id,
+                () -> trial.call("cluster.removeController(" + id + ")", () -> trial.cluster.removeController(id)));
         model.voters.remove(id);
         if (!model.brokers().contains(id)) {
             model.nodes.remove(id);

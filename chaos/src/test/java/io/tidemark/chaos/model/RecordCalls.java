@@ -29,9 +29,13 @@ final class RecordCalls {
 
     static void createTopic(Trial trial) {
         if (!trial.model.hasExtraTopic) {
-            trial.call(
-                    "cluster.createTopic('extra', topic -> topic.replicationFactor(" + trial.shape.brokers() + "))",
-                    () -> trial.cluster.createTopic("extra", topic -> topic.replicationFactor(trial.shape.brokers())));
+            trial.underFault(
+                    Overlaps.ANY_NODE,
+                    () -> trial.call(
+                            "cluster.createTopic('extra', topic -> topic.replicationFactor(" + trial.shape.brokers()
+                                    + "))",
+                            () -> trial.cluster.createTopic(
+                                    "extra", topic -> topic.replicationFactor(trial.shape.brokers()))));
             trial.model.hasExtraTopic = true;
         }
     }

@@ -45,12 +45,15 @@ final class SecurityCalls {
                     chaos -> chaos.access().deny(user, AclOperation.DESCRIBE).onTopic("probe")));
         }
         if (!lockouts.isEmpty()) {
-            trial.oneOf(trial.pick(lockouts));
+            trial.underFault(Overlaps.ANY_NODE, () -> trial.oneOf(trial.pick(lockouts)));
             trial.injected(Kind.SECURITY, Model.NO_NODE);
             check(trial);
         } else if (trial.below(4) == 0) {
-            trial.chaos("quotas().limit('" + user + "', QuotaKey.PRODUCER_BYTE_RATE, 1e9)", chaos -> chaos.quotas()
-                    .limit(user, QuotaKey.PRODUCER_BYTE_RATE, 1e9));
+            trial.underFault(
+                    Overlaps.ANY_NODE,
+                    () -> trial.chaos(
+                            "quotas().limit('" + user + "', QuotaKey.PRODUCER_BYTE_RATE, 1e9)",
+                            chaos -> chaos.quotas().limit(user, QuotaKey.PRODUCER_BYTE_RATE, 1e9)));
             trial.injected(Kind.QUOTA, Model.NO_NODE);
             check(trial);
         }

@@ -87,18 +87,22 @@ final class TransactionCalls {
         Transaction open = anyOpen(trial);
         if (trial.model.records.committedOffset.isPresent()) {
             long offset = trial.model.records.of(0).size();
-            trial.call(
-                    open.id + ".sendOffset('billing', cluster.partition('orders', 0), " + offset + ")",
-                    () -> open.handle.sendOffset("billing", trial.orders(0), offset));
+            trial.underFault(
+                    Overlaps.ANY_NODE,
+                    () -> trial.call(
+                            open.id + ".sendOffset('billing', cluster.partition('orders', 0), " + offset + ")",
+                            () -> open.handle.sendOffset("billing", trial.orders(0), offset)));
             open.offset = OptionalLong.of(offset);
             trial.check();
         }
         open.outcome = Outcome.ABORTED;
         switch (trial.below(6)) {
-            case 0 -> trial.call(open.id + ".abort()", open.handle::abort);
+            case 0 -> trial.underFault(Overlaps.ANY_NODE, () -> trial.call(open.id + ".abort()", open.handle::abort));
             case 1 ->
-                trial.chaos("transaction('" + open.id + "').fence()", chaos -> chaos.transaction(open.id)
-                        .fence());
+                trial.underFault(
+                        Overlaps.ANY_NODE,
+                        () -> trial.chaos("transaction('" + open.id + "').fence()", chaos -> chaos.transaction(open.id)
+                                .fence()));
             case 2 -> {
                 trial.chaos("transaction('" + open.id + "').expire()", chaos -> chaos.transaction(open.id)
                         .expire());
@@ -112,7 +116,7 @@ final class TransactionCalls {
     }
 
     private static void commit(Trial trial, Transaction open) {
-        trial.call(open.id + ".commit()", open.handle::commit);
+        trial.underFault(Overlaps.ANY_NODE, () -> trial.call(open.id + ".commit()", open.handle::commit));
         open.outcome = Outcome.COMMITTED;
         if (open.offset.isPresent()) {
             trial.model.records.committedOffset = open.offset;

@@ -3,6 +3,7 @@ package io.tidemark.chaos.model;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -13,6 +14,12 @@ final class Transcript {
 
     void add(String java) {
         statements.add(java.replace('\'', '"') + ";");
+    }
+
+    /** Makes the last statement a part of another. */
+    void wrapLast(UnaryOperator<String> outer) {
+        String last = statements.remove(size() - 1);
+        add(outer.apply(last.substring(0, last.length() - 1)));
     }
 
     int size() {

@@ -15,13 +15,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /** One run of a sequence: the real cluster beside its model. */
 final class Trial {
     final Transcript transcript = new Transcript();
     final Set<Operation> performed = EnumSet.noneOf(Operation.class);
+
+    /** The faults that took effect during a call, by the operation. */
+    final List<Map.Entry<Operation, Overlap.Type>> overlaps = new ArrayList<>();
+
     final Shape shape;
     final Path folder;
     final Cluster.Builder builder;
@@ -38,6 +44,8 @@ final class Trial {
     private final Deque<String> scopeNames = new ArrayDeque<>();
     private Random random = new Random(0);
     private int names;
+    private Operation operation = Operation.CLOSE_CHAOS;
+    private SplittableRandom faultRandom = new SplittableRandom(0);
 
     Trial(Sequence sequence, int port, Path folder) {
         this.sequence = sequence;
@@ -58,6 +66,8 @@ final class Trial {
                     openChaos();
                 }
                 random = new Random(call.seed());
+                faultRandom = new SplittableRandom(call.seed());
+                operation = call.operation();
                 int before = transcript.size();
                 call.operation().runIfAllowed(this);
                 if (transcript.size() > before) {
@@ -94,6 +104,33 @@ final class Trial {
     <T> T get(String java, Supplier<T> call) {
         transcript.add(java);
         return call.get();
+    }
+
+    /**
+     * Runs one statement of the transcript, most often while a fault arrives.
+     *
+     * @param mayEnd tells the nodes that the fault may end
+     * @return true if the fault may have ended a broker
+     */
+    boolean underFault(IntPredicate mayEnd, Runnable statement) {
+        Overlap fault = Overlaps.draw(this, faultRandom, mayEnd).orElse(null);
+        if (fault == null) {
+            statement.run();
+            return false;
+        }
+        try {
+            if (fault.during(cluster, statement)) {
+                overlaps.add(Map.entry(operation, fault.type()));
+            }
+        } finally {
+            transcript.wrapLast(fault::java);
+        }
+        boolean isOfBroker = model.brokers().contains(fault.nodeId());
+        if (isOfBroker) {
+            // The heal may have ended before the call created a partition.
+            HealCalls.awaitHealthy(this);
+        }
+        return isOfBroker;
     }
 
     /** A call of a {@code Chaos}, with its text. */
