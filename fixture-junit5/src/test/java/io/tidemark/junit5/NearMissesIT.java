@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.tidemark.Cluster;
+import io.tidemark.ClusterAccount;
 import io.tidemark.TopicHandle;
+import io.tidemark.account.Account;
+import io.tidemark.account.When;
+import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.clients.ClientConfig;
 import io.tidemark.settings.NearMisses;
 import java.time.Duration;
@@ -179,14 +183,36 @@ class NearMissesIT {
     }
 
     static class SlowPoll extends Application {
+        private static final long WORK_MS = 18_000;
+
         @Test
         void passes() throws Exception {
             send("all", 0);
             Consumer<String, String> consumer = read(1, 20_000);
-            Thread.sleep(19_000); // the work of the application
-            commit(consumer);
+            work();
+            // If the machine stalls beyond the interval, that is no near miss: the commit fails, and the record comes
+            // again.
+            while (catchThrowable(consumer::commitSync) != null) {
+                poll(consumer, 1);
+                work();
+            }
             send("all", 0);
             poll(consumer, 1);
+        }
+
+        /** Works for 90 % of the interval as the brokers see it. The last fetch may reach them well after the poll. */
+        void work() throws InterruptedException {
+            for (long leftMs = WORK_MS; leftMs > 0; ) {
+                Thread.sleep(leftMs);
+                Account account = ClusterAccount.of(cluster);
+                When now = ClusterAccount.now(cluster);
+                leftMs = WORK_MS
+                        - account.clients().values().stream()
+                                .flatMap(client -> client.last(ApiKey.FETCH).stream())
+                                .mapToLong(fetch -> fetch.msUntil(now))
+                                .min()
+                                .orElseThrow();
+            }
         }
     }
 
