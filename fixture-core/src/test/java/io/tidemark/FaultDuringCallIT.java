@@ -160,10 +160,12 @@ class FaultDuringCallIT {
             assertThat(cluster.brokers()).extracting(ClusterNode::id).containsExactly(1, 3);
             assertThat(cluster.partition("orders", 0).isr()).containsExactlyInAnyOrder(1, 3);
 
-            // The first request raises kraft.version.
+            // Kafka raises kraft.version only while all voters run. Afterwards the first request of a change confirms
+            // it.
+            cluster.removeController(cluster.addController().id());
             fault.during(cluster, 2, cluster::addController);
             assertThat(cluster.controllers()).hasSize(4);
-            int standby = cluster.controller().id() == 1004 ? 1003 : 1004;
+            int standby = cluster.controller().id() == 1002 ? 1003 : 1002;
             fault.during(cluster, 2, () -> cluster.removeController(standby));
             assertThat(cluster.controllers()).hasSize(3);
         }
