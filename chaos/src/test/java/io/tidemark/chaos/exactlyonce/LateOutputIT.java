@@ -93,7 +93,7 @@ class LateOutputIT extends Bookshop {
         test.to("bills").atLeastOnce().onlyTrial(TRIAL);
 
         verdict((order, database, producer) ->
-                        send(producer, Long.parseLong(order.value()) < 15 ? "orders.DLT" : "bills", order))
+                        send(producer, Long.parseLong(order.value()) < 30 ? "orders.DLT" : "bills", order))
                 .assertHolds();
     }
 
