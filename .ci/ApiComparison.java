@@ -75,7 +75,8 @@ final class ApiComparison {
                 breaks.forEach(line -> System.out.println("  " + line));
             }
         }
-        System.out.println(release + ": " + (compared.size() - broken) + " of " + compared.size() + " types are compatible");
+        System.out.println(
+                release + ": " + (compared.size() - broken) + " of " + compared.size() + " types are compatible");
         return broken == 0 && !compared.isEmpty();
     }
 
