@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
 import org.junit.jupiter.api.AfterEach;
@@ -110,6 +111,29 @@ class DefaultVerdictIT {
         });
 
         assertThat(verdict.assertHolds().report()).contains("had to abort").doesNotContain("then restarted");
+    }
+
+    @Test
+    void applicationThatIsSlowToCreateItsNextConsumerIsNotRestarted() throws Exception {
+        test.only(ClientFault.ABORTED_TRANSACTION);
+
+        ExactlyOnceVerdict verdict = verdict(1, life -> {
+            Consumer<String, String> consumer =
+                    life.consumer(Map.of("partition.assignment.strategy", SlowToCreate.class.getName()));
+            Producer<String, String> producer = life.transactional();
+            while (!life.isOver()) {
+                WrongPipelines.copy(life, consumer, producer, records -> {});
+            }
+        });
+
+        assertThat(verdict.assertHolds().report()).contains("had to abort").doesNotContain("then restarted");
+    }
+
+    /** Makes the constructor of a consumer as slow as on a busy machine. */
+    public static final class SlowToCreate extends RangeAssignor {
+        public SlowToCreate() throws InterruptedException {
+            Thread.sleep(1_000);
+        }
     }
 
     @Test

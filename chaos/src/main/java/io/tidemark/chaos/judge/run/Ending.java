@@ -63,6 +63,10 @@ final class Ending {
         ended.handle((done, failure) -> failure).join();
     }
 
+    static boolean isInClient(StackTraceElement[] stack) {
+        return Arrays.stream(stack).anyMatch(frame -> CLIENTS.contains(frame.getClassName()));
+    }
+
     /** Returns the error for a call that has not returned in time, with the places where the application waits. */
     IllegalStateException timeout(Duration patience) {
         IllegalStateException failure = new IllegalStateException(
@@ -71,7 +75,7 @@ final class Ending {
                         + " have not returned; patience(duration) sets a longer timeout");
         failure.setStackTrace(thread.getStackTrace());
         Thread.getAllStackTraces().forEach((other, stack) -> {
-            if (Arrays.stream(stack).anyMatch(frame -> CLIENTS.contains(frame.getClassName()))) {
+            if (isInClient(stack)) {
                 Throwable call = new IllegalStateException("Thread " + other.getName() + " waits here");
                 call.setStackTrace(stack);
                 failure.addSuppressed(call);

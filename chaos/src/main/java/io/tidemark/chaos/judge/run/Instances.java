@@ -28,7 +28,7 @@ public final class Instances implements AutoCloseable {
     private static final Duration AIM = Duration.ofMillis(200);
     /** A kill of the script happens at one of the first writes, this many. */
     private static final int MOST_WRITES_TO_PASS = 3;
-    /** An application that replaces its clients by itself has connected again after this time. */
+    /** An application that replaces its clients by itself has begun to do so after this time. */
     private static final Duration DISCONNECTED = Duration.ofMillis(400);
 
     private static final int MOST_ENDS_WITHOUT_CAUSE = 20;
@@ -387,7 +387,7 @@ public final class Instances implements AutoCloseable {
                 life.pipeline().expectCrashes();
             }
             boolean hasEnded = life.pipeline().hasEnded()
-                    || (isWatched && traffic.isDisconnected(life.instance(), DISCONNECTED))
+                    || (isWatched && traffic.isDisconnected(life.instance(), DISCONNECTED) && !life.isInClient())
                     || (life.instance() != target && hasFinished(life, isJob));
             if (hasEnded && !life.isCut() && (hasWork || !hasPolled || (isDisturbed && !isJob))) {
                 if (!isDisturbed) {

@@ -42,6 +42,11 @@ public record Life(int instance, Program pipeline, Gateway gateway, Gateways gat
         });
     }
 
+    /** Returns true if one of its threads creates, uses or closes a client of Kafka. It is alive then, even without a connection. */
+    boolean isInClient() {
+        return gateway.threads().members().stream().map(Thread::getStackTrace).anyMatch(Ending::isInClient);
+    }
+
     /** Cuts the connections of the instance, if this has not happened yet. */
     public void cut() {
         gateways.run(gateway::cut);
