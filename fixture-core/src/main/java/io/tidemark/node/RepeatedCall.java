@@ -1,5 +1,6 @@
 package io.tidemark.node;
 
+import io.tidemark.backend.BackendNode;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.errors.ClusterException;
@@ -70,7 +71,10 @@ public final class RepeatedCall<R extends ApiMessage> {
 
     private Optional<Answer<R>> attempt(Node node, Predicate<Node> forwards) {
         attempts++;
+        BackendNode run = node.current();
         return node.callUnlessEnded(request, type, task)
+                // A broker that shuts down answers what it has forwarded with REQUEST_TIMED_OUT.
+                .filter(response -> !(node.isBroker() && node.hasEnded(run)))
                 .map(response -> new Answer<>(response, attempts > 1 || forwards.test(node)));
     }
 
