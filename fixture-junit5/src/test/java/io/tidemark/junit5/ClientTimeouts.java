@@ -127,9 +127,9 @@ abstract class ClientTimeouts {
         assertThat(cluster.group(name).snapshot().members()).hasSize(1);
         letPass(Duration.ofMinutes(1));
 
-        await("an empty group")
-                .atMost(SOON)
-                .until(() -> cluster.group(name).snapshot().members().isEmpty());
+        // As in Kafka, the scan for expired offsets deletes an empty group that has none.
+        await("an empty or deleted group").atMost(SOON).until(() -> cluster.group(name).snapshotIfPresent().stream()
+                .allMatch(group -> group.members().isEmpty()));
         assertThatThrownBy(consumer::commitSync).isInstanceOf(CommitFailedException.class);
     }
 
