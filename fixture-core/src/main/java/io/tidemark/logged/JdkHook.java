@@ -125,6 +125,7 @@ final class JdkHook extends LogHook {
 
     private final class SilentConsole extends ConsoleHandler {
         @Override
+        @SuppressWarnings("UnsynchronizedOverridesSynchronized") // it does not write to the stream
         public void publish(LogRecord line) {
             hear(line);
             // The hook of another class loader may be its filter.
