@@ -5,13 +5,13 @@
 lanes=2
 lane_names=()
 lane_starts=()
-# Each step writes its number here when it ends.
+# Each step writes its number and the time here when it ends.
 mkfifo "$work/ended"
 exec {ended}<> "$work/ended"
 
 # in_lane NAME COMMAND...   Starts a step as soon as a lane is free.
 in_lane() {
-  [ ${#beside[@]} -lt "$lanes" ] || await_lane
+  await_free_lane
   local number=${#lane_names[@]}
   lane_names+=("$1")
   lane_starts+=("$SECONDS")
@@ -23,17 +23,21 @@ announcing_end() {
   local status=0
   "${@:2}" &
   wait $! || status=$?
-  echo "$1" >&"$ended"
+  echo "$1 $SECONDS" >&"$ended"
   return "$status"
 }
 
 await_lane() {
-  local number
-  read -r -u "$ended" number
+  local number end
+  read -r -u "$ended" number end
   printf '\n=== %(%T)T %s\n' -1 "${lane_names[number]}"
   cat "$work/lane-$number.log"
-  await "${lane_names[number]} (in a lane)" "${beside[number]}" "${lane_starts[number]}"
+  await "${lane_names[number]} (in a lane)" "${beside[number]}" $((lane_starts[number] + SECONDS - end))
   unset 'beside[number]'
+}
+
+await_free_lane() {
+  [ ${#beside[@]} -lt "$lanes" ] || await_lane
 }
 
 await_lanes() {

@@ -1,23 +1,23 @@
 # shellcheck shell=bash
-# shellcheck disable=SC2154 # .ci/run has the variables
-# The parts of the gate that do not always run. A part runs if one of its files has changed, or if it is its turn.
+# The parts of the gate that do not always run. The part whose turn it is runs in any case. A part whose files have changed runs if it
+# fits into the gate's 45 minutes; otherwise the report lists it as not run.
 #   BASE   the commit that the checkout is compared with. The default is where the branch has left origin/main, or on main itself,
-#          the parent commit.
+#          the newest release.
 #   TURN   chooses the part that runs unchanged, and the shares of tests. The default is the number of commits.
-#   PARTS  replaces the choice: "all", "none", or names such as "gallery pages". .ci/full runs all.
+#   PARTS  replaces the choice: "all", "none", or names such as "gallery pages". These run however long they take.
 
-# Each line has a part and its files, as pathspecs of Git. The long parts come first.
+# Each line has a part, the minutes that it takes in a lane, and its files as pathspecs of Git.
 part_files='
-gallery      .ci/verdicts chaos/gallery/src chaos/gallery/pom.xml chaos/src/main/*/judge/* chaos/src/main/*/exactlyonce/*
-java25       pom.xml .mvn fixture-junit5/src/main/*/nested/* fixture-junit5/drop-in/src/main/*/patch/*
-services     .ci/services chaos/src/*/gateway/* chaos/src/*Postgres* chaos/src/*MariaDb* chaos/src/*Redis*
-systems      .ci/systems .gitattributes broker/*/disk/* broker/src/main/*/network/* */PortReservation.java
-conformance  .ci/conformance broker/conformance broker/src/main
-pages        .ci/pages fixture-core/standalone/src/browser */src/main/*.css */src/main/*.js */src/main/*/html/* */src/main/*/page/*
-first_test   .ci/first-test README.md samples/docs
-class_path   .ci/class-path samples/class-path *pom.xml
-drop_in      .ci/drop-in samples/drop-in fixture-junit5/drop-in
-compat       .ci/compat fixture-core/libraries fixture-core/src/main/*/clients/* samples/src samples/pom.xml'
+gallery      6  .ci/verdicts chaos/gallery/src chaos/gallery/pom.xml chaos/src/main/*/judge/* chaos/src/main/*/exactlyonce/*
+java25       6  pom.xml .mvn fixture-junit5/src/main/*/nested/* fixture-junit5/drop-in/src/main/*/patch/*
+services     3  .ci/services chaos/src/*/gateway/* chaos/src/*Postgres* chaos/src/*MariaDb* chaos/src/*Redis*
+systems      3  .ci/systems .gitattributes broker/*/disk/* broker/src/main/*/network/* */PortReservation.java
+conformance  3  .ci/conformance broker/conformance broker/src/main
+pages        3  .ci/pages fixture-core/standalone/src/browser */src/main/*.css */src/main/*.js */src/main/*/html/* */src/main/*/page/*
+first_test   2  .ci/first-test README.md samples/docs
+class_path   3  .ci/class-path samples/class-path *pom.xml
+drop_in      2  .ci/drop-in samples/drop-in fixture-junit5/drop-in
+compat       2  .ci/compat fixture-core/libraries fixture-core/src/main/*/clients/* samples/src samples/pom.xml'
 
 part_gallery() { .ci/verdicts short; }
 part_services() { .ci/services; }
@@ -37,7 +37,7 @@ part_compat() {
 # parts, so the share differs each time that this part has its turn.
 part_java25() {
   TURN=$turn budget=100 exclude_other_tests "$PWD" 7 broker chaos fixture-core samples
-  all_tests env "JAVA_HOME=$newest"
+  all_tests env "JAVA_HOME=$(jdk 25)"
 }
 
 # Java 25, CRLF, and the rules of macOS and Windows: the tests of ports and files, those that read the checkout, and the slow one of
@@ -46,7 +46,7 @@ part_systems() {
   # The lint compiles the sources with CRLF. Here they keep their classes, and Maven copies the resources again.
   convert_to_crlf .
   find . -name '*.class' -exec touch {} +
-  JAVA_HOME=$newest named_tests .ci/systems/strict ports,files mvn -B -q -Pquick -pl samples -am verify \
+  JAVA_HOME=$(jdk 25) named_tests .ci/systems/strict ports,files mvn -B -q -Pquick -pl samples -am verify \
     "-Dtest=PortReservationTest,NettyNetworkTest,FileSystemDisk*Test,*PageCache*Test,LogDirectoryTest,ConfigEffectTest,Docs*Test,OrdersTest" \
     "-Dit.test=FirstStepsIT,OwnLayoutIT,LogDirectoryMoveIT,ReplicaPageCacheIT,PowerLossIT,EveryLoginIT,ClientClockIT"
 }
@@ -57,19 +57,29 @@ part_names() {
 
 default_base() {
   local fork
-  if fork=$(git merge-base HEAD origin/main 2> /dev/null) && [ "$fork" != "$(git rev-parse HEAD)" ]; then echo "$fork"; else echo HEAD^; fi
+  if fork=$(git merge-base HEAD origin/main 2> /dev/null) && [ "$fork" != "$(git rev-parse HEAD)" ]; then
+    echo "$fork"
+  else
+    # Several commits may have arrived on main at once, so the parent commit would hide changes.
+    basename -s .zip .ci/released/*.zip | git rev-list --no-walk --max-count=1 --stdin 2> /dev/null || echo "the newest release"
+  fi
+}
+
+# has_time_for PART
+has_time_for() {
+  [ -n "${PARTS:-}" ] || [ $((SECONDS + 60 * $(awk -v part="$1" '$1 == part { print $2 }' <<< "$part_files"))) -le $((44 * 60)) ]
 }
 
 # has_changed BASE PART
 has_changed() {
   local row
   read -ra row <<< "$(grep "^$2 " <<< "$part_files")"
-  ! git diff --quiet "$1" -- "${row[@]:1}" || [ -n "$(git ls-files --others --exclude-standard -- "${row[@]:1}")" ]
+  ! git diff --quiet "$1" -- "${row[@]:2}" || [ -n "$(git ls-files --others --exclude-standard -- "${row[@]:2}")" ]
 }
 
-# Sets turn and chosen, and prints the choice.
+# Sets turn and chosen, and prints the choice. The order moves on with the turn, so that no part is always the last.
 choose_parts() {
-  local base due part
+  local base names first part
   turn=${TURN:-$(git rev-list --count HEAD)}
   # With TURN, the scripts would run a share of their short forms.
   unset TURN
@@ -81,11 +91,13 @@ choose_parts() {
       base=${BASE:-$(default_base)}
       git cat-file -e "$base^{commit}" 2> /dev/null \
         || fail "this clone has no commit [$base] to compare with. Set BASE or PARTS, or run \"git fetch --unshallow\""
-      due=$(part_names | TURN=$turn budget=100 share "$(part_names | wc -l)")
-      for part in $(part_names); do
-        if [ "$part" = "$due" ] || has_changed "$base" "$part"; then chosen+=("$part"); fi
+      mapfile -t names < <(part_names)
+      first=$((turn % ${#names[@]}))
+      chosen=("${names[first]}")
+      for part in "${names[@]:first+1}" "${names[@]:0:first}"; do
+        if has_changed "$base" "$part"; then chosen+=("$part"); fi
       done
-      echo "Compared with $(git rev-parse --short "$base"). It is the turn of $due."
+      echo "Compared with $(git rev-parse --short "$base"). It is the turn of ${chosen[0]}."
       ;;
     *) read -ra chosen <<< "$PARTS" ;;
   esac
