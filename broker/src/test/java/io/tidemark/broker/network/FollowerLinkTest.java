@@ -29,8 +29,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests both ends of a link from a follower to its leader. */
+@Isolated("a process that another test starts has a copy of each listener for a moment, which accepts connections")
 class FollowerLinkTest {
     private static final int MAX_REQUEST_BYTES = 100;
 
