@@ -112,14 +112,24 @@ class ClusterSimulationTest {
         assertThat(outcome.report()).contains(" 1 allowed losses");
     }
 
-    /** The first five runs have all effects. If a change of the broker takes one from them, a later seed has it. */
+    /** The named runs have all effects. If a change of the broker takes one from them, a later seed has it. */
     @Tag("slow")
     @Test
     void theFeaturesHaveEveryEffect() {
         List<RunName> runs = new ArrayList<>(List.of(RunName.parse("3011+COMPACTION+DELETION+DIRECTORIES+SLOW_DISK")));
         LongStream.concat(
-                        LongStream.of(511, 8_830_419_271_001L, 8_830_419_271_008L, 8_830_419_271_045L),
-                        LongStream.range(481, 700))
+                        LongStream.of(
+                                511,
+                                8_830_419_271_001L,
+                                8_830_419_271_008L,
+                                8_830_419_271_045L,
+                                513,
+                                516,
+                                481,
+                                485,
+                                487,
+                                488),
+                        LongStream.range(489, 700))
                 .forEach(seed -> runs.add(RunName.drawnBy(seed)));
         Set<Coverage> missing = EnumSet.allOf(Coverage.class);
 
