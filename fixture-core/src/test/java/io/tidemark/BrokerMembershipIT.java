@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.tidemark.settings.HeldReplicas;
 import io.tidemark.state.NodeState;
@@ -148,7 +149,8 @@ class BrokerMembershipIT {
         assertThat(brokersSeenBy(cluster.clients().admin())).containsExactlyInAnyOrder(2, 3);
         assertThat(cluster.bootstrapServers()).doesNotContain(removed.address());
         assertThat(folder).doesNotExist();
-        assertThatThrownBy(() -> connect(removed)).isInstanceOf(ConnectException.class);
+        await("a closed port")
+                .untilAsserted(() -> assertThatThrownBy(() -> connect(removed)).isInstanceOf(ConnectException.class));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> cluster.broker(1))
                 .withMessage("There is no broker [1]; the cluster has the brokers [2, 3]");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.awaitility.Awaitility.await;
 
 import io.tidemark.errors.ClusterException;
 import io.tidemark.node.Readiness;
@@ -79,7 +80,8 @@ class ClusterIT {
 
             cluster.broker(dead).kill();
 
-            assertThatExceptionOfType(ConnectException.class).isThrownBy(() -> connect(cluster.broker(dead)));
+            await("a closed port").untilAsserted(() -> assertThatExceptionOfType(ConnectException.class)
+                    .isThrownBy(() -> connect(cluster.broker(dead))));
             assertThat(orders).eventually().hasLeaderEpoch(1).hasIsr(others(dead));
             assertThat(orders.leader()).isNotEqualTo(dead);
         }

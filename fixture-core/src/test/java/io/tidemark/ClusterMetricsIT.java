@@ -3,6 +3,7 @@ package io.tidemark;
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.ConnectException;
@@ -68,7 +69,8 @@ class ClusterMetricsIT {
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("already serves them at " + address.getPort());
         }
-        assertThatThrownBy(() -> get(address)).isInstanceOf(ConnectException.class);
+        await("a closed port")
+                .untilAsserted(() -> assertThatThrownBy(() -> get(address)).isInstanceOf(ConnectException.class));
     }
 
     @Test

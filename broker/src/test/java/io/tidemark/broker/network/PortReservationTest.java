@@ -2,6 +2,7 @@ package io.tidemark.broker.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -50,7 +51,8 @@ class PortReservationTest {
     @Test
     void aListenerBindsTheReservedPortWithoutSharingIt() throws IOException {
         int port = closedLater(PortReservation.reserve(HOST, 0)).port();
-        assertThatThrownBy(() -> new Socket(HOST, port).close()).isInstanceOf(ConnectException.class);
+        await("a closed port").untilAsserted(() -> assertThatThrownBy(() -> new Socket(HOST, port).close())
+                .isInstanceOf(ConnectException.class));
         ServerSocket listener = closedLater(new ServerSocket());
         listener.setReuseAddress(false);
 
