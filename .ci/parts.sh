@@ -8,11 +8,12 @@
 
 # Each line has a part, the minutes that it takes in a lane, and its files as pathspecs of Git.
 part_files='
-gallery      6  .ci/verdicts chaos/gallery/src chaos/gallery/pom.xml chaos/src/main/*/judge/* chaos/src/main/*/exactlyonce/*
-java25       6  pom.xml .mvn fixture-junit5/src/main/*/nested/* fixture-junit5/drop-in/src/main/*/patch/*
+gallery      5  .ci/verdicts chaos/gallery/src chaos/gallery/pom.xml chaos/src/main/*/judge/* chaos/src/main/*/exactlyonce/*
+java25       4  pom.xml .mvn
+java25_junit 4  fixture-junit5/src/main/*/nested/* fixture-junit5/drop-in/src/main/*/patch/*
 services     3  .ci/services chaos/src/*/gateway/* chaos/src/*Postgres* chaos/src/*MariaDb* chaos/src/*Redis*
-systems      3  .ci/systems .gitattributes broker/*/disk/* broker/src/main/*/network/* */PortReservation.java
-conformance  3  .ci/conformance broker/conformance broker/src/main
+systems      4  .ci/systems .gitattributes broker/*/disk/* broker/src/main/*/network/* */PortReservation.java
+conformance  2  .ci/conformance broker/conformance broker/src/main
 pages        3  .ci/pages fixture-core/standalone/src/browser */src/main/*.css */src/main/*.js */src/main/*/html/* */src/main/*/page/*
 first_test   2  .ci/first-test README.md samples/docs
 class_path   3  .ci/class-path samples/class-path *pom.xml
@@ -33,11 +34,16 @@ part_compat() {
   .ci/compat short
 }
 
-# All tests of fixture-junit5, which loads and changes classes, and a seventh of the others. Seven does not divide the number of
-# parts, so the share differs each time that this part has its turn.
+# A seventh of the tests. Seven does not divide the number of parts, so the share differs each time that this part has its turn.
 part_java25() {
-  TURN=$turn budget=100 exclude_other_tests "$PWD" 7 broker chaos fixture-core samples
+  TURN=$turn budget=100 exclude_other_tests "$PWD" 7 broker chaos fixture-core fixture-junit5 samples
   all_tests env "JAVA_HOME=$(jdk 25)"
+}
+
+# All tests of the modules that load and change classes.
+part_java25_junit() {
+  JAVA_HOME=$(jdk 25) mvn -B -q -pl fixture-junit5,fixture-junit5/spring,fixture-junit5/drop-in "-Dmaven.repo.local=$TIDEMARK_FROM" verify \
+    || { print_failed_reports; return 1; }
 }
 
 # Java 25, CRLF, and the rules of macOS and Windows: the tests of ports and files, those that read the checkout, and the slow one of
