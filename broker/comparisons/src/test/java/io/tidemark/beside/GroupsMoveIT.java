@@ -146,6 +146,10 @@ class GroupsMoveIT {
                     .as("delivery counts on Apache Kafka")
                     .isEqualTo(evenOffsets(2));
             consumer.commitSync();
+            // A waiting fetch may take the released records again. Closing the consumer first would count that.
+            assertThat(poll(consumer)).isNotEmpty();
+            kafka.close();
+            consumer.close(Duration.ZERO);
         }
 
         try (ServerProcess ours = folder.serveByOurs();
