@@ -42,8 +42,8 @@ part_java25() {
 
 # All tests of the modules that load and change classes.
 part_java25_junit() {
-  JAVA_HOME=$(jdk 25) mvn -B -q -pl fixture-junit5,fixture-junit5/spring,fixture-junit5/drop-in "-Dmaven.repo.local=$TIDEMARK_FROM" verify \
-    || { print_failed_reports; return 1; }
+  without_skips env "JAVA_HOME=$(jdk 25)" mvn -B -q -pl fixture-junit5,fixture-junit5/spring,fixture-junit5/drop-in \
+    "-Dmaven.repo.local=$TIDEMARK_FROM" verify
 }
 
 # Java 25, CRLF, and the rules of macOS and Windows: the tests of ports and files, those that read the checkout, and the slow one of

@@ -112,9 +112,14 @@ need_engine() {
   export TESTCONTAINERS_RYUK_DISABLED=true TESTCONTAINERS_HOST_OVERRIDE=localhost
 }
 
-# all_tests [PREFIX...]   Runs the README's command for the tests. On Linux, none may be skipped for what the machine lacks.
+# all_tests [PREFIX...]   Runs the README's command for the tests.
 all_tests() {
-  "$@" bash -c "$(block README.md sh 2)" || { print_failed_reports; return 1; }
+  without_skips "$@" bash -c "$(block README.md sh 2)"
+}
+
+# without_skips COMMAND...   Runs tests. On Linux, none may be skipped for what the machine lacks.
+without_skips() {
+  "$@" || { print_failed_reports; return 1; }
   if find . -regextype egrep -regex '.*/(surefire|failsafe)-reports/TEST-.*\.xml' -newer "$work/started" -print0 \
     | { xargs -0 grep -H -B1 '<skipped' || true; } | cut -c1-400 | grep .; then
     fail "tests were skipped, and CI must run all of them. Install what the reason names"
