@@ -29,7 +29,8 @@ public final class RunProperties {
             "tidemark.kafka.jars",
             "tidemark.manners",
             "tidemark.manners.search.seconds",
-            "tidemark.near.misses");
+            "tidemark.near.misses",
+            "tidemark.verdict.strict");
 
     /** JUnit takes the byte order mark of its file, or a pasted -D, for a part of the name. */
     private static final Pattern MEANT_FOR_TIDEMARK = Pattern.compile("(?i)\\W*D?tidemark[._-].*");

@@ -12,7 +12,9 @@ import io.tidemark.chaos.judge.effects.Allowances;
 import io.tidemark.chaos.judge.effects.Rounds;
 import io.tidemark.chaos.judge.inject.Faults;
 import io.tidemark.chaos.judge.plan.Selection;
+import io.tidemark.chaos.judge.report.Policy;
 import io.tidemark.chaos.judge.report.ReportFiles;
+import io.tidemark.broker.text.UserText;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
 import io.tidemark.chaos.judge.run.Instances;
 import io.tidemark.chaos.judge.run.SourceCalls;
@@ -51,8 +53,7 @@ import org.jspecify.annotations.Nullable;
  *         .from("orders")
  *         .inputExample("{\"orderId\": ${n}, \"amount\": 30}")
  *         .pipeline(2, instance -> Pipeline.of(() -> new Billing(instance)))
- *         .verdict()
- *         .assertHolds();
+ *         .verify();
  * }</pre>
  *
  * <p>Without a description of the output, the effects under faults must be those of undisturbed input: the records of every topic
@@ -66,6 +67,8 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Stable
 public final class ExactlyOnce {
 
+    private static final String STRICT = "tidemark.verdict.strict";
+
     private final Cluster cluster;
     private final Map<String, LongFunction<? extends Collection<String>>> values = new HashMap<>();
     private boolean allowsRepeats;
@@ -73,6 +76,7 @@ public final class ExactlyOnce {
     private @Nullable Function<List<Observation.Input>, Map<String, ?>> finalValues;
     private final List<ExpectedOutput> expected = new ArrayList<>();
     private final Set<String> ignored = new HashSet<>();
+    private final Set<String> allowed = new HashSet<>();
     private final Set<String> repeatable = new HashSet<>();
     private final Map<String, DataSource> databases = new HashMap<>();
     private OutputFormat format = OutputFormat.DEFAULT;
@@ -268,6 +272,21 @@ public final class ExactlyOnce {
      */
     public ExactlyOnce database(String name, DataSource direct) {
         databases.put(name, direct);
+        return this;
+    }
+
+    /**
+     * Declares differences harmless, which answers open questions with "yes". Each is as narrow as its reason: any other
+     * difference in the same place is still reported.
+     *
+     * <pre>{@code
+     * .allowing("repeats at payments POST /charges with the same body.idempotency_key")
+     * }</pre>
+     *
+     * @param differences as a report prints them; see {@link OpenQuestion#difference}
+     */
+    public ExactlyOnce allowing(String... differences) {
+        allowed.addAll(List.of(differences));
         return this;
     }
 
@@ -579,8 +598,23 @@ public final class ExactlyOnce {
     }
 
     /**
+     * Runs the test like {@link #verdict}, and fails unless the verdict holds and no question is open. A question is open for each
+     * write that was neither compared nor allowed, and for each difference that only the owner of the application can judge.
+     *
+     * @throws AssertionError with the report, which has the line to paste for each question
+     * @throws Exception as {@link #verdict} does
+     */
+    public ExactlyOnceVerdict verify() throws Exception {
+        return run(true).assertHolds();
+    }
+
+    /**
      * Runs the test and returns its verdict. On return all instances are stopped. Faults that the script does not heal
      * stay active until the end of the run.
+     *
+     * <p>An open question gets an assumed answer, and stands in the headline of the report. With the setting
+     * {@code tidemark.verdict.strict=true}, the run is that of {@link #verify}, and an open question makes the conclusion
+     * {@code SHOWN_NOTHING}.
      *
      * <p>The verdict holds only if the output is written through the proxy. For a topic, the test compares the number
      * of records that have passed the proxy with the number in the topic. For a sink, it lets the requests through one
@@ -595,6 +629,18 @@ public final class ExactlyOnce {
      * @throws Exception if the script throws it
      */
     public ExactlyOnceVerdict verdict() throws Exception {
+        return run(isStrictBySetting());
+    }
+
+    private static boolean isStrictBySetting() {
+        String value = UserText.strip(System.getProperty(STRICT, "false"));
+        if (!value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
+            throw new IllegalArgumentException(STRICT + " is [" + value + "]. Set it to true or false");
+        }
+        return value.equalsIgnoreCase("true");
+    }
+
+    private ExactlyOnceVerdict run(boolean isStrict) throws Exception {
         Pipeline.Factory made = factory;
         if (made == null || (inputs.isEmpty() && source == null)) {
             throw new IllegalStateException(
@@ -618,7 +664,7 @@ public final class ExactlyOnce {
                     "ignoring(), atLeastOnceIn() and database() are for a verdict that finds the effects by itself. With to(), toSink()"
                             + " or expect(), only these outputs are checked");
         }
-        try (VerdictRun run = new VerdictRun(description(made))) {
+        try (VerdictRun run = new VerdictRun(description(made, new Policy(isStrict, allowed)))) {
             run.begin();
             if (script != null) {
                 script.play(new ExactlyOnceRun(cluster, run));
@@ -657,7 +703,7 @@ public final class ExactlyOnce {
         return List.copyOf(targets);
     }
 
-    private Description description(Pipeline.Factory first) {
+    private Description description(Pipeline.Factory first, Policy policy) {
         List<Description.Target> targets = targets();
         List<String> chain = laterStages.stream().map(Stage::input).toList();
         List<String> written = Stream.concat(
@@ -693,7 +739,8 @@ public final class ExactlyOnce {
                 source,
                 new Selection(Set.copyOf(faults), kills, firstTrial, lastTrial),
                 new Instances.Setup(seed, patience, hasSink, source != null, allowsCrashes),
-                List.copyOf(stages));
+                List.copyOf(stages),
+                policy);
     }
 
     private static List<String> topics(String first, String... more) {

@@ -75,6 +75,16 @@ public record ExactlyOnceVerdict(
         return ReportLines.pageOf(summary, unknown).map(page -> Path.of(URI.create(page)));
     }
 
+    /**
+     * Returns what only the owner of the application can judge, and the test has not allowed. A verdict that a test has built from
+     * lists of its own has none.
+     */
+    public List<OpenQuestion> questions() {
+        return ReportLines.reportOf(unknown).questions().stream()
+                .map(one -> new OpenQuestion(one.seen(), one.text(), one.difference()))
+                .toList();
+    }
+
     /** Returns the kinds of findings, each once. */
     public List<Kind> kinds() {
         return findings.stream().map(Finding::kind).distinct().sorted().toList();
@@ -95,6 +105,9 @@ public record ExactlyOnceVerdict(
     public ExactlyOnceVerdict assertHolds() {
         if (conclusion() == Conclusion.BROKEN) {
             throw new AssertionError("\nExpecting each record to be processed as promised, but:\n\n" + report());
+        }
+        if (conclusion() == Conclusion.SHOWN_NOTHING && !questions().isEmpty()) {
+            throw new AssertionError("\nExpecting every write of the application to be accounted for, but:\n\n" + report());
         }
         if (conclusion() == Conclusion.SHOWN_NOTHING && wasDisturbed()) {
             throw new AssertionError(

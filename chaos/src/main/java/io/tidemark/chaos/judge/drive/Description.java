@@ -7,6 +7,7 @@ import io.tidemark.chaos.judge.check.Promise;
 import io.tidemark.chaos.judge.effects.Allowances;
 import io.tidemark.chaos.judge.effects.Rounds;
 import io.tidemark.chaos.judge.plan.Selection;
+import io.tidemark.chaos.judge.report.Policy;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
 import io.tidemark.chaos.judge.run.Instances;
 import io.tidemark.chaos.judge.run.Program;
@@ -43,7 +44,8 @@ public record Description(
         SourceCalls.@Nullable Source source,
         Selection selection,
         Instances.Setup setup,
-        List<Description.Stage> stages) {
+        List<Description.Stage> stages,
+        Policy policy) {
     /** Longer than Kafka's clients wait for an answer or for their own end by default, which is 30 seconds. */
     public static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -47,7 +47,7 @@ public final class VerdictRun implements AutoCloseable {
     final Session session;
     final Instances instances;
     final Traffic traffic;
-    final Coverage coverage = new Coverage();
+    final Coverage coverage;
     final SeededInput input;
     final GroupCommits commits;
     final Waits waits;
@@ -68,6 +68,7 @@ public final class VerdictRun implements AutoCloseable {
     public VerdictRun(Description test) {
         this.test = test;
         this.cluster = test.cluster();
+        this.coverage = new Coverage(test.policy());
         this.isNoticedLate = test.seed() % 2 == 0;
         List<String> firstOutputs =
                 test.chain().isEmpty() ? test.outputTopics() : test.chain().subList(0, 1);

@@ -12,8 +12,39 @@ import java.util.stream.Collectors;
  *
  * @param service the name of the database or the service; empty for a topic
  * @param generated the columns whose values the database chooses
+ * @param old the rows of a large table that are not among its effects
  */
-public record Place(String name, String service, Kind kind, List<Effect> effects, Set<String> generated) {
+public record Place(
+        String name,
+        String service,
+        Kind kind,
+        List<Effect> effects,
+        Set<String> generated,
+        Set<Trait> traits,
+        OldRows old) {
+    /** What is known of a place beside its content. None of these makes a difference harmless. */
+    public enum Trait {
+        /** The application also reads this topic. */
+        READ_BACK,
+        /** These keys of Redis have an expiry. */
+        EXPIRING,
+        /** The service has answered each of these requests with status 200, as it answers one that only reads. */
+        ANSWERED_WITH_200,
+        /**
+         * Earlier releases did not compare it, because of its size, its schema, its character set or the form of its keys. So a
+         * test that calls {@code verdict()} has never had a reason to leave it out.
+         */
+        NEWLY_READ
+    }
+
+    public Place(String name, String service, Kind kind, List<Effect> effects, Set<String> generated) {
+        this(name, service, kind, effects, generated, Set.of(), OldRows.NONE);
+    }
+
+    public boolean has(Trait trait) {
+        return traits.contains(trait);
+    }
+
     /** What a place holds. */
     public enum Kind {
         TOPIC("record"),
@@ -38,7 +69,7 @@ public record Place(String name, String service, Kind kind, List<Effect> effects
     }
 
     Place with(List<Effect> others) {
-        return new Place(name, service, kind, others, generated);
+        return new Place(name, service, kind, others, generated, traits, old);
     }
 
     /** Returns a topic as the table of the last record of each key, and any other place as it is. */

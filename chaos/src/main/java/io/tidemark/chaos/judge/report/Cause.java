@@ -36,7 +36,7 @@ public record Cause(String when, String trial, List<String> code, String cure, S
                 isAlone ? "" : alone);
     }
 
-    private static String literal(String text) {
+    static String literal(String text) {
         return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 

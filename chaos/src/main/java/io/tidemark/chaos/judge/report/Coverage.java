@@ -2,6 +2,7 @@ package io.tidemark.chaos.judge.report;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,25 @@ public final class Coverage {
     private final List<String> setAside = new ArrayList<>();
     private final List<String> compared = new ArrayList<>();
     private final Map<List<Object>, Cause> causes = new HashMap<>();
+    private final Map<String, Question> questions = new LinkedHashMap<>();
+    private final Policy policy;
+
+    public Coverage() {
+        this(Policy.LENIENT);
+    }
+
+    public Coverage(Policy policy) {
+        this.policy = policy;
+    }
+
+    /** Records an open question, unless the test has answered it. */
+    public void ask(Question question) {
+        if (policy.allows(question.difference())) {
+            notChecked(question.difference(), "allowed by the test");
+        } else {
+            questions.putIfAbsent(question.difference(), question);
+        }
+    }
 
     public void add(TrialResult trial) {
         trials.add(trial);
@@ -80,6 +100,10 @@ public final class Coverage {
                     + " The first attempt failed for this reason: "
                     + atOutput.get(0).story());
         }
+        if (policy.isStrict() && !questions.isEmpty()) {
+            notShown(ReportText.countOf(questions.size()) + ". Mend the application or the test, or paste the line of each question"
+                    + " whose answer is yes");
+        }
         // A finding shows that the application was put to the test.
         List<Gap> left = gaps.stream()
                 .filter(gap -> violations.isEmpty() || gap.kind() != Gap.Kind.NOT_SHOWN)
@@ -94,6 +118,7 @@ public final class Coverage {
                 List.copyOf(compared),
                 List.copyOf(setAside),
                 List.copyOf(suspicions),
+                List.copyOf(questions.values()),
                 "");
     }
 }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /** Hides secrets in every text of a report. */
 public record Redaction(UnaryOperator<String> hide) {
     /** Users paste these calls. The name of a trial has no values, but may have SQL such as {@code token = lower(?)}. */
-    private static final Pattern REPEAT = Pattern.compile("\\.(?:onlyTrial|trialsBetween)\\(\".*+");
+    private static final Pattern REPEAT = Pattern.compile("\\.(?:onlyTrial|trialsBetween|allowing)\\(\".*+");
 
     /** Hides the secrets in the message of a verdict, whose components stay as they are. */
     public static String inMessage(String text) {
@@ -38,6 +38,9 @@ public record Redaction(UnaryOperator<String> hide) {
                 all.in(report.compared()),
                 all.in(report.setAside()),
                 all.in(report.suspicions()),
+                report.questions().stream()
+                        .map(one -> new Question(hide.apply(one.difference()), hide.apply(one.seen()), hide.apply(one.text())))
+                        .toList(),
                 report.page());
     }
 

@@ -11,6 +11,7 @@ import java.util.List;
  * @param compared the effects that were found, if the test has not described them
  * @param setAside the records in dead letter topics
  * @param suspicions what is no finding, but may explain one
+ * @param questions what only the owner of the application can judge, and the test has not allowed
  * @param page the address of its page; empty if it has none
  */
 public record Report(
@@ -23,9 +24,10 @@ public record Report(
         List<String> compared,
         List<String> setAside,
         List<String> suspicions,
+        List<Question> questions,
         String page) {
     public Report withPage(String address) {
-        return new Report(title, kills, killsAtWork, violations, trials, gaps, compared, setAside, suspicions, address);
+        return new Report(title, kills, killsAtWork, violations, trials, gaps, compared, setAside, suspicions, questions, address);
     }
 
     public Conclusion conclusion() {

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Renders a report as one HTML file: the cause, the way of the record, the table of trials, and the limits. */
@@ -33,9 +34,12 @@ public final class ReportPage {
         out.append(Html.element("h1", test));
 
         out.append(Html.element(
-                "p", report.passes() ? "conclusion passes" : "conclusion fails", ReportText.headline(report)));
+                "p", "conclusion " + (!report.passes() ? "fails" : report.questions().isEmpty() ? "passes" : "open"), ReportText.headline(report)));
         out.append(list("findings", ReportText.whyNotShown(report)));
         findings();
+        section(
+                "Open questions",
+                report.questions().stream().map(ReportPage::question).collect(Collectors.joining()));
         section("Compared", list("", report.compared()));
         section("Set aside", list("", report.setAside()));
         section("Suspected", report.conclusion() == Conclusion.BROKEN ? list("", report.suspicions()) : "");
@@ -43,6 +47,12 @@ public final class ReportPage {
         section("Not checked", list("", ReportText.byReason(report.gaps(Gap.Kind.NOT_CHECKED))));
         out.append(Html.element("p", "note", report.title()));
         return out.toString();
+    }
+
+    private static String question(Question question) {
+        return "<div class=\"question\">" + Html.element("p", Html.shortened(question.seen(), LONGEST_TEXT))
+                + Html.element("p", "what", question.text() + " If so, add:")
+                + Html.element("code", question.line()) + "</div>\n";
     }
 
     /** Shows the first violation of each kind in full, and lists the others. */

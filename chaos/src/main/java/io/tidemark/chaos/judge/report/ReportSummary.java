@@ -48,7 +48,13 @@ public final class ReportSummary {
                                     Collectors.joining("; "), all -> all.isEmpty() ? "nothing" : all))
                     + ".");
         }
-        return lines.stream().map(line -> Html.shortened(line, LONGEST_LINE)).toList();
+        lines.replaceAll(line -> Html.shortened(line, LONGEST_LINE));
+        for (Question question : report.questions()) {
+            // The line to paste is never cut.
+            lines.add("Open: " + Html.shortened(question.seen(), LONGEST_LINE));
+            lines.add("  " + question.text() + " If so, add " + question.line());
+        }
+        return lines;
     }
 
     private static String folded(String title, List<Gap> gaps) {

@@ -18,6 +18,7 @@ public final class ReportText {
     /** Returns the title, and what was tried and what was not. */
     public static String summary(Report report) {
         return report.title()
+                + section("open questions", report.questions().stream().map(one -> String.join("\n      ", lines(one))))
                 + section("compared", report.compared().stream())
                 + section("set aside", report.setAside().stream())
                 + section("suspected", report.suspicions().stream())
@@ -45,9 +46,20 @@ public final class ReportText {
     static String headline(Report report) {
         List<TrialResult> tried =
                 report.trials().stream().filter(TrialResult::wasInjected).toList();
-        return report.conclusion() + " after " + tried.size()
+        return report.conclusion()
+                + (report.questions().isEmpty() ? "" : " with " + countOf(report.questions().size()))
+                + " after " + tried.size()
                 + (tried.size() == 1 ? " trial, which took " : " trials, which took ")
                 + seconds(tried.stream().map(TrialResult::time).reduce(Duration.ZERO, Duration::plus));
+    }
+
+    public static String countOf(int questions) {
+        return questions + (questions == 1 ? " open question" : " open questions");
+    }
+
+    /** Returns what was seen, the question, and the line to paste. */
+    static List<String> lines(Question question) {
+        return List.of(question.seen(), question.text(), "If so, add " + question.line());
     }
 
     /** Returns for example {@code LOST: record 17 of key c2 has no output}. */

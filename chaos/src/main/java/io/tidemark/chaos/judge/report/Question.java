@@ -1,0 +1,19 @@
+package io.tidemark.chaos.judge.report;
+
+/**
+ * Something that only the owner of the application can judge.
+ *
+ * @param difference names it for {@code allowing(...)}. It is equal in each run and in each release, and has no secret
+ * @param seen what the run has observed
+ * @param text one question, to which "yes" means that the difference is harmless
+ */
+public record Question(String difference, String seen, String text) {
+    /** Returns the call with which a test answers "yes". */
+    public String line() {
+        return lineFor(difference);
+    }
+
+    public static String lineFor(String difference) {
+        return ".allowing(" + Cause.literal(difference) + ")";
+    }
+}
