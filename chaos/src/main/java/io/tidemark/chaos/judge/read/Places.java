@@ -3,6 +3,8 @@ package io.tidemark.chaos.judge.read;
 import io.tidemark.Cluster;
 import io.tidemark.chaos.judge.effects.Allowances;
 import io.tidemark.chaos.judge.effects.Place;
+import io.tidemark.chaos.judge.effects.Rounds;
+import io.tidemark.chaos.judge.effects.Write;
 import io.tidemark.chaos.judge.observe.Services;
 import io.tidemark.chaos.judge.observe.Timing;
 import io.tidemark.chaos.judge.observe.Traffic;
@@ -81,6 +83,26 @@ public final class Places implements AutoCloseable {
         }
         places.values().removeIf(allowances::ignores);
         return places;
+    }
+
+    /** Returns the places, with all writes that were answered before the call. */
+    public Map<String, Place> readFresh() {
+        changesAtRead = -1;
+        return read();
+    }
+
+    /** Returns each kind of write that the gateways have seen. */
+    public List<Write> writes() {
+        return traffic.topics().written().keySet().stream()
+                .sorted()
+                .map(topic -> new Write(
+                        "PRODUCE to " + topic, "", Set.of(topic), Set.of(), gaps.getOrDefault(topic, ""), Set.of()))
+                .toList();
+    }
+
+    /** Returns the first number of the round that follows all that an earlier run may have left. */
+    public long firstFreeNumber(Rounds rounds) {
+        return rounds.after(read().values());
     }
 
     /** Kafka Streams keeps its state in the topics with these names. */
