@@ -11,6 +11,7 @@ import io.tidemark.chaos.judge.report.Violation;
 import io.tidemark.chaos.judge.run.SourceCalls;
 import io.tidemark.waiting.Deadline;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +39,8 @@ final class Backlog implements AutoCloseable {
     /** The numbers that a later record may overtake, if it is repeated after them. */
     final Set<Long> replayed = new HashSet<>();
 
-    private final VerdictRun run;
-    private final List<? extends OutputCheck> checks;
+    private final Harness harness;
+    private final List<OutputCheck> checks = new ArrayList<>();
     private final DeadLetters deadLetters;
     private List<Input> inputs = List.of();
     private Set<Long> excused = Set.of();
@@ -54,25 +55,30 @@ final class Backlog implements AutoCloseable {
      */
     private boolean neverReconnects;
 
-    Backlog(VerdictRun run, List<? extends OutputCheck> checks) {
-        this.run = run;
-        this.checks = checks;
+    Backlog(Harness harness) {
+        this.harness = harness;
         this.deadLetters = new DeadLetters(
-                run.test.cluster(),
-                run.traffic.topics(),
-                Stream.concat(run.test.inputs().stream(), run.test.writtenTopics().stream())
+                harness.test().cluster(),
+                harness.traffic().topics(),
+                Stream.concat(harness.test().inputs().stream(), harness.test().writtenTopics().stream())
                         .toList(),
                 this::numberOfDeadLetter);
     }
 
+    /** Adds an output that has to be complete. */
+    void watch(OutputCheck check) {
+        checks.add(check);
+    }
+
     /** Returns the number of the record of which a dead letter is a copy, an output or an envelope; negative if none. */
     private long numberOfDeadLetter(ConsumerRecord<byte[], byte[]> letter) {
-        return !run.input.isSinceStart(letter.topic() + "-" + letter.partition(), letter.offset())
+        return !harness.input().isSinceStart(letter.topic() + "-" + letter.partition(), letter.offset())
                 ? -1
                 : numbersIn(letter)
-                        .filter(run.input::hasSent)
+                        .filter(harness.input()::hasSent)
                         .findFirst()
-                        .orElseGet(() -> DeadLetters.numberOf(letter, run.input.records()));
+                        .orElseGet(() ->
+                                DeadLetters.numberOf(letter, harness.input().records()));
     }
 
     private Stream<Long> numbersIn(ConsumerRecord<byte[], byte[]> record) {
@@ -102,7 +108,9 @@ final class Backlog implements AutoCloseable {
 
     /** Returns true if output was outstanding at the last look. Effects that are not learned yet are due until the input is read. */
     boolean hasWork() {
-        return size > 0 || inputs.size() != run.input.sent() || (run.test.effects() != null && !isDelivered());
+        return size > 0
+                || inputs.size() != harness.input().sent()
+                || (harness.test().effects() != null && !isDelivered());
     }
 
     boolean hasOutput() {
@@ -129,9 +137,33 @@ final class Backlog implements AutoCloseable {
         return deadLetters.isForDeadLetters(topic);
     }
 
-    /** From now on, a topic that the application begins to write is one for dead letters. */
-    void expectDeadLetters() {
-        deadLetters.beginFaults();
+    /** Says that the application may get errors from now on, and so may set records aside. */
+    void beginErrors() {
+        if (!harness.phase().hasErrors() && harness.test().effects() != null) {
+            deadLetters.beginFaults();
+        }
+        harness.phase().beginErrors();
+    }
+
+    /** Returns true if the output has become right while a finding was confirmed. */
+    boolean hasCaughtUp() {
+        return harness.test().effects() != null && !harness.phase().isBroken() && size() == 0;
+    }
+
+    boolean writesOutput(Step step) {
+        return checks.stream().anyMatch(check -> check.writesOutput(step));
+    }
+
+    /** Returns true if the application has no visible place where a record could wait for a later attempt. */
+    private boolean writesOnlyItsOutput() {
+        return harness.instances().stages() == 1
+                && !harness.instances().isProcess(0)
+                && checks.stream().allMatch(OutputCheck::leavesNoTrace);
+    }
+
+    /** See {@link OutputCheck#confirm}. */
+    void confirm() {
+        checks.forEach(OutputCheck::confirm);
     }
 
     boolean hasAggregation() {
@@ -144,33 +176,33 @@ final class Backlog implements AutoCloseable {
 
     void endLearning(long firstNumber) {
         checks.forEach(check -> check.endLearning(firstNumber));
-        if (run.test.effects() == null) {
-            expectDeadLetters();
+        if (harness.test().effects() == null) {
+            deadLetters.beginFaults();
         }
     }
 
     /** Returns true if the groups have committed past all input. */
     boolean isAllCommitted() {
-        return run.commits.haveReached(run.input.endOffsets());
+        return harness.commits().haveReached(harness.input().endOffsets());
     }
 
     boolean hasCommittedAnExpectedRecord() {
-        Map<String, Long> committed = run.commits.committed();
+        Map<String, Long> committed = harness.commits().committed();
         return inputs.stream()
                 .anyMatch(input -> input.fate() == InputFate.THERE
                         && committed.getOrDefault(String.valueOf(input.partition()), 0L) > input.offset()
-                        && run.expectsOutput(input.number()));
+                        && checks.stream().anyMatch(check -> check.expectsOutput(input.number())));
     }
 
     /** Returns true if the application has got all input, and does nothing more. */
     boolean isConsumed() {
-        return run.traffic.isAtRest() && isDelivered();
+        return harness.traffic().isAtRest() && isDelivered();
     }
 
     private boolean isDelivered() {
-        return run.input.source().map(SourceCalls::isIdle).orElseGet(() -> run.traffic
+        return harness.input().source().map(SourceCalls::isIdle).orElseGet(() -> harness.traffic()
                 .journal()
-                .hasDelivered(run.input.endOffsets()));
+                .hasDelivered(harness.input().endOffsets()));
     }
 
     /** Returns the number of missing outputs, or of keys without their final value. */
@@ -180,13 +212,16 @@ final class Backlog implements AutoCloseable {
             hasChanged |= check.read();
         }
         Set<Long> excusedNow = excused();
-        if (hasChanged || inputs.size() != run.input.sent() || !excusedNow.equals(excused)) {
+        if (hasChanged || inputs.size() != harness.input().sent() || !excusedNow.equals(excused)) {
             excused = excusedNow;
-            inputs = excuse(run.input.hasUnknownOutcomes() ? readInput() : run.input.acknowledged());
+            inputs = excuse(
+                    harness.input().hasUnknownOutcomes()
+                            ? readInput()
+                            : harness.input().acknowledged());
             changedNanos = System.nanoTime();
             compare();
         }
-        run.progress.outstanding(size);
+        harness.progress().outstanding(size);
         return size;
     }
 
@@ -198,8 +233,8 @@ final class Backlog implements AutoCloseable {
     /** Returns the numbers that need no output. A call that has failed needs all outputs if it has one. */
     private Set<Long> excused() {
         Set<Long> numbers =
-                new HashSet<>(run.input.source().map(SourceCalls::failed).orElse(Set.of()));
-        if ((checks.size() > 1 || run.test.effects() != null) && !numbers.isEmpty()) {
+                new HashSet<>(harness.input().source().map(SourceCalls::failed).orElse(Set.of()));
+        if ((checks.size() > 1 || harness.test().effects() != null) && !numbers.isEmpty()) {
             checks.forEach(check -> numbers.removeAll(check.numbers()));
         }
         numbers.addAll(setAside().keySet());
@@ -230,11 +265,11 @@ final class Backlog implements AutoCloseable {
 
     /** Waits until the output is complete and the application at rest; returns false if output stays missing. */
     boolean awaitEmpty() {
-        run.input.completeRound();
+        harness.input().completeRound();
         if (!awaitEmptyOr(() -> false)) {
             return false;
         }
-        run.waits.until(QUIET.plus(latency), run.traffic::isAtRest);
+        harness.waits().until(QUIET.plus(latency), harness.traffic()::isAtRest);
         // An aggregate that counts twice passes through its right value.
         return awaitEmptyOr(() -> false);
     }
@@ -242,8 +277,8 @@ final class Backlog implements AutoCloseable {
     /** Waits like {@link #awaitEmpty}, and then a moment for the last commit. */
     boolean awaitEnd() {
         boolean isComplete = awaitEmpty();
-        if (isComplete && !run.commits.committed().isEmpty()) {
-            run.waits.until(QUIET, this::isAllCommitted);
+        if (isComplete && !harness.commits().committed().isEmpty()) {
+            harness.waits().until(QUIET, this::isAllCommitted);
         }
         return isComplete;
     }
@@ -252,16 +287,19 @@ final class Backlog implements AutoCloseable {
     boolean awaitEmptyOr(BooleanSupplier condition) {
         changedNanos = System.nanoTime();
         Wait wait = new Wait();
-        run.waits.until(() -> condition.getAsBoolean() || size() == 0 || wait.isInVain());
+        harness.waits().until(() -> condition.getAsBoolean() || size() == 0 || wait.isInVain());
         return size == 0 || condition.getAsBoolean();
     }
 
     /** Returns the input as it is in its topics. */
     List<Input> readInput() {
-        run.input.endTransactions();
+        harness.input().endTransactions();
         // A commit returns before all partitions have their markers.
-        run.waits.until(run.test.patience(), () -> isNothingOpen(run.test.inputs()));
-        return run.input.judged(this::numbersIn);
+        harness.waits()
+                .until(
+                        harness.test().patience(),
+                        () -> isNothingOpen(harness.test().inputs()));
+        return harness.input().judged(this::numbersIn);
     }
 
     /** Reports the records that were set aside, and returns the input with those that need no output. */
@@ -272,12 +310,12 @@ final class Backlog implements AutoCloseable {
         topics.entrySet().stream()
                 .collect(Collectors.groupingBy(
                         Map.Entry::getValue, Collectors.mapping(Map.Entry::getKey, Collectors.toList())))
-                .forEach((topic, numbers) -> run.coverage.setAside("in " + topic + ": " + numbers));
+                .forEach((topic, numbers) -> harness.coverage().setAside("in " + topic + ": " + numbers));
         return excuse(last);
     }
 
     boolean isNothingOpen(List<String> topics) {
-        return run.test.cluster().partitionsNow().stream()
+        return harness.test().cluster().partitionsNow().stream()
                 .filter(partition -> topics.contains(partition.topic()))
                 .allMatch(partition -> partition.highWatermark().isPresent()
                         && partition.highWatermark().equals(partition.lastStableOffset()));
@@ -293,9 +331,9 @@ final class Backlog implements AutoCloseable {
     private final class Wait {
         private int least = Integer.MAX_VALUE;
         private long progressNanos;
-        private final Deadline patience = Deadline.after(run.test.patience());
+        private final Deadline patience = Deadline.after(harness.test().patience());
         private long examinedNanos = System.nanoTime();
-        private final long exchangesAtStart = run.traffic.services().exchanges();
+        private final long exchangesAtStart = harness.traffic().services().exchanges();
         private int probes;
         private boolean hasEmptiedMemory;
 
@@ -312,16 +350,18 @@ final class Backlog implements AutoCloseable {
                 }
                 if (hasEmptiedMemory
                         && Timing.hasPassed(quiet, progressNanos)
-                        && run.areGroupsStable(false)
+                        && harness.areGroupsStable(false)
                         && seemsKeptNowhere()) {
-                    run.progress.hint(
-                            Guess.LOSS,
-                            () -> "The output is probably lost: the offsets of its input are committed, and a"
-                                    + " restart has not brought it. Only a place that the test cannot see, such as a file, may still hold it.");
+                    harness.progress()
+                            .hint(
+                                    Guess.LOSS,
+                                    () -> "The output is probably lost: the offsets of its input are committed, and a"
+                                            + " restart has not brought it. Only a place that the test cannot see, such as a file, may still hold it.");
                 }
             }
             boolean isOver = patience.hasPassed();
-            boolean isCutOff = isAfterBrokenConnection && run.traffic.services().exchanges() == exchangesAtStart;
+            boolean isCutOff =
+                    isAfterBrokenConnection && harness.traffic().services().exchanges() == exchangesAtStart;
             if ((isOver || hasStalled(quiet, isCutOff)) && restart(isOver)) {
                 neverReconnects |= isCutOff;
                 probes = 0;
@@ -334,17 +374,17 @@ final class Backlog implements AutoCloseable {
         /** An output that the test may be misreading proves nothing. */
         private boolean isWrongForGood(OutputCheck check) {
             Optional<Misreading.Sign> sign = isConsumed() ? check.misreading(false) : Optional.empty();
-            sign.ifPresent(seen -> run.progress.hint(Guess.UNRECOGNIZED_OUTPUT, seen::hint));
+            sign.ifPresent(seen -> harness.progress().hint(Guess.UNRECOGNIZED_OUTPUT, seen::hint));
             return sign.isEmpty() && check.isWrongForGood(this::probe);
         }
 
         private boolean hasStalled(Duration quiet, boolean isCutOff) {
             return (isCutOff && neverReconnects && Timing.hasPassed(quiet, progressNanos))
                     || Timing.hasPassed(
-                            run.test.source() == null ? STALLED.plus(latency) : quiet.plus(QUIET), progressNanos)
+                            harness.test().source() == null ? STALLED.plus(latency) : quiet.plus(QUIET), progressNanos)
                     || (!hasEmptiedMemory
                             && Timing.hasPassed(quiet.multipliedBy(2), progressNanos)
-                            && run.traffic.isAtRest()
+                            && harness.traffic().isAtRest()
                             && seemsKeptNowhere());
         }
 
@@ -355,10 +395,11 @@ final class Backlog implements AutoCloseable {
 
         private boolean restart(boolean isOver) {
             if (!hasEmptiedMemory && seemsKeptNowhere()) {
-                hasEmptiedMemory = run.instances.restartSilent(life -> true);
+                hasEmptiedMemory = harness.instances().restartSilent(life -> true);
                 return hasEmptiedMemory;
             }
-            return run.instances.restartDisturbed() || (isOver && run.instances.restartFinished());
+            return harness.instances().restartDisturbed()
+                    || (isOver && harness.instances().restartFinished());
         }
 
         /**
@@ -366,31 +407,32 @@ final class Backlog implements AutoCloseable {
          * again, and the application writes nothing but its output. A test that has set its patience gets all of it.
          */
         private boolean seemsKeptNowhere() {
-            return run.hasFaults()
-                    && run.test.mayKill()
-                    && run.test.patience().equals(Description.PATIENCE)
-                    && run.writesOnlyItsOutput()
+            return harness.phase().hasFaults()
+                    && harness.test().mayKill()
+                    && harness.test().patience().equals(Description.PATIENCE)
+                    && writesOnlyItsOutput()
                     && isAllCommitted()
-                    && isNothingOpen(run.test.outputTopics());
+                    && isNothingOpen(harness.test().outputTopics());
         }
 
         private void probe(List<Input> behind) {
             // An application that is starting or rebalancing has not even read the last ones.
-            boolean isReading = run.traffic.fetches() > fetchesAtProbe;
+            boolean isReading = harness.traffic().fetches() > fetchesAtProbe;
             if (!behind.isEmpty()
-                    && run.test.hasTrials()
+                    && harness.test().hasTrials()
                     && isReading
                     && !laterRecordsCover()
                     && probes++ < MOST_PROBES) {
-                fetchesAtProbe = run.traffic.fetches();
-                int sent = run.input.sent();
-                run.input.sendBehind(behind.stream()
-                        .map(Input::key)
-                        .distinct()
-                        .limit(MOST_PROBED_KEYS)
-                        .toList());
+                fetchesAtProbe = harness.traffic().fetches();
+                int sent = harness.input().sent();
+                harness.input()
+                        .sendBehind(behind.stream()
+                                .map(Input::key)
+                                .distinct()
+                                .limit(MOST_PROBED_KEYS)
+                                .toList());
                 // Otherwise an application that works off these records would seem to stand still.
-                least += hasAggregation() ? 0 : (run.input.sent() - sent) * checks.size();
+                least += hasAggregation() ? 0 : (harness.input().sent() - sent) * checks.size();
             }
         }
     }

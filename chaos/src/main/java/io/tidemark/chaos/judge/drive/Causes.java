@@ -4,16 +4,29 @@ import io.tidemark.chaos.judge.check.Observation.InputFate;
 import io.tidemark.chaos.judge.report.Cause;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Violation;
+import java.util.List;
+import java.util.function.Function;
 
-/** Says why an output is wrong where no trial has caused it. */
-record Causes(VerdictRun run) {
+/** Gives each violation its cause, and says why an output is wrong where no trial has caused it. */
+record Causes(Harness harness, Backlog backlog) {
+    /** Records the cause of each violation that is new, and returns all that the output has now. */
+    List<Violation> blame(Function<Violation, Cause> cause) {
+        backlog.confirm();
+        List<Violation> wrong = backlog.violations();
+        wrong.forEach(violation -> harness.coverage().blame(violation, () -> cause.apply(violation)));
+        if (!wrong.isEmpty()) {
+            harness.phase().markBroken();
+        }
+        return wrong;
+    }
+
     /** Returns the cause of a violation that has appeared apart from the faults of the trials. */
     Cause withoutTrial(Violation violation) {
         if (violation.damage() == Damage.ABORTED_VISIBLE) {
             return Cause.withoutTrial("", cureOfAbortedInput());
         }
-        if (run.hasFaults() || run.test.effects() != null) {
-            return Cause.withoutTrial(run.test.hasTrials() ? "appeared between the trials" : "", "");
+        if (harness.phase().hasFaults() || harness.test().effects() != null) {
+            return Cause.withoutTrial(harness.test().hasTrials() ? "appeared between the trials" : "", "");
         }
         return Cause.withoutTrial(
                 "appeared without any fault, so the test may expect an output"
@@ -22,7 +35,7 @@ record Causes(VerdictRun run) {
     }
 
     String cureOfAbortedInput() {
-        return run.readsUncommitted()
+        return harness.readsUncommitted()
                 ? "read with isolation.level=read_committed; or, if no producer of the input"
                         + " ever uses transactions, declare withoutAbortedInput()"
                 : "";
@@ -34,7 +47,7 @@ record Causes(VerdictRun run) {
             case DUPLICATED -> "if the application writes several outputs for one record, say so with outputs(...)";
             case REORDERED -> "if the application need not keep the records of a key in order, declare inAnyOrder()";
             case WRONG_VALUE ->
-                run.input.acknowledged().stream().anyMatch(input -> input.fate() == InputFate.ABORTED)
+                harness.input().acknowledged().stream().anyMatch(input -> input.fate() == InputFate.ABORTED)
                         ? cureOfAbortedInput()
                         : "";
             default -> "";
@@ -42,16 +55,16 @@ record Causes(VerdictRun run) {
     }
 
     private String cureOfMissing(long number) {
-        if (run.test.source() != null || !run.session.gateways.isUsed()) {
+        if (harness.test().source() != null || !harness.session().gateways.isUsed()) {
             return "";
         }
-        if (!run.wayOf(number, "").isEmpty()) {
-            return run.backlog.hasOutput()
+        if (!harness.traceOf(number, "").isEmpty()) {
+            return backlog.hasOutput()
                     ? "if the application drops such records on purpose, say so with outputs(...)"
                     : "";
         }
-        return run.test.inputs().stream().noneMatch(run.traffic.topics()::isRead)
-                ? "the application has never fetched from " + run.test.inputs()
+        return harness.test().inputs().stream().noneMatch(harness.traffic().topics()::isRead)
+                ? "the application has never fetched from " + harness.test().inputs()
                         + ". Pass the topic that it reads to from(...)"
                 : "the record was never delivered to the application. Set auto.offset.reset=earliest, so"
                         + " that a new group reads the records that were sent before it joined";

@@ -20,32 +20,34 @@ final class Confirmation {
     /** Deviations that were confirmed, and that later input has overwritten. */
     final List<Deviation> overwritten = new ArrayList<>();
 
-    private final VerdictRun run;
+    private final Harness harness;
+    private final Backlog backlog;
     private final EffectsCheck check;
     private final EffectsLearning learning;
     private int startsWhenRight;
     private boolean wasCutShort;
     private boolean isConfirmed;
 
-    Confirmation(VerdictRun run, EffectsCheck check, EffectsLearning learning) {
-        this.run = run;
+    Confirmation(Harness harness, Backlog backlog, EffectsCheck check, EffectsLearning learning) {
+        this.harness = harness;
+        this.backlog = backlog;
         this.check = check;
         this.learning = learning;
     }
 
     void onRight() {
-        startsWhenRight = run.instances.starts();
+        startsWhenRight = harness.instances().starts();
     }
 
     /** Returns true if a wait for the usual effects can end before the patience of the test does. */
     boolean isDue() {
         List<Deviation> deviations = check.deviations();
         if (deviations.stream().anyMatch(Deviation::isFinal)) {
-            return run.backlog.isConsumed();
+            return backlog.isConsumed();
         }
         if (!isDisturbed()) {
             // The cache of Kafka Streams holds output back until the next commit, which takes 30 s by default.
-            return run.backlog.isConsumed()
+            return backlog.isConsumed()
                     && learning.rest.staysFor(
                             Collections.max(List.of(EffectsLearning.MOST_PATIENT, learning.rest.ample())));
         }
@@ -53,24 +55,25 @@ final class Confirmation {
         wasCutShort = !isConfirmed
                 && !deviations.isEmpty()
                 && deviations.stream().allMatch(Deviation::isOfContent)
-                && run.backlog.isAllCommitted();
+                && backlog.isAllCommitted();
         return wasCutShort;
     }
 
     private boolean isDisturbed() {
-        return run.hasFaults()
-                || (run.readsUncommitted()
-                        && run.input.acknowledged().stream().anyMatch(input -> input.fate() == InputFate.ABORTED));
+        return harness.phase().hasFaults()
+                || (harness.readsUncommitted()
+                        && harness.input().acknowledged().stream()
+                                .anyMatch(input -> input.fate() == InputFate.ABORTED));
     }
 
     void run() {
         if (isConfirmed || check.normal().isEmpty()) {
             return;
         }
-        run.input.completeRound();
+        harness.input().completeRound();
         while (learning.mayLearnAgain()
                 && check.normal().filter(this::isOutdated).isPresent()) {
-            run.learnAgain(check::learn);
+            harness.learnAgain(check::learn);
         }
         check.normal().ifPresent(this::leaveOutWhatNeedsNoFault);
         check.normal().filter(known -> !check.deviations().isEmpty()).ifPresent(this::control);
@@ -102,7 +105,7 @@ final class Confirmation {
                     check.deviations().get(0),
                     disagreement(check.deviations().get(0).sentence()));
         }
-        if (run.instances.starts() > startsWhenRight
+        if (harness.instances().starts() > startsWhenRight
                 && !check.deviations().isEmpty()
                 && check.deviations().stream().allMatch(one -> one.input() == null)) {
             effectsOfAStart(known)
@@ -116,18 +119,18 @@ final class Confirmation {
 
     private List<Deviation> effectsOfAStart(Normal known) {
         Stock before = check.takeStock();
-        int fetches = run.traffic.fetches();
-        run.instances.leave(0);
-        run.instances.start(0);
+        int fetches = harness.traffic().fetches();
+        harness.instances().leave(0);
+        harness.instances().start(0);
         awaitRest();
         // If it has read records again, their effects are what the finding is about.
-        return run.traffic.fetches() > fetches
+        return harness.traffic().fetches() > fetches
                 ? List.of()
                 : known.compare(before, check.takeStock(), before.samples().size());
     }
 
     private void awaitRest() {
-        run.waits.until(run.test.patience(), () -> learning.rest.staysFor(learning.rest.ample()));
+        harness.waits().until(harness.test().patience(), () -> learning.rest.staysFor(learning.rest.ample()));
     }
 
     /** Compares something no longer. Unless that is only a field, the verdict cannot hold. */
@@ -140,7 +143,7 @@ final class Confirmation {
             check.giveUp("every effect of the application had to be left out, so nothing can be compared."
                     + " Describe the output with to(...), toSink(...) or expect(...)");
         }
-        run.backlog.compare();
+        backlog.compare();
     }
 
     static String disagreement(String how) {
@@ -152,19 +155,19 @@ final class Confirmation {
     /** A finding in another place would hide the gap, so it is a suspicion too. */
     void notShown(String why, String name) {
         String text = why + " leave it out with ignoring(\"" + name + "\")";
-        run.coverage.notShown(text);
-        run.coverage.suspect(text);
+        harness.coverage().notShown(text);
+        harness.coverage().suspect(text);
     }
 
     /** What is unusual about undisturbed input too is no effect of a fault. */
     private void control(Normal known) {
-        run.progress.doing("confirming a finding with more input and no fault");
+        harness.progress().doing("confirming a finding with more input and no fault");
         List<Deviation> before = check.deviations();
-        int inputs = run.input.sent();
+        int inputs = harness.input().sent();
         // The first round after a restart may still show what the application has forgotten.
         List<Deviation> ofControl = sendControl(known).isEmpty() || isStuck() ? List.of() : sendControl(known);
         ofControl.stream().filter(Deviation::isOfContent).forEach(one -> known.leaveOut(one, ""));
-        run.backlog.compare();
+        backlog.compare();
         Optional<Deviation> usual = ofControl.stream()
                 .filter(one -> !one.isOfContent()
                         && before.stream().anyMatch(first -> first.name().equals(one.name())))
@@ -182,7 +185,7 @@ final class Confirmation {
         isConfirmed = true;
         if (wasCutShort) {
             wasCutShort = false;
-            run.backlog.awaitEmpty();
+            backlog.awaitEmpty();
         }
         isConfirmed = !check.deviations().isEmpty() || !overwritten.isEmpty();
     }
@@ -195,8 +198,8 @@ final class Confirmation {
         Supplier<List<Deviation>> ofRound =
                 () -> known.compare(start, check.takeStock(), start.samples().size());
         Deadline quiet = Deadline.after(learning.rest.ample());
-        run.waits.until(run.test.patience(), () -> {
-            if (!run.backlog.isConsumed() || !run.areGroupsStable(true)) {
+        harness.waits().until(harness.test().patience(), () -> {
+            if (!backlog.isConsumed() || !harness.areGroupsStable(true)) {
                 quiet.restart();
             }
             return ofRound.get().isEmpty()
@@ -208,17 +211,18 @@ final class Confirmation {
 
     /** Returns true if the application does not get past the input, as it would if it turned that down. */
     private boolean isStuck() {
-        return run.test.source() == null && !run.commits.committed().isEmpty() && !run.backlog.isAllCommitted();
+        return harness.test().source() == null && !harness.commits().committed().isEmpty() && !backlog.isAllCommitted();
     }
 
     /** Lets the totals of the next trial count from here. */
     private void goOn(Normal known) {
         if (known.hasTotals() && known.hasDoubts(check.right(), check.takeStock())) {
             awaitRest();
-            run.coverage.notChecked(
-                    "the sums in some trials",
-                    "the application rejected some inputs of these trials, or sent them to a"
-                            + " place for dead letters, so the right sum is unknown");
+            harness.coverage()
+                    .notChecked(
+                            "the sums in some trials",
+                            "the application rejected some inputs of these trials, or sent them to a"
+                                    + " place for dead letters, so the right sum is unknown");
         }
         Stock now = check.takeStock();
         if (check.deviations().isEmpty()) {

@@ -7,6 +7,9 @@ import io.tidemark.chaos.judge.check.Observation.Content;
 import io.tidemark.chaos.judge.check.Observation.Input;
 import io.tidemark.chaos.judge.check.Observation.Output;
 import io.tidemark.chaos.judge.check.Promise;
+import io.tidemark.chaos.judge.observe.Cycle;
+import io.tidemark.chaos.judge.observe.Step;
+import io.tidemark.chaos.judge.observe.Step.Role;
 import io.tidemark.chaos.judge.observe.TopicTraffic;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Violation;
@@ -27,7 +30,8 @@ final class DescribedOutput implements OutputCheck {
 
     private static final int MOST_NUMBERS = 20;
 
-    private final VerdictRun run;
+    private final Harness harness;
+    private final Backlog backlog;
     private final Description.Target target;
     private final OutputReader reader;
     private final OutputEvidence evidence;
@@ -45,11 +49,12 @@ final class DescribedOutput implements OutputCheck {
     /** The wrong values that each key of an aggregation has come to rest at since then. */
     private final Map<String, Set<String>> wrongValues = new HashMap<>();
 
-    DescribedOutput(VerdictRun run, Description.Target target) {
-        this.run = run;
+    DescribedOutput(Harness harness, Backlog backlog, Description.Target target) {
+        this.harness = harness;
+        this.backlog = backlog;
         this.target = target;
-        this.reader = new OutputReader(run.test, target, run.input);
-        this.evidence = new OutputEvidence(run, target, () -> ofRun(reader.poll()));
+        this.reader = new OutputReader(harness.test(), target, harness.input());
+        this.evidence = new OutputEvidence(harness, backlog, target, () -> ofRun(reader.poll()));
         this.promise = target.promise();
         this.isChecked = !target.isImplied();
     }
@@ -87,7 +92,7 @@ final class DescribedOutput implements OutputCheck {
 
     private List<Output> ofRun(List<Output> outputs) {
         return outputs.stream()
-                .filter(output -> promise.isAggregation() || run.input.hasSent(output.number()))
+                .filter(output -> promise.isAggregation() || harness.input().hasSent(output.number()))
                 .toList();
     }
 
@@ -116,18 +121,19 @@ final class DescribedOutput implements OutputCheck {
                 ? ExactlyOnceChecker.check(promise, observation(inputs, Observation.Background.NONE))
                 : List.of();
         if (found.isEmpty() && !inputs.isEmpty()) {
-            sinceRight = run.input.nextNumber();
+            sinceRight = harness.input().nextNumber();
         }
         return found;
     }
 
     private Observation observation(List<Input> some, Observation.Background background) {
         return new Observation(
-                run.test.outputs().size() > 1 ? target.name() : "",
+                harness.test().outputs().size() > 1 ? target.name() : "",
                 some,
                 visible,
-                run.backlog.replayed,
-                run.traffic.groups().working().size() > run.test.stages().size(),
+                backlog.replayed,
+                harness.traffic().groups().working().size()
+                        > harness.test().stages().size(),
                 background);
     }
 
@@ -148,19 +154,22 @@ final class DescribedOutput implements OutputCheck {
                 target.topics().size() <= 1);
         probe.accept(open);
         boolean mayBeReplayed =
-                promise.missing(inputs, visible).stream().anyMatch(one -> run.backlog.replayed.contains(one.number()));
-        return open.isEmpty() && (!mayBeReplayed || run.backlog.isAllCommitted());
+                promise.missing(inputs, visible).stream().anyMatch(one -> backlog.replayed.contains(one.number()));
+        return open.isEmpty() && (!mayBeReplayed || backlog.isAllCommitted());
     }
 
     /** A value is wrong for good if it follows each further input, which is committed, and never becomes right. */
     private boolean staysWrong(FinalValues values, Consumer<List<Input>> probe) {
         List<FinalValues.WrongValue> wrong = values.wrongValues(inputs, visible);
         if (wrong.stream().allMatch(one -> values.countsAborted(inputs, one))
-                && run.readsUncommitted()
-                && run.backlog.isConsumed()) {
+                && harness.readsUncommitted()
+                && backlog.isConsumed()) {
             return true;
         }
-        if (!promise.isOrdered() || !run.backlog.isAllCommitted() || !run.traffic.isAtRest() || laterRecordsCover()) {
+        if (!promise.isOrdered()
+                || !backlog.isAllCommitted()
+                || !harness.traffic().isAtRest()
+                || laterRecordsCover()) {
             return false;
         }
         for (FinalValues.WrongValue one : wrong) {
@@ -177,7 +186,32 @@ final class DescribedOutput implements OutputCheck {
     public Optional<Misreading.Sign> misreading(boolean isOver) {
         return outstanding == 0
                 ? Optional.empty()
-                : new Misreading(run, target, reader).find(inputs, all, visible, outstanding, isOver);
+                : new Misreading(harness, backlog, target, reader).find(inputs, all, visible, outstanding, isOver);
+    }
+
+    @Override
+    public boolean writesOutput(Step step) {
+        return evidence.writesOutput(step);
+    }
+
+    @Override
+    public boolean expectsOutput(long number) {
+        return isAggregation() || !promise.expected(number).isEmpty();
+    }
+
+    @Override
+    public boolean leavesNoTrace() {
+        Cycle cycle = harness.traffic().cycle(0);
+        List<String> topics = harness.test().outputTopics();
+        List<Step> writes =
+                cycle.outputs().filter(step -> !step.isCommitOfService()).toList();
+        return !cycle.has(Cycle.Trait.SENDS_AFTER_ERRORS)
+                && !cycle.has(Cycle.Trait.WRITES_AFTER_ERRORS)
+                && (writes.stream().allMatch(step -> topics.contains(step.target()) && step.role() == Role.PRODUCE)
+                        || (writes.size() == 1
+                                && writes.get(0).role() == Role.SERVICE
+                                && topics.isEmpty()
+                                && cycle.opaque().isEmpty()));
     }
 
     @Override
@@ -198,12 +232,12 @@ final class DescribedOutput implements OutputCheck {
      */
     @Override
     public void endLearning(long firstNumber) {
-        TopicTraffic topics = run.traffic.topics();
+        TopicTraffic topics = harness.traffic().topics();
         if (!isChecked && target.topics().stream().anyMatch(topics.written()::containsKey)) {
             List<Input> undisturbed = inputs.stream()
                     .filter(input -> input.number() >= firstNumber)
                     .toList();
-            run.waits.until(Backlog.QUIET.plus(run.backlog.latency()), () -> {
+            harness.waits().until(Backlog.QUIET.plus(backlog.latency()), () -> {
                 read();
                 return promise.missing(undisturbed, visible).isEmpty();
             });
@@ -235,15 +269,14 @@ final class DescribedOutput implements OutputCheck {
         abortedOutputs = Math.max(0, byPlace.size() - count(false));
         compare(last);
         misreading(true).ifPresent(Misreading.Sign::fail);
-        reader.failure()
-                .filter(failure -> outstanding > 0)
-                .ifPresent(failure -> run.coverage.suspect("the test's own function cannot read " + reader.unreadable()
+        reader.failure().filter(failure -> outstanding > 0).ifPresent(failure -> harness.coverage()
+                .suspect("the test's own function cannot read " + reader.unreadable()
                         + " records, which may be the missing ones: " + failure));
         reportLimits();
         if (!isChecked) {
             return List.of();
         }
-        if (run.test.hasTrials() || run.instances.killsAtWork() > 0) {
+        if (harness.test().hasTrials() || harness.instances().killsAtWork() > 0) {
             evidence.report(visible);
         }
         return ExactlyOnceChecker.check(
@@ -277,29 +310,36 @@ final class DescribedOutput implements OutputCheck {
     private void reportLimits() {
         String name = target.name();
         if (!isChecked) {
-            run.coverage.notChecked(
-                    name,
-                    "the test names this topic in addition to a sink, but even without a fault it did not"
-                            + " get one record for each input. Describe it with expect(ExpectedOutput.inTopic(...))");
+            harness.coverage()
+                    .notChecked(
+                            name,
+                            "the test names this topic in addition to a sink, but even without a fault it did not"
+                                    + " get one record for each input. Describe it with expect(ExpectedOutput.inTopic(...))");
         } else if (target.isImplied()
                 && promise.allowsRepeats()
                 && !target.promise().allowsRepeats()) {
-            run.coverage.notChecked(
-                    "repeats and order in " + name,
-                    "the topic is written outside of a transaction, so only lost records"
-                            + " count. To check repeats and order too, use expect(...)");
+            harness.coverage()
+                    .notChecked(
+                            "repeats and order in " + name,
+                            "the topic is written outside of a transaction, so only lost records"
+                                    + " count. To check repeats and order too, use expect(...)");
         }
         if (isChecked && !promise.isAggregation() && promise.outputs().isEmpty()) {
-            run.coverage.notChecked(
-                    "the content of " + name,
-                    "only the number of the input record in each output is compared. To"
-                            + " check the values too, pass them to outputs(...)");
+            harness.coverage()
+                    .notChecked(
+                            "the content of " + name,
+                            "only the number of the input record in each output is compared. To"
+                                    + " check the values too, pass them to outputs(...)");
         }
-        if (isChecked && laterRecordsCover() && run.test.inputRecords() != null && !run.test.hasAbortedInput()) {
-            run.coverage.notChecked(
-                    "each loss in " + name,
-                    "a later record with the same key overwrites the value, which can hide a"
-                            + " lost record. Let inputRecord() return many different keys");
+        if (isChecked
+                && laterRecordsCover()
+                && harness.test().inputRecords() != null
+                && !harness.test().hasAbortedInput()) {
+            harness.coverage()
+                    .notChecked(
+                            "each loss in " + name,
+                            "a later record with the same key overwrites the value, which can hide a"
+                                    + " lost record. Let inputRecord() return many different keys");
         }
     }
 

@@ -12,6 +12,7 @@ import io.tidemark.chaos.judge.effects.Rounds;
 import io.tidemark.chaos.judge.effects.Sample;
 import io.tidemark.chaos.judge.effects.Stock;
 import io.tidemark.chaos.judge.observe.Cycle;
+import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.chaos.judge.read.Places;
 import io.tidemark.chaos.judge.read.RecordFields;
 import io.tidemark.chaos.judge.report.Damage;
@@ -36,7 +37,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares all effects of the application with those of undisturbed input. It needs no description of the output. */
 final class EffectsCheck implements OutputCheck {
-    private final VerdictRun run;
+    private final Harness harness;
+    private final Backlog backlog;
     private final Description.Effects settings;
     private final Places reader;
     private final EffectsLearning learning;
@@ -53,13 +55,18 @@ final class EffectsCheck implements OutputCheck {
 
     private List<Deviation> deviations = List.of();
 
-    EffectsCheck(VerdictRun run, Description.Effects settings) {
-        this.run = run;
+    EffectsCheck(Harness harness, Backlog backlog, Description.Effects settings) {
+        this.harness = harness;
+        this.backlog = backlog;
         this.settings = settings;
         this.reader = new Places(
-                run.test.cluster(), run.traffic, settings.logins(), settings.allowances(), run.test.inputs());
-        this.learning = new EffectsLearning(run, settings.allowances(), this::takeStock);
-        this.confirmation = new Confirmation(run, this, learning);
+                harness.test().cluster(),
+                harness.traffic(),
+                settings.logins(),
+                settings.allowances(),
+                harness.test().inputs());
+        this.learning = new EffectsLearning(harness, backlog, settings.allowances(), this::takeStock);
+        this.confirmation = new Confirmation(harness, backlog, this, learning);
     }
 
     /** Learns what is normal, before the script and the trials. */
@@ -76,10 +83,10 @@ final class EffectsCheck implements OutputCheck {
         }
         read();
         beforeInput = places;
-        run.input.beginTrial("");
+        harness.input().beginTrial("");
         if (learning.warmUp()) {
             // A service may have shown only now what an earlier run has left.
-            run.input.skipTo(firstFreeNumber());
+            harness.input().skipTo(firstFreeNumber());
             learn();
         } else {
             giveUp("no effect was seen: the application has changed no topic, table or"
@@ -92,7 +99,7 @@ final class EffectsCheck implements OutputCheck {
         Normal learned = learning.learn();
         normal = learned;
         markRight(takeStock());
-        run.backlog.compare();
+        backlog.compare();
         learned.disagreements().forEach((name, how) -> confirmation.notShown(Confirmation.disagreement(how), name));
         if (learned.isEmpty()) {
             giveUp("no effect was seen that the test can relate to the input. Give each input an"
@@ -100,13 +107,13 @@ final class EffectsCheck implements OutputCheck {
         }
         reader.readOthers().stream()
                 .filter(topic -> !learned.numbersIn(topic, right).isEmpty())
-                .forEach(topic -> run.reportBypass(topic.name()));
+                .forEach(topic -> harness.reportBypass(topic.name()));
     }
 
     void giveUp(String why) {
         normal = null;
         deviations = List.of();
-        run.giveUp(why);
+        harness.giveUp(why);
     }
 
     Optional<Normal> normal() {
@@ -129,7 +136,7 @@ final class EffectsCheck implements OutputCheck {
 
     /** Reads and compares all, and returns it. */
     Stock takeStock() {
-        run.backlog.size();
+        backlog.size();
         return stock();
     }
 
@@ -165,7 +172,7 @@ final class EffectsCheck implements OutputCheck {
     public Map<Long, String> setAside() {
         Normal known = normal;
         Map<Long, String> tables = new TreeMap<>();
-        if (known != null && run.hasErrors()) {
+        if (known != null && harness.phase().hasErrors()) {
             places.values().stream()
                     .filter(place -> place.kind() == Place.Kind.TABLE
                             && !place.effects().isEmpty()
@@ -180,8 +187,8 @@ final class EffectsCheck implements OutputCheck {
     private boolean isInSteps(Place table) {
         Pattern name = Pattern.compile(
                 "(?i)\\b" + Pattern.quote(table.name().substring(table.name().lastIndexOf('.') + 1)) + "\\b");
-        return IntStream.range(0, run.instances.stages())
-                .mapToObj(run.traffic::cycle)
+        return IntStream.range(0, harness.instances().stages())
+                .mapToObj(harness.traffic()::cycle)
                 .flatMap(Cycle::outputs)
                 .anyMatch(step -> name.matcher(step.name()).find());
     }
@@ -192,11 +199,12 @@ final class EffectsCheck implements OutputCheck {
                 .map(input -> new Sample(
                         input,
                         fields.computeIfAbsent(
-                                input.number(), number -> RecordFields.of(run.input.sentRecords(number)))))
+                                input.number(),
+                                number -> RecordFields.of(harness.input().sentRecords(number)))))
                 .toList();
         Normal known = normal;
         if (known == null) {
-            return run.isBroken() || count(false) > 0 ? 0 : 1;
+            return harness.phase().isBroken() || count(false) > 0 ? 0 : 1;
         }
         List<Deviation> found = new ArrayList<>(known.compare(right, stock(), Rounds.SIZE));
         places.values().stream()
@@ -226,15 +234,25 @@ final class EffectsCheck implements OutputCheck {
         confirmation.run();
     }
 
-    /** Returns true if no table and no topic can hold a missing input for a later attempt. */
-    boolean leavesNoTrace() {
+    @Override
+    public boolean writesOutput(Step step) {
+        return step.isOutput();
+    }
+
+    @Override
+    public boolean expectsOutput(long number) {
+        return true;
+    }
+
+    @Override
+    public boolean leavesNoTrace() {
         Normal known = normal;
         if (known == null
-                || run.traffic.topics().written().keySet().stream()
-                        .anyMatch(topic -> run.traffic.topics().isRead(topic) || topic.endsWith("-changelog"))) {
+                || harness.traffic().topics().written().keySet().stream()
+                        .anyMatch(topic -> harness.traffic().topics().isRead(topic) || topic.endsWith("-changelog"))) {
             return false;
         }
-        if (!run.traffic.services().hasQueries()) {
+        if (!harness.traffic().services().hasQueries()) {
             return true;
         }
         Set<Long> traces = places.values().stream()
@@ -315,18 +333,19 @@ final class EffectsCheck implements OutputCheck {
         read();
         compare(inputs);
         normal().ifPresent(known -> {
-            known.report(run.coverage, stock());
+            known.report(harness.coverage(), stock());
             places.values().stream()
                     .filter(place -> known.isNew(place)
                             && !isAnswer(place, known)
                             && (place.kind() != Place.Kind.TABLE || !learning.mayHaveEffects(place)))
-                    .forEach(place -> run.coverage.notChecked(place.name(), learning.whyLeftOut(place)));
+                    .forEach(place -> harness.coverage().notChecked(place.name(), learning.whyLeftOut(place)));
         });
-        reader.report(run.coverage);
-        run.coverage.notChecked(
-                "mistakes that happen without a fault too, and the order of effects",
-                "the effects are only compared with those of input without a fault. To check content and"
-                        + " order, describe the output with to(...), toSink(...) or expect(...)");
+        reader.report(harness.coverage());
+        harness.coverage()
+                .notChecked(
+                        "mistakes that happen without a fault too, and the order of effects",
+                        "the effects are only compared with those of input without a fault. To check content and"
+                                + " order, describe the output with to(...), toSink(...) or expect(...)");
         return violations(background);
     }
 

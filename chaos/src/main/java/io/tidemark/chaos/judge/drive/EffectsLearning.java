@@ -22,22 +22,24 @@ final class EffectsLearning {
     static final Duration MOST_PATIENT = Duration.ofSeconds(12);
 
     final Rest rest;
-    private final VerdictRun run;
+    private final Harness harness;
+    private final Backlog backlog;
     private final Allowances allowances;
     private final Supplier<Stock> stock;
     private int attempts;
 
-    EffectsLearning(VerdictRun run, Allowances allowances, Supplier<Stock> stock) {
-        this.run = run;
+    EffectsLearning(Harness harness, Backlog backlog, Allowances allowances, Supplier<Stock> stock) {
+        this.harness = harness;
+        this.backlog = backlog;
         this.allowances = allowances;
         this.stock = stock;
-        this.rest = new Rest(run, () -> stock.get().places());
+        this.rest = new Rest(harness, backlog, () -> stock.get().places());
     }
 
     /** Sends the first round, which may have effects that come only once. Returns false if it has none. */
     boolean warmUp() {
-        run.progress.doing("waiting for the first effects");
-        try (Rejection rejection = new Rejection(run)) {
+        harness.progress().doing("waiting for the first effects");
+        try (Rejection rejection = new Rejection(harness, backlog)) {
             boolean hasEffects = rest.await(() -> sendRounds(1), true, () -> {
                 rejection.checkDeadLetters();
                 rejection.check(false);
@@ -48,7 +50,7 @@ final class EffectsLearning {
     }
 
     Normal learn() {
-        run.progress.doing("learning which effects the input has without a fault");
+        harness.progress().doing("learning which effects the input has without a fault");
         Normal normal = attempt();
         if (normal.isUnsure() && attempts == 1) {
             normal = attempt();
@@ -79,9 +81,7 @@ final class EffectsLearning {
     }
 
     boolean mayHaveEffects(Place place) {
-        return !isReadBack(place)
-                && !rest.restless.contains(place.name())
-                && !run.backlog.isForDeadLetters(place.topic());
+        return !isReadBack(place) && !rest.restless.contains(place.name()) && !backlog.isForDeadLetters(place.topic());
     }
 
     String whyLeftOut(Place place) {
@@ -95,7 +95,7 @@ final class EffectsLearning {
 
     /** A topic that the application reads again is a step on the way to its effects, if it has others. */
     private boolean isReadBack(Place place) {
-        return run.traffic.topics().isRead(place.topic());
+        return harness.traffic().topics().isRead(place.topic());
     }
 
     private static List<Stock> without(List<Stock> stocks, Predicate<Place> isLeftOut) {
@@ -109,14 +109,14 @@ final class EffectsLearning {
     }
 
     void sendRounds(int count) {
-        run.input.sendTogether(Collections.nCopies(count * Rounds.SIZE, ""));
+        harness.input().sendTogether(Collections.nCopies(count * Rounds.SIZE, ""));
     }
 
     private void sendInPieces() {
         for (int piece = 0; piece < 2; piece++) {
-            run.input.sendTogether(List.of(""));
-            run.waits.until(Timing.MOMENT, run.backlog::isConsumed);
+            harness.input().sendTogether(List.of(""));
+            harness.waits().until(Timing.MOMENT, backlog::isConsumed);
         }
-        run.input.completeRound();
+        harness.input().completeRound();
     }
 }

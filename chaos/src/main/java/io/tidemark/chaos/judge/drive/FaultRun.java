@@ -106,7 +106,7 @@ final class FaultRun implements TestRun, Workload {
                 run(application, session.traffic, trigger, losses, test);
             } finally {
                 code = trigger.hit().map(Hit::code).orElse(List.of());
-                way = session.traffic.journal().wayOf("", -1, name());
+                way = session.traffic.journal().traceOf("", -1, name());
             }
             if (!result.wasInjected()) {
                 return;

@@ -18,44 +18,50 @@ final class Learning {
     /** The most records with which the steps are learned, beside those of the batches. */
     private static final int MOST_TO_LEARN = 26;
 
-    private final VerdictRun run;
+    private final Harness harness;
+    private final Backlog backlog;
+    private final Causes causes;
     private final TrialInput workload;
+    private final List<DescribedOutput> described;
 
-    Learning(VerdictRun run, TrialInput workload) {
-        this.run = run;
+    Learning(Harness harness, Backlog backlog, TrialInput workload, List<DescribedOutput> described) {
+        this.described = described;
+        this.harness = harness;
+        this.backlog = backlog;
+        this.causes = new Causes(harness, backlog);
         this.workload = workload;
     }
 
     /** Returns false if output stays missing. */
     boolean run() {
-        run.input.beginTrial("");
-        long first = run.input.nextNumber();
+        harness.input().beginTrial("");
+        long first = harness.input().nextNumber();
         // Without a description, the first records were those from which the effects were learned.
-        boolean isComplete = run.test.effects() == null
+        boolean isComplete = harness.test().effects() == null
                 ? learnFromFirstRecords()
-                : !run.isBroken() && tryAbortedInput() && learnSteps();
-        run.blame(run::causeWithoutTrial);
-        run.backlog.endLearning(first);
-        return isComplete || run.hasCaughtUp();
+                : !harness.phase().isBroken() && tryAbortedInput() && learnSteps();
+        causes.blame(causes::withoutTrial);
+        backlog.endLearning(first);
+        return isComplete || backlog.hasCaughtUp();
     }
 
     private boolean learnFromFirstRecords() {
-        run.progress.doing("waiting for the first outputs");
-        boolean isFirst = run.input.sent() == 0;
-        try (Rejection rejection = new Rejection(run)) {
-            run.input.sendTogether(run.input.keys(SeededInput.ABORTED_BLOCK, TrialInput.KEYS));
-            boolean isComplete = run.backlog.awaitEmptyOr(() -> {
+        harness.progress().doing("waiting for the first outputs");
+        boolean isFirst = harness.input().sent() == 0;
+        try (Rejection rejection = new Rejection(harness, backlog)) {
+            harness.input().sendTogether(harness.input().keys(SeededInput.ABORTED_BLOCK, TrialInput.KEYS));
+            boolean isComplete = backlog.awaitEmptyOr(() -> {
                 if (isFirst) {
                     rejection.check(false);
                 }
                 return false;
             });
             if (isFirst && !isComplete) {
-                run.backlog.requireRecognized();
+                backlog.requireRecognized();
                 rejection.check(true);
             }
-            isComplete = isComplete && run.backlog.awaitEmpty();
-            run.blame(run::causeWithoutTrial);
+            isComplete = isComplete && backlog.awaitEmpty();
+            causes.blame(causes::withoutTrial);
             isComplete = isComplete && tryAbortedInput() && learnSteps();
             if (isFirst) {
                 rejection.checkDeadLetters();
@@ -66,39 +72,42 @@ final class Learning {
 
     /** The steps are learned from here on. Committed records follow the aborted ones, and show that it has got past them. */
     private boolean tryAbortedInput() {
-        if (run.traffic.numbering().isNeeded() && !countRequestsOfOneRecord()) {
+        if (harness.traffic().numbering().isNeeded() && !countRequestsOfOneRecord()) {
             return false;
         }
-        run.progress.doing("learning the steps of the application");
-        run.traffic.learn(true);
-        Selection selection = run.test.selection();
+        harness.progress().doing("learning the steps of the application");
+        harness.traffic().learn(true);
+        Selection selection = harness.test().selection();
         boolean isAlone = selection.lastTrial().equals(Selection.ABORTED_INPUT);
-        boolean isUnpromised =
-                run.test.effects() != null && run.readsUncommitted() && !isAlone && run.test.hasAbortedInput();
-        if (!run.test.hasAbortedInput()) {
-            run.coverage.notTried(Selection.ABORTED_INPUT, "left out by the test");
+        boolean isUnpromised = harness.test().effects() != null
+                && harness.readsUncommitted()
+                && !isAlone
+                && harness.test().hasAbortedInput();
+        if (!harness.test().hasAbortedInput()) {
+            harness.coverage().notTried(Selection.ABORTED_INPUT, "left out by the test");
         } else if (isUnpromised) {
-            run.coverage.notTried(
-                    Selection.ABORTED_INPUT,
-                    "the application reads with isolation.level=read_uncommitted, which is"
-                            + " right only if no producer of its input uses transactions");
+            harness.coverage()
+                    .notTried(
+                            Selection.ABORTED_INPUT,
+                            "the application reads with isolation.level=read_uncommitted, which is"
+                                    + " right only if no producer of its input uses transactions");
         }
-        if (!run.test.hasAbortedInput()
-                || run.test.source() != null
+        if (!harness.test().hasAbortedInput()
+                || harness.test().source() != null
                 || (selection.namesTrials() && !isAlone)
                 || isUnpromised) {
             sendBatch();
-            return run.backlog.awaitEmpty();
+            return backlog.awaitEmpty();
         }
         long startNanos = System.nanoTime();
-        boolean wasBroken = run.isBroken();
-        run.input.sendAborted(workload.begin(Selection.ABORTED_INPUT));
-        if (run.backlog.laterRecordsCover()) {
+        boolean wasBroken = harness.phase().isBroken();
+        harness.input().sendAborted(workload.begin(Selection.ABORTED_INPUT));
+        if (backlog.laterRecordsCover()) {
             workload.sendMore();
         } else {
             sendBatch();
         }
-        boolean isComplete = run.backlog.awaitEmpty();
+        boolean isComplete = backlog.awaitEmpty();
         TrialResult.Label label = new TrialResult.Label(
                 Selection.ABORTED_INPUT,
                 null,
@@ -109,50 +118,56 @@ final class Learning {
                         label, Outcome.SURVIVED, "the test sent input in a transaction and aborted it", Duration.ZERO)
                 .since(startNanos);
         Predicate<Violation> isItsDamage = one -> one.damage() == Damage.ABORTED_VISIBLE
-                || (!wasBroken && one.damage() == Damage.WRONG_VALUE && run.readsUncommitted());
-        List<Violation> wrong = run.blame(one -> isItsDamage.test(one)
-                ? Cause.of(result, List.of(), run.cureOfAbortedInput(), run.test.seed(), result.name())
-                : run.causeWithoutTrial(one));
-        run.coverage.add(wrong.stream().anyMatch(isItsDamage) ? result.with(Outcome.HARMED, result.story()) : result);
+                || (!wasBroken && one.damage() == Damage.WRONG_VALUE && harness.readsUncommitted());
+        List<Violation> wrong = causes.blame(one -> isItsDamage.test(one)
+                ? Cause.of(
+                        result,
+                        List.of(),
+                        causes.cureOfAbortedInput(),
+                        harness.test().seed(),
+                        result.name())
+                : causes.withoutTrial(one));
+        harness.coverage()
+                .add(wrong.stream().anyMatch(isItsDamage) ? result.with(Outcome.HARMED, result.story()) : result);
         return isComplete;
     }
 
     private boolean learnSteps() {
-        run.input.send(MOST_TO_LEARN);
-        if (!run.backlog.awaitEmpty()) {
+        harness.input().send(MOST_TO_LEARN);
+        if (!backlog.awaitEmpty()) {
             return false;
         }
         sendBatch();
-        boolean isComplete = run.backlog.measureLatency() && run.backlog.awaitEmpty();
-        run.traffic.learn(false);
+        boolean isComplete = backlog.measureLatency() && backlog.awaitEmpty();
+        harness.traffic().learn(false);
         if (isComplete) {
-            run.progress.doing("finding the request that writes the output");
-            run.described.forEach(output -> output.evidence().probe(() -> sendUntilOutputIsDue(output.promise())));
+            harness.progress().doing("finding the request that writes the output");
+            described.forEach(output -> output.evidence().probe(() -> sendUntilOutputIsDue(output.promise())));
         }
-        return isComplete && run.backlog.awaitEmpty();
+        return isComplete && backlog.awaitEmpty();
     }
 
     private void sendBatch() {
-        run.input.sendTogether(run.input.keys(TrialInput.RECORDS, TrialInput.RECORDS));
+        harness.input().sendTogether(harness.input().keys(TrialInput.RECORDS, TrialInput.RECORDS));
     }
 
     /** An application that filters may have no output for a whole batch. */
     private void sendUntilOutputIsDue(Promise promise) {
-        long first = run.input.nextNumber();
+        long first = harness.input().nextNumber();
         do {
             sendBatch();
         } while (!promise.isAggregation()
-                && run.input.nextNumber() - first < run.test.records()
-                && LongStream.range(first, run.input.nextNumber())
+                && harness.input().nextNumber() - first < harness.test().records()
+                && LongStream.range(first, harness.input().nextNumber())
                         .allMatch(number -> promise.expected(number).isEmpty()));
     }
 
     private boolean countRequestsOfOneRecord() {
-        run.traffic.numbering().measure(true);
-        run.input.sendTogether(run.input.keys(1, 1));
-        boolean isComplete = run.backlog.awaitEmptyOr(() -> false);
-        run.waits.until(Timing.MOMENT, run.traffic::isAtRest);
-        run.traffic.numbering().measure(false);
+        harness.traffic().numbering().measure(true);
+        harness.input().sendTogether(harness.input().keys(1, 1));
+        boolean isComplete = backlog.awaitEmptyOr(() -> false);
+        harness.waits().until(Timing.MOMENT, harness.traffic()::isAtRest);
+        harness.traffic().numbering().measure(false);
         return isComplete;
     }
 }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out that outputs are missing only because the test cannot read them. That is no finding on the application. */
-record Misreading(VerdictRun run, Description.Target target, OutputReader reader) {
+record Misreading(Harness harness, Backlog backlog, Description.Target target, OutputReader reader) {
     private static final int LONGEST_QUOTE = 200;
     private static final Pattern BINARY = Pattern.compile("\\x00|\\\\x00");
 
@@ -44,9 +44,9 @@ record Misreading(VerdictRun run, Description.Target target, OutputReader reader
                     what + ": " + failure, what + ", so there is no verdict on the application: " + failure, failure);
         }
         // The application may still be writing the outputs of earlier input, which this run cannot recognize either.
-        boolean mayBeOfOthers = run.input.wasUsed(run.test.inputs());
+        boolean mayBeOfOthers = harness.input().wasUsed(harness.test().inputs());
         List<Output> written = reader.sinceStart(all);
-        if (run.hasFaults() || written.isEmpty() || failure != null || (mayBeOfOthers && !isOver)) {
+        if (harness.phase().hasFaults() || written.isEmpty() || failure != null || (mayBeOfOthers && !isOver)) {
             return Optional.empty();
         }
         FinalValues values = target.promise().aggregation().orElse(null);
@@ -59,7 +59,7 @@ record Misreading(VerdictRun run, Description.Target target, OutputReader reader
                     + quote(written.get(0).content().value()) + ". Say where the number is, with "
                     + (target.sink() != null ? "toSink(rows, row -> number)" : "outputNumber(...)")
                     + " or numbered(text -> number)");
-        } else if (!visible.isEmpty() && run.backlog.isAllCommitted()) {
+        } else if (!visible.isEmpty() && backlog.isAllCommitted()) {
             return inLists(inputs, visible);
         }
         return Optional.empty();
@@ -67,7 +67,7 @@ record Misreading(VerdictRun run, Description.Target target, OutputReader reader
 
     private boolean isOfApplication() {
         return target.sink() != null
-                || target.topics().stream().anyMatch(run.traffic.topics().written()::containsKey);
+                || target.topics().stream().anyMatch(harness.traffic().topics().written()::containsKey);
     }
 
     private Optional<Sign> inKeys(FinalValues values, List<Input> inputs, List<Output> written) {
@@ -76,7 +76,7 @@ record Misreading(VerdictRun run, Description.Target target, OutputReader reader
                         .filter(input -> input.fate() == InputFate.THERE)
                         .toList())
                 .keySet();
-        if (run.backlog.isAllCommitted()
+        if (backlog.isAllCommitted()
                 && isOfApplication()
                 && written.size() >= keys.size()
                 && !keys.isEmpty()
@@ -137,7 +137,7 @@ record Misreading(VerdictRun run, Description.Target target, OutputReader reader
     }
 
     private Optional<Sign> sign(String hint, String error, @Nullable RuntimeException cause) {
-        var secrets = ClusterSecrets.of(run.test.cluster());
+        var secrets = ClusterSecrets.of(harness.test().cluster());
         return Optional.of(new Sign(secrets.hide(hint), secrets.hide(error), cause));
     }
 }

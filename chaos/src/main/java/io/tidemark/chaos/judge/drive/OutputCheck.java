@@ -2,6 +2,7 @@ package io.tidemark.chaos.judge.drive;
 
 import io.tidemark.chaos.judge.check.Observation;
 import io.tidemark.chaos.judge.check.Observation.Input;
+import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.chaos.judge.report.Violation;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +58,15 @@ interface OutputCheck extends AutoCloseable {
     default Optional<Misreading.Sign> misreading(boolean isOver) {
         return Optional.empty();
     }
+
+    /** Returns true if this step writes the output. */
+    boolean writesOutput(Step step);
+
+    /** Returns true if this input has to change the output. */
+    boolean expectsOutput(long number);
+
+    /** Returns true if no table and no topic can hold a missing input for a later attempt. */
+    boolean leavesNoTrace();
 
     /** Returns true if its values come from several input records. */
     boolean isAggregation();

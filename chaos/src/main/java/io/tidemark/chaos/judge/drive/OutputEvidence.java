@@ -11,14 +11,16 @@ import java.util.function.Supplier;
 
 /** Makes sure that the own writes of one output pass a gateway. Otherwise no fault meets them, and a verdict shows nothing. */
 final class OutputEvidence {
-    private final VerdictRun run;
+    private final Harness harness;
+    private final Backlog backlog;
     private final Description.Target target;
     private final Supplier<List<Output>> contents;
     /** The step that writes the sink, or from which a relay outside of the test publishes to the topic. */
     private Optional<Step> write = Optional.empty();
 
-    OutputEvidence(VerdictRun run, Description.Target target, Supplier<List<Output>> contents) {
-        this.run = run;
+    OutputEvidence(Harness harness, Backlog backlog, Description.Target target, Supplier<List<Output>> contents) {
+        this.harness = harness;
+        this.backlog = backlog;
         this.target = target;
         this.contents = contents;
     }
@@ -28,21 +30,23 @@ final class OutputEvidence {
         return target.sink() != null
                 || (!target.isImplied()
                         && target.topics().stream()
-                                .noneMatch(run.traffic.topics().written()::containsKey)
-                        && !run.traffic.answeredOutputs().isEmpty());
+                                .noneMatch(harness.traffic().topics().written()::containsKey)
+                        && !harness.traffic().answeredOutputs().isEmpty());
     }
 
     /** @param send sends a few records; is called twice at most */
     void probe(Runnable send) {
         boolean isSink = target.sink() != null;
-        if (needsProbe() && (!isSink || run.traffic.changesServices(run.instances.stages() - 1))) {
+        if (needsProbe()
+                && (!isSink
+                        || harness.traffic().changesServices(harness.instances().stages() - 1))) {
             // A call of the test would wait for a request that the probe holds.
-            run.input.source().ifPresent(source -> source.expectFaults(true));
-            write = new SinkProbe(run.traffic, run.waits, contents, !isSink)
-                    .find(send, () -> run.backlog.size() == 0, run.test.patience(), run.backlog.latency());
+            harness.input().source().ifPresent(source -> source.expectFaults(true));
+            write = new SinkProbe(harness.traffic(), harness.waits(), contents, !isSink)
+                    .find(send, () -> backlog.size() == 0, harness.test().patience(), backlog.latency());
         }
         if (isSink && write.isEmpty()) {
-            run.instances.sinkIsHidden();
+            harness.instances().sinkIsHidden();
         }
     }
 
@@ -53,33 +57,38 @@ final class OutputEvidence {
 
     /** Reports the writes that were out of reach. */
     void report(List<Output> visible) {
-        int last = run.instances.stages() - 1;
+        int last = harness.instances().stages() - 1;
         if (target.sink() != null
                 && write.isEmpty()
-                && (run.instances.hasHiddenWrites(last) || !run.traffic.changesServices(last))) {
+                && (harness.instances().hasHiddenWrites(last)
+                        || !harness.traffic().changesServices(last))) {
             String why = "the application does not write its sink through instance.jdbcUrl() or instance.addressOf()";
-            if (run.instances.isProcess(last)) {
-                run.coverage.notTried("faults at each write to " + target.name(), why);
+            if (harness.instances().isProcess(last)) {
+                harness.coverage().notTried("faults at each write to " + target.name(), why);
             } else {
-                run.coverage.notShown(
-                        why + ", so no fault can be injected into these writes. Connect every data source through one"
+                harness.coverage()
+                        .notShown(why
+                                + ", so no fault can be injected into these writes. Connect every data source through one"
                                 + " of these methods, or run the application with Pipeline.process(...)");
             }
         }
         countSends(visible);
         if (visible.isEmpty()) {
-            run.coverage.notShown("no record came out" + (run.test.outputs().size() > 1 ? " in " + target.name() : ""));
+            harness.coverage()
+                    .notShown(
+                            "no record came out" + (harness.test().outputs().size() > 1 ? " in " + target.name() : ""));
         }
     }
 
     /** Compares the records that have passed the gateways with the output. Faults add refused and aborted ones. */
     void countSends(List<Output> visible) {
         if (write.isPresent() && target.sink() == null) {
-            run.coverage.notChecked(
-                    "faults of the relay that publishes " + target.name(),
-                    "the test does not start that relay, so it cannot kill or disturb it");
+            harness.coverage()
+                    .notChecked(
+                            "faults of the relay that publishes " + target.name(),
+                            "the test does not start that relay, so it cannot kill or disturb it");
         } else {
-            bypassed(visible).forEach(run::reportBypass);
+            bypassed(visible).forEach(harness::reportBypass);
         }
     }
 
@@ -88,7 +97,7 @@ final class OutputEvidence {
     }
 
     private List<String> bypassed(List<Output> visible) {
-        Map<String, Long> written = run.traffic.topics().written();
+        Map<String, Long> written = harness.traffic().topics().written();
         // An aggregation cannot tell the records of this run from others.
         return target.topics().stream()
                 .filter(topic -> written.getOrDefault(topic, 0L)

@@ -24,7 +24,7 @@ final class Overlaps {
         }
     }
 
-    private final VerdictRun run;
+    private final Harness harness;
     /** What has overlapped a repetition too, and so belongs to the application. */
     private final Set<Overlap> usual = EnumSet.noneOf(Overlap.class);
 
@@ -33,30 +33,34 @@ final class Overlaps {
     private int starts;
     private int restarts;
 
-    Overlaps(VerdictRun run) {
-        this.run = run;
+    Overlaps(Harness harness) {
+        this.harness = harness;
     }
 
     void beginTrial() {
-        starts = run.instances.plannedStarts();
-        restarts = run.instances.restartsWhileActive();
+        starts = harness.instances().plannedStarts();
+        restarts = harness.instances().restartsWhileActive();
     }
 
     /** Called on the loop. */
     void onHit(Hit hit) {
-        wasStable = run.traffic.groups().areStable(instance -> false, false);
-        rebalances = run.traffic.groups().rebalances().size();
+        wasStable = harness.traffic().groups().areStable(instance -> false, false);
+        rebalances = harness.traffic().groups().rebalances().size();
     }
 
     Optional<Overlap> of(Trial trial, Hit hit, boolean isRepetition) {
-        Optional<Integer> first =
-                run.traffic.groups().rebalances().stream().skip(rebalances).findFirst();
+        Optional<Integer> first = harness.traffic().groups().rebalances().stream()
+                .skip(rebalances)
+                .findFirst();
         Optional<Overlap> found;
-        if (trial.isKill() || trial.fault().rebalances() || run.instances.plannedStarts() > starts || first.isEmpty()) {
+        if (trial.isKill()
+                || trial.fault().rebalances()
+                || harness.instances().plannedStarts() > starts
+                || first.isEmpty()) {
             found = Optional.empty();
         } else if (!wasStable) {
             found = Optional.of(Overlap.EARLIER_REBALANCE);
-        } else if (run.instances.restartsWhileActive() > restarts) {
+        } else if (harness.instances().restartsWhileActive() > restarts) {
             found = Optional.of(Overlap.RESTART);
         } else {
             found = first.filter(instance -> instance != hit.instance()).map(other -> Overlap.OTHER_REBALANCE);

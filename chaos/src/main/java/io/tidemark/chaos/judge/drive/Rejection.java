@@ -23,14 +23,16 @@ final class Rejection implements AutoCloseable {
     private static final Duration AFTER_COMMIT = Duration.ofSeconds(5);
     private static final int LONGEST_QUOTE = 200;
 
-    private final VerdictRun run;
+    private final Harness harness;
+    private final Backlog backlog;
     private final ApplicationErrors errors;
     private @Nullable Long errorNanos;
     private @Nullable Long commitNanos;
 
-    Rejection(VerdictRun run) {
-        this.run = run;
-        this.errors = new ApplicationErrors(run.instances);
+    Rejection(Harness harness, Backlog backlog) {
+        this.harness = harness;
+        this.backlog = backlog;
+        this.errors = new ApplicationErrors(harness.instances());
     }
 
     /**
@@ -38,21 +40,22 @@ final class Rejection implements AutoCloseable {
      * @throws IllegalStateException if it has ended, and the application has written nothing
      */
     void check(boolean isOver) {
-        if (run.test.source() != null) {
+        if (harness.test().source() != null) {
             return;
         }
-        if (run.backlog.size() == 0 || run.backlog.hasOutput() || !hasGotARecord()) {
+        if (backlog.size() == 0 || backlog.hasOutput() || !hasGotARecord()) {
             return;
         }
         boolean hasWritten =
-                run.traffic.answeredOutputs().keySet().stream().anyMatch(step -> !run.backlog.isForErrors(step));
-        boolean hasSkipped = run.backlog.hasCommittedAnExpectedRecord();
+                harness.traffic().answeredOutputs().keySet().stream().anyMatch(step -> !backlog.isForErrors(step));
+        boolean hasSkipped = backlog.hasCommittedAnExpectedRecord();
         errorNanos =
                 errorNanos == null && errors.first().isPresent() && (errors.isSevere() || (hasSkipped && !hasWritten))
                         ? (Long) System.nanoTime()
                         : errorNanos;
-        boolean mayWriteElsewhere = !run.test.mayKill() || run.instances.hasHiddenWrites(run.instances.stages() - 1);
-        commitNanos = commitNanos == null && !hasWritten && !mayWriteElsewhere && run.backlog.isAllCommitted()
+        boolean mayWriteElsewhere = !harness.test().mayKill()
+                || harness.instances().hasHiddenWrites(harness.instances().stages() - 1);
+        commitNanos = commitNanos == null && !hasWritten && !mayWriteElsewhere && backlog.isAllCommitted()
                 ? (Long) System.nanoTime()
                 : commitNanos;
         String what = "has got the first records, "
@@ -62,27 +65,27 @@ final class Rejection implements AutoCloseable {
         }
         if ((errorNanos != null && Timing.hasPassed(AFTER_ERROR, errorNanos))
                 || (commitNanos != null && !hasWritten && Timing.hasPassed(AFTER_COMMIT, commitNanos))) {
-            run.progress.hint(Guess.REJECTED_INPUT, () -> "The application may not accept the input. " + explain(what));
+            harness.progress()
+                    .hint(Guess.REJECTED_INPUT, () -> "The application may not accept the input. " + explain(what));
         }
         if (isOver) {
-            errors.first()
-                    .ifPresent(error -> run.coverage.suspect(
-                            "at its first records, the application met " + LoggedError.quote(error)));
+            errors.first().ifPresent(error -> harness.coverage()
+                    .suspect("at its first records, the application met " + LoggedError.quote(error)));
         }
     }
 
     /** Fails if every record so far is in a dead letter topic, so that no output is left to wait for. */
     void checkDeadLetters() {
-        if (run.test.source() == null && run.backlog.isAllSetAside()) {
+        if (harness.test().source() == null && backlog.isAllSetAside()) {
             fail("has sent each of the first records to a dead letter topic");
         }
     }
 
     /** An application that fails at its first record may never fetch the others. */
     private boolean hasGotARecord() {
-        return run.input.acknowledged().stream()
+        return harness.input().acknowledged().stream()
                 .anyMatch(input -> input.partition() != null
-                        && run.traffic
+                        && harness.traffic()
                                 .journal()
                                 .hasDelivered(Map.of(String.valueOf(input.partition()), input.offset() + 1)));
     }
@@ -95,11 +98,11 @@ final class Rejection implements AutoCloseable {
 
     private String explain(String what) {
         ProducerRecord<byte[], byte[]> first =
-                new TreeMap<>(run.input.records()).firstEntry().getValue();
+                new TreeMap<>(harness.input().records()).firstEntry().getValue();
         Optional<String> error = errors.first()
                 .map(LoggedError::quote)
-                .or(run.backlog::causeOfFirstDeadLetter)
-                .or(() -> run.instances.running().stream()
+                .or(backlog::causeOfFirstDeadLetter)
+                .or(() -> harness.instances().running().stream()
                         .map(life -> life.pipeline().lastOutput())
                         .filter(text -> !text.isEmpty())
                         .findFirst());
@@ -109,14 +112,16 @@ final class Rejection implements AutoCloseable {
                 + "  The first record has the key [" + Html.shortened(RecordText.shown(first.key()), LONGEST_QUOTE)
                 + "] and the value ["
                 + Html.shortened(RecordText.shown(first.value()), LONGEST_QUOTE) + "].\n  "
-                + (run.test.inputRecords() == null
+                + (harness.test().inputRecords() == null
                         ? "Send records in the application's format, with inputRecord(...) or inputExample(...)."
                         : "Check the records of inputRecord(...), and their headers.")
                 + (error.isPresent()
                         ? ""
-                        : (run.test.effects() == null ? " If it drops them on purpose, say so with outputs(...)." : "")
+                        : (harness.test().effects() == null
+                                        ? " If it drops them on purpose, say so with outputs(...)."
+                                        : "")
                                 + " If it writes to a database, connect it to instance.jdbcUrl(...).");
-        return ClusterSecrets.of(run.test.cluster()).hide(message);
+        return ClusterSecrets.of(harness.test().cluster()).hide(message);
     }
 
     @Override

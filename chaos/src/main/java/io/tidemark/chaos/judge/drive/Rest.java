@@ -20,7 +20,8 @@ final class Rest {
     /** A place that keeps changing for this long, after all input was consumed, does not depend on the input. */
     private static final Duration RESTLESS = Duration.ofSeconds(15);
 
-    private final VerdictRun run;
+    private final Harness harness;
+    private final Backlog backlog;
     private final Supplier<Map<String, Place>> places;
     /** The places that change all the time, as a topic of heartbeats does. */
     final Set<String> restless = new TreeSet<>();
@@ -31,8 +32,9 @@ final class Rest {
     /** The longest time so far from the delivery of the input to its last effect. */
     private Duration slowest = Duration.ZERO;
 
-    Rest(VerdictRun run, Supplier<Map<String, Place>> places) {
-        this.run = run;
+    Rest(Harness harness, Backlog backlog, Supplier<Map<String, Place>> places) {
+        this.harness = harness;
+        this.backlog = backlog;
         this.places = places;
     }
 
@@ -55,8 +57,8 @@ final class Rest {
     boolean await(Runnable send, boolean isFirst, Runnable look) {
         Watch watch = new Watch();
         send.run();
-        Deadline patience = Deadline.after(run.test.patience());
-        run.waits.until(() -> {
+        Deadline patience = Deadline.after(harness.test().patience());
+        harness.waits().until(() -> {
             if (watch.look()) {
                 patience.restart();
             }
@@ -71,7 +73,7 @@ final class Rest {
 
     /** Returns true if nothing changes for this time. */
     boolean staysFor(Duration time) {
-        return !run.waits.until(time, new Watch()::look);
+        return !harness.waits().until(time, new Watch()::look);
     }
 
     private final class Watch {
@@ -117,11 +119,11 @@ final class Rest {
         }
 
         boolean isAtRest(boolean isFirst) {
-            if (!run.backlog.isConsumed()) {
+            if (!backlog.isConsumed()) {
                 return false;
             }
             consumedNanos = consumedNanos == null ? (Long) System.nanoTime() : consumedNanos;
-            boolean isCommitted = run.test.source() != null || run.backlog.isAllCommitted();
+            boolean isCommitted = harness.test().source() != null || backlog.isAllCommitted();
             if (changes.isEmpty()) {
                 // What was written just before a late commit is seen only at one of the next looks.
                 uncommittedNanos = isCommitted ? uncommittedNanos : System.nanoTime();

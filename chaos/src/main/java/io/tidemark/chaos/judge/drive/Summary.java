@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Set;
 
 /** Makes the report of a run with numbered input, when its application has stopped. */
-record Summary(VerdictRun run) {
+record Summary(Harness harness, Causes causes, List<OutputCheck> checks, List<DescribedOutput> described) {
     Report of(List<Input> inputs) {
-        List<Event> events = run.session.events();
-        Observation.Background background =
-                new Observation.Background(List.of(), run.commits.ofRun(), run.commits.committed(), events);
+        List<Event> events = harness.session().events();
+        Observation.Background background = new Observation.Background(
+                List.of(), harness.commits().ofRun(), harness.commits().committed(), events);
         Set<Damage> drawn = new HashSet<>();
-        List<Violation> violations = run.checks.stream()
+        List<Violation> violations = checks.stream()
                 .flatMap(check -> check.finish(inputs, background).stream())
                 .distinct()
                 .sorted(Comparator.comparing(Violation::damage).thenComparing(Violation::number))
@@ -28,27 +28,32 @@ record Summary(VerdictRun run) {
                 .stream()
                 .map(one -> explained(one, drawn.add(one.damage())))
                 .toList();
-        Limits.report(run);
-        inputs.stream()
-                .filter(input -> input.fate() == InputFate.UNKNOWN)
-                .forEach(input -> run.coverage.unknown(
+        Limits.report(harness, described);
+        inputs.stream().filter(input -> input.fate() == InputFate.UNKNOWN).forEach(input -> harness.coverage()
+                .unknown(
                         "outcome of sending input [" + input.number() + "] unknown, and it is not in the input topic"));
-        String title = "seed " + run.test.seed() + ", " + count(inputs, InputFate.THERE) + " records to process and "
+        String title = "seed " + harness.test().seed() + ", " + count(inputs, InputFate.THERE)
+                + " records to process and "
                 + count(inputs, InputFate.ABORTED) + " aborted ones, "
-                + (run.test.effects() != null
+                + (harness.test().effects() != null
                         ? outputs(false) + " effects, "
                         : outputs(false) + " records came out and " + outputs(true) + " were aborted on the way, ")
                 + events.size() + " faults and other events"
-                + (run.input.ofOthers() == 0 ? "" : ", " + run.input.ofOthers() + " records of others in the input");
-        return run.coverage.report(title, run.instances.kills(), run.instances.killsAtWork(), violations);
+                + (harness.input().ofOthers() == 0
+                        ? ""
+                        : ", " + harness.input().ofOthers() + " records of others in the input");
+        return harness.coverage()
+                .report(title, harness.instances().kills(), harness.instances().killsAtWork(), violations);
     }
 
     private Violation explained(Violation one, boolean isDrawn) {
-        Cause cause = run.coverage.causeOf(one).orElseGet(() -> run.causeWithoutTrial(one));
+        Cause cause = harness.coverage().causeOf(one).orElseGet(() -> causes.withoutTrial(one));
 
         return one.explained(
                 cause,
-                isDrawn ? run.wayOf(one.damage() == Damage.WRONG_VALUE ? -1 : one.number(), cause.trial()) : List.of());
+                isDrawn
+                        ? harness.traceOf(one.damage() == Damage.WRONG_VALUE ? -1 : one.number(), cause.trial())
+                        : List.of());
     }
 
     private static long count(List<Input> inputs, InputFate fate) {
@@ -56,6 +61,6 @@ record Summary(VerdictRun run) {
     }
 
     private int outputs(boolean ofAborted) {
-        return run.checks.stream().mapToInt(check -> check.count(ofAborted)).sum();
+        return checks.stream().mapToInt(check -> check.count(ofAborted)).sum();
     }
 }

@@ -32,26 +32,28 @@ final class TrialInput implements Workload {
     /** Neither UTF-8 nor valid in a common format. */
     private static final String UNREADABLE = "fffeff";
 
-    private final VerdictRun run;
+    private final Harness harness;
+    private final Backlog backlog;
     private List<String> keys = List.of();
     /** The keys that get further records during the trial. */
     private List<String> moving = List.of();
 
     private long firstNumber;
 
-    TrialInput(VerdictRun run) {
-        this.run = run;
+    TrialInput(Harness harness, Backlog backlog) {
+        this.harness = harness;
+        this.backlog = backlog;
     }
 
     /** Begins a trial, and returns the keys of its first records. */
     List<String> begin(String name) {
-        boolean covers = run.backlog.laterRecordsCover();
-        if (covers && run.test.effects() == null) {
-            run.input.chooseKeys();
+        boolean covers = backlog.laterRecordsCover();
+        if (covers && harness.test().effects() == null) {
+            harness.input().chooseKeys();
         }
-        run.input.beginTrial(name);
-        firstNumber = run.input.nextNumber();
-        keys = run.input.keys(RECORDS, KEYS);
+        harness.input().beginTrial(name);
+        firstNumber = harness.input().nextNumber();
+        keys = harness.input().keys(RECORDS, KEYS);
         moving = keys;
         List<String> different = keys.stream().distinct().toList();
         if (covers && different.size() > 1) {
@@ -66,30 +68,30 @@ final class TrialInput implements Workload {
     }
 
     boolean allowsReplayOrder() {
-        return run.backlog.replayed.contains(firstNumber);
+        return backlog.replayed.contains(firstNumber);
     }
 
     @Override
     public void sendMore() {
         // A round has all keys.
-        if (run.test.effects() == null || !run.backlog.laterRecordsCover()) {
-            run.input.sendBehind(moving);
+        if (harness.test().effects() == null || !backlog.laterRecordsCover()) {
+            harness.input().sendBehind(moving);
         }
     }
 
     @Override
     public boolean isAllOut() {
-        return run.backlog.size() == 0;
+        return backlog.size() == 0;
     }
 
     @Override
     public Duration latency() {
-        return Collections.min(List.of(run.backlog.latency(), LONGEST_LATENCY));
+        return Collections.min(List.of(backlog.latency(), LONGEST_LATENCY));
     }
 
     @Override
     public void sendAgain() {
-        run.input.sendAgain(firstNumber);
+        harness.input().sendAgain(firstNumber);
     }
 
     @Override
@@ -100,18 +102,18 @@ final class TrialInput implements Workload {
 
     @Override
     public boolean sendTombstones() {
-        if (!run.backlog.hasAggregation()) {
+        if (!backlog.hasAggregation()) {
             sendWithExtra(like -> InputProducer.copy(like, like.partition(), null, null));
-        } else if (run.test.inputRecords() == null) {
+        } else if (harness.test().inputRecords() == null) {
             // A key that has no value to delete.
             sendWithExtra(like -> new ProducerRecord<>(like.topic(), "deleted-key".getBytes(UTF_8), null));
         }
-        return !run.backlog.hasAggregation() || run.test.inputRecords() == null;
+        return !backlog.hasAggregation() || harness.test().inputRecords() == null;
     }
 
     /** Sends records, and in their middle one that needs no output. */
     private void sendWithExtra(UnaryOperator<ProducerRecord<byte[], byte[]>> extra) {
-        run.input.send(keys, false, records -> {
+        harness.input().send(keys, false, records -> {
             List<Numbered> all = new ArrayList<>(records);
             all.add(
                     all.size() / 2,
@@ -124,15 +126,15 @@ final class TrialInput implements Workload {
 
     @Override
     public void sendWithTimestamps(long stepMs) {
-        AtomicLong timestamp = new AtomicLong(run.input.nextTimestamp());
+        AtomicLong timestamp = new AtomicLong(harness.input().nextTimestamp());
         sendChanged(
                 record -> InputProducer.copy(record, record.partition(), timestamp.getAndAdd(stepMs), record.value()));
     }
 
     @Override
     public void sendToNewPartitions() {
-        Cluster cluster = run.test.cluster();
-        Map<String, Integer> added = run.test.inputs().stream()
+        Cluster cluster = harness.test().cluster();
+        Map<String, Integer> added = harness.test().inputs().stream()
                 .collect(Collectors.toMap(
                         topic -> topic,
                         topic -> cluster.topic(topic).partitions().size()));
@@ -143,21 +145,21 @@ final class TrialInput implements Workload {
                     .toCompletableFuture()
                     .join());
         }
-        cluster.awaitMetadata(run.test.patience());
+        cluster.awaitMetadata(harness.test().patience());
         sendChanged(
                 record -> InputProducer.copy(record, added.get(record.topic()), record.timestamp(), record.value()));
     }
 
     private void sendChanged(UnaryOperator<ProducerRecord<byte[], byte[]>> change) {
-        run.input.send(keys, false, records -> records.stream()
+        harness.input().send(keys, false, records -> records.stream()
                 .map(one -> new Numbered(one.number(), change.apply(one.record())))
                 .toList());
     }
 
     @Override
     public void allowReplayOrder() {
-        run.input.records().keySet().stream()
+        harness.input().records().keySet().stream()
                 .filter(number -> number >= firstNumber)
-                .forEach(run.backlog.replayed::add);
+                .forEach(backlog.replayed::add);
     }
 }

@@ -37,9 +37,12 @@ final class Trials {
     /** How often records are sent for a step that only some records cause. */
     private static final int MOST_TRIES = 4;
 
-    private final VerdictRun run;
+    private final Harness harness;
+    private final Backlog backlog;
+    private final Causes causes;
     private final Description test;
     private final TrialInput workload;
+    private final Learning learning;
     private final Plan plan;
     private final Nemesis nemesis;
     private final Overlaps overlaps;
@@ -50,40 +53,46 @@ final class Trials {
     private Set<String> replicated = Set.of();
     private boolean commitsAll;
 
-    Trials(VerdictRun run) {
-        this.run = run;
-        this.test = run.test;
-        this.workload = new TrialInput(run);
-        this.nemesis = new Nemesis(test.cluster(), run.instances, run.traffic, run.waits, workload);
+    Trials(Harness harness, Backlog backlog, List<DescribedOutput> described) {
+        this.harness = harness;
+        this.backlog = backlog;
+        this.causes = new Causes(harness, backlog);
+        this.test = harness.test();
+        this.workload = new TrialInput(harness, backlog);
+        this.learning = new Learning(harness, backlog, workload, described);
+        this.nemesis = new Nemesis(test.cluster(), harness.instances(), harness.traffic(), harness.waits(), workload);
         this.plan = new Plan(this::profiles, test.selection());
-        this.overlaps = new Overlaps(run);
+        this.overlaps = new Overlaps(harness);
     }
 
     private List<Profile> profiles() {
         // Only the last application can have a sink that prevents kills.
-        return IntStream.range(0, run.instances.stages())
-                .filter(run.instances::canKill)
+        return IntStream.range(0, harness.instances().stages())
+                .filter(harness.instances()::canKill)
                 .mapToObj(stage -> new Profile(
-                        run.traffic.cycle(stage),
-                        run.instances.instancesOf(stage),
-                        run.instances.hasHiddenWrites(stage),
+                        harness.traffic().cycle(stage),
+                        harness.instances().instancesOf(stage),
+                        harness.instances().hasHiddenWrites(stage),
                         replicated))
                 .toList();
     }
 
     /** Runs the trials. Returns false if they have ended because output stays missing. */
     boolean run() {
-        boolean isComplete = new Learning(run, workload).run();
-        commitsAll = run.traffic.cycle(0).has(Cycle.Trait.COMMITS_PROMPTLY) && run.backlog.isAllCommitted();
+        boolean isComplete = learning.run();
+        commitsAll = harness.traffic().cycle(0).has(Cycle.Trait.COMMITS_PROMPTLY) && backlog.isAllCommitted();
         replicated = Leaders.movable(test.cluster()).stream()
                 .map(PartitionState::topic)
                 .collect(Collectors.toSet());
-        run.input.source().ifPresent(source -> source.expectFaults(true));
+        harness.input().source().ifPresent(source -> source.expectFaults(true));
         while (isComplete) {
-            Optional<Trial> next = plan.next(run.isBroken());
-            if (next.isEmpty() && !run.isBroken() && !test.group().isEmpty() && plan.mayLackPeriodicCommit()) {
-                run.progress.doing("waiting for a periodic commit");
-                run.waits.until(Timing.COMMIT_INTERVAL, () -> !plan.mayLackPeriodicCommit());
+            Optional<Trial> next = plan.next(harness.phase().isBroken());
+            if (next.isEmpty()
+                    && !harness.phase().isBroken()
+                    && !test.group().isEmpty()
+                    && plan.mayLackPeriodicCommit()) {
+                harness.progress().doing("waiting for a periodic commit");
+                harness.waits().until(Timing.COMMIT_INTERVAL, () -> !plan.mayLackPeriodicCommit());
                 next = plan.next(false);
             }
             if (next.isEmpty()) {
@@ -91,57 +100,57 @@ final class Trials {
             }
             isComplete = run(next.get(), false);
         }
-        run.input.source().ifPresent(source -> source.expectFaults(false));
+        harness.input().source().ifPresent(source -> source.expectFaults(false));
         if (test.isTransactional()) {
-            plan.suspicions().forEach(run.coverage::suspect);
+            plan.suspicions().forEach(harness.coverage()::suspect);
         }
-        plan.reportRest(run.coverage, run.isBroken());
+        plan.reportRest(harness.coverage(), harness.phase().isBroken());
         return isComplete;
     }
 
     private boolean run(Trial trial, boolean isRepetition) {
         long startNanos = System.nanoTime();
-        run.progress.doing(plan.progress() + ", " + trial.name());
-        run.beginFaults();
+        harness.progress().doing(plan.progress() + ", " + trial.name());
+        harness.phase().beginFaults();
         if (!trial.isKill()) {
-            run.beginErrors();
+            backlog.beginErrors();
         }
         String firstTrial = remember(trial);
-        int restarts = run.instances.restarts();
+        int restarts = harness.instances().restarts();
         List<String> keys = workload.begin(trial.name());
         trial.fault().prepare(profiles().get(trial.step().stage()), nemesis);
         if (!trial.isKill()) {
             // A rebalance delivers records again, which would hide that the application has dropped them.
-            run.waits.until(Timing.REBALANCE, () -> run.areGroupsStable(true));
+            harness.waits().until(Timing.REBALANCE, () -> harness.areGroupsStable(true));
         }
         overlaps.beginTrial();
         Trigger trigger = nemesis.arm(trial, overlaps::onHit);
         boolean isComplete = lead(trial, trigger, keys);
         Hit hit = trigger.hit().orElse(null);
         TrialResult ended = end(trial, hit);
-        run.instances.startAll();
-        run.backlog.followBrokenConnection(hit != null && trial.fault().breaksConnections());
+        harness.instances().startAll();
+        backlog.followBrokenConnection(hit != null && trial.fault().breaksConnections());
         isComplete = (isComplete || hit != null) && recover();
-        run.backlog.followBrokenConnection(false);
+        backlog.followBrokenConnection(false);
         nemesis.restoreLeaders();
         TrialResult result = ended.with(
                         ended.outcome(),
                         ended.story()
-                                + (run.instances.restarts() > restarts
+                                + (harness.instances().restarts() > restarts
                                         ? "; then restarted, because output had stopped"
                                         : ""))
                 .since(startNanos);
         if (hit == null || !result.wasInjected()) {
-            run.blame(run::causeWithoutTrial);
-            run.coverage.add(result);
-            return isComplete || run.hasCaughtUp();
+            causes.blame(causes::withoutTrial);
+            harness.coverage().add(result);
+            return isComplete || backlog.hasCaughtUp();
         }
-        Cycle cycle = run.traffic.cycle(trial.step().stage());
-        boolean isHarmed = !run.blame(one -> Cause.of(
+        Cycle cycle = harness.traffic().cycle(trial.step().stage());
+        boolean isHarmed = !causes.blame(one -> Cause.of(
                         result,
                         hit.code(),
                         one.damage() == Damage.ABORTED_VISIBLE
-                                ? run.cureOfAbortedInput()
+                                ? causes.cureOfAbortedInput()
                                 : trial.fault().cure(new Symptoms(one.damage(), one.topic(), cycle)),
                         test.seed(),
                         firstTrial))
@@ -149,18 +158,19 @@ final class Trials {
         Optional<Overlaps.Overlap> overlap =
                 isHarmed || !isComplete ? Optional.empty() : overlaps.of(trial, hit, isRepetition);
         if (overlap.isPresent()) {
-            run.coverage.add(
-                    result.with(Outcome.OVERLAPPED, result.story() + "; repeated because of " + overlap.get().words));
+            harness.coverage()
+                    .add(result.with(
+                            Outcome.OVERLAPPED, result.story() + "; repeated because of " + overlap.get().words));
             return run(trial, true);
         }
-        run.coverage.add(isHarmed ? result.with(Outcome.HARMED, result.story()) : result);
-        return isComplete || run.hasCaughtUp();
+        harness.coverage().add(isHarmed ? result.with(Outcome.HARMED, result.story()) : result);
+        return isComplete || backlog.hasCaughtUp();
     }
 
     /** Returns the earliest trial that a running instance has lived through; this one if they all are new. */
     private String remember(Trial trial) {
         names.add(trial.name());
-        List<Life> running = run.instances.running();
+        List<Life> running = harness.instances().running();
         firstTrials.keySet().retainAll(running);
         // An instance that started during the last trial has only got what that one had left.
         running.forEach(life -> firstTrials.putIfAbsent(life, names.size() - 1));
@@ -169,14 +179,14 @@ final class Trials {
     }
 
     private TrialResult end(Trial trial, @Nullable Hit hit) {
-        boolean isAtOutput = run.writesOutput(trial.step());
+        boolean isAtOutput = backlog.writesOutput(trial.step());
         if (hit == null) {
             plan.missed(trial);
             return trial.result(isAtOutput, Outcome.NOT_REACHED, "the application did not come to this step again");
         }
-        TrialResult ended = run.instances.disturb(hit.instance(), () -> nemesis.end(trial, hit, isAtOutput));
+        TrialResult ended = harness.instances().disturb(hit.instance(), () -> nemesis.end(trial, hit, isAtOutput));
         if (!trial.isKill()) {
-            run.session.note(ended.story());
+            harness.session().note(ended.story());
             if (trial.fault().needsRecordsAfterwards()) {
                 workload.sendMore();
             }
@@ -186,55 +196,56 @@ final class Trials {
 
     /** Waits until the application works again and has caught up. Returns false if output stays missing. */
     private boolean recover() {
-        run.input
+        harness.input()
                 .source()
-                .ifPresent(source -> source.awaitAccepting(
-                        run.waits, test.patience(), () -> run.input.sendTogether(run.input.keys(1, 1))));
-        boolean isComplete = run.backlog.awaitEmpty();
-        if (isComplete && commitsAll && !run.backlog.isAllCommitted()) {
+                .ifPresent(source -> source.awaitAccepting(harness.waits(), test.patience(), () -> harness.input()
+                        .sendTogether(harness.input().keys(1, 1))));
+        boolean isComplete = backlog.awaitEmpty();
+        if (isComplete && commitsAll && !backlog.isAllCommitted()) {
             // Records that come again would otherwise count for the next trial.
-            commitsAll = run.waits.until(Timing.REBALANCE, run.backlog::isAllCommitted);
-            isComplete = run.backlog.awaitEmpty();
+            commitsAll = harness.waits().until(Timing.REBALANCE, backlog::isAllCommitted);
+            isComplete = backlog.awaitEmpty();
         }
-        if (isComplete
-                && workload.allowsReplayOrder()
-                && !run.backlog.violations().isEmpty()) {
+        if (isComplete && workload.allowsReplayOrder() && !backlog.violations().isEmpty()) {
             // When these have come out, the replay is over.
             workload.sendMore();
-            return run.backlog.awaitEmpty();
+            return backlog.awaitEmpty();
         }
         return isComplete;
     }
 
     /** Sends records until the application comes to the step. Returns false if output stays missing. */
     private boolean lead(Trial trial, Trigger trigger, List<String> keys) {
-        Cycle cycle = run.traffic.cycle(trial.step().stage());
+        Cycle cycle = harness.traffic().cycle(trial.step().stage());
         boolean isRare = cycle.isPeriodic(trial.step());
         // An instance that has left before the trial may have work that no other one can do.
         Deadline absence = Deadline.after(test.patience().dividedBy(4));
         BooleanSupplier isOver =
-                () -> trigger.hit().isPresent() || (!run.instances.areAllRunning() && absence.hasPassed());
+                () -> trigger.hit().isPresent() || (!harness.instances().areAllRunning() && absence.hasPassed());
         try {
             for (int tries = 0; tries < (isRare ? 1 : MOST_TRIES) && !isOver.getAsBoolean(); tries++) {
-                if (tries == 2 && run.backlog.hasExcused()) {
+                if (tries == 2 && backlog.hasExcused()) {
                     // Since an earlier fault, it may set every record aside.
-                    run.instances.restartDisturbed();
+                    harness.instances().restartDisturbed();
                 }
                 if (tries > 0) {
-                    run.input.sendTogether(run.input.keys(TrialInput.RECORDS, TrialInput.RECORDS));
+                    harness.input().sendTogether(harness.input().keys(TrialInput.RECORDS, TrialInput.RECORDS));
                 } else {
-                    run.input.sendTogether(
-                            run.traffic.numbering().needsSingleRecord(cycle, trial.step()) ? keys.subList(0, 1) : keys);
+                    harness.input()
+                            .sendTogether(
+                                    harness.traffic().numbering().needsSingleRecord(cycle, trial.step())
+                                            ? keys.subList(0, 1)
+                                            : keys);
                 }
                 trigger.await(Timing.MOMENT);
-                if (!run.backlog.awaitEmptyOr(isOver)) {
+                if (!backlog.awaitEmptyOr(isOver)) {
                     return false;
                 }
                 trigger.await(isRare ? Timing.COMMIT_INTERVAL : Timing.MOMENT);
             }
             return true;
         } finally {
-            run.traffic.disarm();
+            harness.traffic().disarm();
         }
     }
 }

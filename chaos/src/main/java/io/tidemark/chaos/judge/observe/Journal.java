@@ -138,7 +138,7 @@ public final class Journal {
      *
      * @param trial the trial after which its output was wrong; may be empty
      */
-    public synchronized List<Moment> wayOf(String partition, long offset, String trial) {
-        return new Way(List.copyOf(entries), partition, offset).moments(trial);
+    public synchronized List<Moment> traceOf(String partition, long offset, String trial) {
+        return new RecordTrace(List.copyOf(entries), partition, offset).moments(trial);
     }
 }

@@ -12,14 +12,14 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Picks from a journal what happened to one record: from its first delivery until the commit after its last one. */
-final class Way {
+final class RecordTrace {
     private static final int MOST_MOMENTS = 40;
 
     private final List<Journal.Entry> entries;
     private final String partition;
     private final long offset;
 
-    Way(List<Journal.Entry> entries, String partition, long offset) {
+    RecordTrace(List<Journal.Entry> entries, String partition, long offset) {
         this.entries = entries;
         this.partition = partition;
         this.offset = offset;
@@ -28,7 +28,7 @@ final class Way {
     List<Moment> moments(String trial) {
         int fault = lastIndex(entry -> !trial.isEmpty() && entry.trial.equals(trial));
         int lastDelivery = lastIndex(this::delivers);
-        // The record of a source is never delivered, so its way is that of its trial.
+        // The record of a source is never delivered, so its trace is that of its trial.
         int first = lastDelivery >= 0 ? indexFrom(0, this::delivers) : beginningOfWork(fault);
         if (first < 0) {
             return List.of();
