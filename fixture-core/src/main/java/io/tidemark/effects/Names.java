@@ -3,7 +3,7 @@ package io.tidemark.effects;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Tells from the words in the name of a column, a table or a topic what it is for. */
+/** Tells what the words in the name of a column, a table or a topic suggest. That is a reason to ask, and never one to pass. */
 public final class Names {
     private static final Pattern BOOKKEEPING = Pattern.compile(
             ".*_(version|revision|rev|optlock|etag|timestamp|ts|nanos|millis|latency|elapsed|attempts?|retry|retries|duplicates?"
@@ -19,7 +19,48 @@ public final class Names {
     private static final Pattern WORKER =
             Pattern.compile(".*_(instance|host|hostname|node|pod|thread|worker|consumer|tries|by)_(id_|name_)?");
 
+    private static final Pattern FAILURE =
+            Pattern.compile(".*_(dlt|dlq|dead|deadletters?|err|errors?|exceptions?|fail|failed"
+                    + "|failures?|reject|rejected|rejects|rejections?|refused|declined|denied|invalid|poison)_.*");
+    private static final Pattern EXPLANATION = Pattern.compile(".*_(reason|cause|stacktrace|stack_trace)_.*");
+    private static final Pattern IDEMPOTENCY_KEY = Pattern.compile(
+            ".*(idempoten|dedup|_(request|message|msg|event|transaction|txn|external|operation)_(id|key)_|_(client_token|nonce|reference)_).*");
+    private static final Pattern OF_AN_ATTEMPT = Pattern.compile(
+            "_header_.*|.*_(trace|traceid|traceparent|span|correlation|nonce|signature|(request|message|msg|event)_id)_.*|_value_id_");
+    private static final Pattern READING = Pattern.compile(
+            ".*_(graphql|query|search|lookup|find|get|list|token|introspect|validate|verify|check|quote|rpc)_.*");
+    private static final Pattern LOCK = Pattern.compile(".*(lock|lease|claim|in_flight|inflight).*");
+
     private Names() {}
+
+    /** Returns true for a name or a value that speaks of an error or a refusal. */
+    public static boolean isAboutFailure(String name) {
+        return FAILURE.matcher(words(name)).matches();
+    }
+
+    /** Returns true for a field that may hold the text of an error. */
+    public static boolean isErrorText(String name) {
+        return isAboutFailure(name) || EXPLANATION.matcher(words(name)).matches();
+    }
+
+    /** Returns true for a field by which a service may recognize a repeated request. */
+    public static boolean isIdempotencyKey(String path) {
+        return IDEMPOTENCY_KEY.matcher(words(path)).matches();
+    }
+
+    /** Returns true for a field that may identify a single attempt to send, as the id of a trace does. */
+    public static boolean isOfAnAttempt(String path) {
+        return OF_AN_ATTEMPT.matcher(words(path)).matches();
+    }
+
+    /** Returns true for the path of a request that may only read. */
+    public static boolean isReading(String name) {
+        return READING.matcher(words(name)).matches();
+    }
+
+    public static boolean isLock(String name) {
+        return LOCK.matcher(words(name)).matches();
+    }
 
     /** Returns true for a column that an idempotent listener may change each time. */
     public static boolean isBookkeeping(String column) {

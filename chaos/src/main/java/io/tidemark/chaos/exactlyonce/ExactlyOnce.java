@@ -1,6 +1,7 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.Cluster;
+import io.tidemark.broker.text.UserText;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.judge.check.Observation;
 import io.tidemark.chaos.judge.check.Observation.Content;
@@ -14,7 +15,6 @@ import io.tidemark.chaos.judge.inject.Faults;
 import io.tidemark.chaos.judge.plan.Selection;
 import io.tidemark.chaos.judge.report.Policy;
 import io.tidemark.chaos.judge.report.ReportFiles;
-import io.tidemark.broker.text.UserText;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
 import io.tidemark.chaos.judge.run.Instances;
 import io.tidemark.chaos.judge.run.SourceCalls;

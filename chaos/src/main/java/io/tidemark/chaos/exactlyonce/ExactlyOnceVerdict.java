@@ -107,7 +107,8 @@ public record ExactlyOnceVerdict(
             throw new AssertionError("\nExpecting each record to be processed as promised, but:\n\n" + report());
         }
         if (conclusion() == Conclusion.SHOWN_NOTHING && !questions().isEmpty()) {
-            throw new AssertionError("\nExpecting every write of the application to be accounted for, but:\n\n" + report());
+            throw new AssertionError(
+                    "\nExpecting every write of the application to be accounted for, but:\n\n" + report());
         }
         if (conclusion() == Conclusion.SHOWN_NOTHING && wasDisturbed()) {
             throw new AssertionError(

@@ -3,6 +3,7 @@ package io.tidemark.chaos.judge.drive;
 import io.tidemark.chaos.judge.check.DeadLetters;
 import io.tidemark.chaos.judge.check.Observation.Input;
 import io.tidemark.chaos.judge.check.Observation.InputFate;
+import io.tidemark.chaos.judge.effects.Snapshot;
 import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.chaos.judge.observe.Step.Role;
 import io.tidemark.chaos.judge.observe.Timing;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,6 +44,9 @@ final class Backlog implements AutoCloseable {
     private final Harness harness;
     private final List<OutputCheck> checks = new ArrayList<>();
     private final DeadLetters deadLetters;
+    /** The inputs that a dead letter carries whole. */
+    private final Set<Long> carried = new HashSet<>();
+
     private List<Input> inputs = List.of();
     private Set<Long> excused = Set.of();
     private int size;
@@ -72,13 +77,28 @@ final class Backlog implements AutoCloseable {
 
     /** Returns the number of the record of which a dead letter is a copy, an output or an envelope; negative if none. */
     private long numberOfDeadLetter(ConsumerRecord<byte[], byte[]> letter) {
-        return !harness.input().isSinceStart(letter.topic() + "-" + letter.partition(), letter.offset())
+        long number = !harness.input().isSinceStart(letter.topic() + "-" + letter.partition(), letter.offset())
                 ? -1
                 : numbersIn(letter)
                         .filter(harness.input()::hasSent)
                         .findFirst()
                         .orElseGet(() ->
                                 DeadLetters.numberOf(letter, harness.input().records()));
+        if (number >= 0
+                && harness.input().sentRecords(number).stream()
+                        .anyMatch(record -> DeadLetters.numberOf(letter, Map.of(number, record)) == number)) {
+            carried.add(number);
+        }
+        return number;
+    }
+
+    /** Returns the dead letter of each input that has one. */
+    Map<Long, Snapshot.Letter> letters() {
+        Map<Long, Snapshot.Letter> letters = new TreeMap<>();
+        deadLetters
+                .poll()
+                .forEach((number, topic) -> letters.put(number, new Snapshot.Letter(topic, carried.contains(number))));
+        return letters;
     }
 
     private Stream<Long> numbersIn(ConsumerRecord<byte[], byte[]> record) {
@@ -103,7 +123,7 @@ final class Backlog implements AutoCloseable {
     }
 
     boolean hasExcused() {
-        return !excused.isEmpty();
+        return !excused.isEmpty() || checks.stream().anyMatch(OutputCheck::hasSetAside);
     }
 
     /** Returns true if output was outstanding at the last look. Effects that are not learned yet are due until the input is read. */
@@ -131,10 +151,6 @@ final class Backlog implements AutoCloseable {
     /** Returns true for a send to a dead letter topic. */
     boolean isForErrors(Step step) {
         return step.role() == Role.PRODUCE && deadLetters.isForDeadLetters(step.target());
-    }
-
-    boolean isForDeadLetters(String topic) {
-        return deadLetters.isForDeadLetters(topic);
     }
 
     /** Says that the application may get errors from now on, and so may set records aside. */
@@ -241,10 +257,9 @@ final class Backlog implements AutoCloseable {
         return numbers;
     }
 
+    /** Without a description, the checker decides the outcome of each input. */
     private Map<Long, String> setAside() {
-        Map<Long, String> places = deadLetters.poll();
-        checks.forEach(check -> places.putAll(check.setAside()));
-        return places;
+        return harness.test().effects() == null ? deadLetters.poll() : new TreeMap<>();
     }
 
     private List<Input> excuse(List<Input> all) {

@@ -1,75 +1,62 @@
 package io.tidemark.chaos.judge.drive;
 
-import io.tidemark.chaos.judge.check.ExactlyOnceChecker;
 import io.tidemark.chaos.judge.check.Observation;
 import io.tidemark.chaos.judge.check.Observation.Input;
+import io.tidemark.chaos.judge.check.Observation.InputFate;
 import io.tidemark.chaos.judge.check.OutputFormat;
+import io.tidemark.chaos.judge.effects.Accounting;
+import io.tidemark.chaos.judge.effects.Assessment;
 import io.tidemark.chaos.judge.effects.Deviation;
-import io.tidemark.chaos.judge.effects.Effect;
-import io.tidemark.chaos.judge.effects.Normal;
+import io.tidemark.chaos.judge.effects.History;
+import io.tidemark.chaos.judge.effects.Model;
 import io.tidemark.chaos.judge.effects.Place;
+import io.tidemark.chaos.judge.effects.Preconditions;
 import io.tidemark.chaos.judge.effects.Rounds;
-import io.tidemark.chaos.judge.effects.Sample;
-import io.tidemark.chaos.judge.effects.Stock;
-import io.tidemark.chaos.judge.observe.Cycle;
+import io.tidemark.chaos.judge.effects.Snapshot;
 import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.chaos.judge.read.Places;
-import io.tidemark.chaos.judge.read.RecordFields;
-import io.tidemark.chaos.judge.report.Damage;
+import io.tidemark.chaos.judge.record.Confirmation;
+import io.tidemark.chaos.judge.record.Recorder;
+import io.tidemark.chaos.judge.report.Policy;
+import io.tidemark.chaos.judge.report.Question;
 import io.tidemark.chaos.judge.report.Violation;
-import io.tidemark.effects.Names;
 import io.tidemark.state.RecordText;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.jspecify.annotations.Nullable;
 
-/** Compares all effects of the application with those of undisturbed input. It needs no description of the output. */
+/** Lets a run without a description of the output record a history, and reports what the checker concludes from it. */
 final class EffectsCheck implements OutputCheck {
     private final Harness harness;
     private final Backlog backlog;
     private final Description.Effects settings;
     private final Places reader;
-    private final EffectsLearning learning;
+    private final LiveSubject subject;
+    private final Recorder recorder;
     private final Confirmation confirmation;
-    private final Map<Long, Map<String, List<String>>> fields = new HashMap<>();
 
-    private Map<String, Place> places = Map.of();
-    private Map<String, Place> beforeInput = Map.of();
-    private List<Sample> samples = List.of();
-    /** Null before it is learned, and if nothing can be compared. */
-    private @Nullable Normal normal;
-    /** The last moment of rest at which all was right. */
-    private Stock right = new Stock(List.of(), Map.of());
+    private Assessment assessment = Assessment.NONE;
 
-    private List<Deviation> deviations = List.of();
+    /** True if the trials could show nothing. */
+    private boolean hasGivenUp;
 
     EffectsCheck(Harness harness, Backlog backlog, Description.Effects settings) {
+        Description test = harness.test();
         this.harness = harness;
         this.backlog = backlog;
         this.settings = settings;
-        this.reader = new Places(
-                harness.test().cluster(),
-                harness.traffic(),
-                settings.logins(),
-                settings.allowances(),
-                harness.test().inputs());
-        this.learning = new EffectsLearning(harness, backlog, settings.allowances(), this::takeStock);
-        this.confirmation = new Confirmation(harness, backlog, this, learning);
+        this.reader =
+                new Places(test.cluster(), harness.traffic(), settings.logins(), settings.allowances(), test.inputs());
+        this.subject = new LiveSubject(harness, backlog, reader);
+        this.recorder = new Recorder(subject, settings.allowances(), test.policy(), test.patience());
+        this.confirmation = new Confirmation(recorder, this::learnAgain);
     }
 
-    /** Learns what is normal, before the script and the trials. */
+    /** Records the baseline, before the script and the trials. */
     @Override
     public void open() {
         for (String name : settings.logins().unrouted()) {
@@ -81,13 +68,12 @@ final class EffectsCheck implements OutputCheck {
                         + " or leave it out with ignoring(\"" + name + "\")");
             }
         }
-        read();
-        beforeInput = places;
         harness.input().beginTrial("");
-        if (learning.warmUp()) {
+        if (warmUp()) {
             // A service may have shown only now what an earlier run has left.
             harness.input().skipTo(firstFreeNumber());
-            learn();
+            recorder.learn();
+            onLearned();
         } else {
             giveUp("no effect was seen: the application has changed no topic, table or"
                     + " service that the test can read. Check that it accepts the input, and"
@@ -95,58 +81,77 @@ final class EffectsCheck implements OutputCheck {
         }
     }
 
-    void learn() {
-        Normal learned = learning.learn();
-        normal = learned;
-        markRight(takeStock());
-        backlog.compare();
-        learned.disagreements().forEach((name, how) -> confirmation.notShown(Confirmation.disagreement(how), name));
-        if (learned.isEmpty()) {
-            giveUp("no effect was seen that the test can relate to the input. Give each input an"
-                    + " id of its own, for example with ${n} in inputExample(...)");
+    private boolean warmUp() {
+        try (Rejection rejection = new Rejection(harness, backlog)) {
+            boolean hasEffects = recorder.warmUp(() -> {
+                rejection.checkDeadLetters();
+                rejection.check(false);
+                skipInputOfEarlierRuns();
+            });
+            rejection.check(!hasEffects);
+            return hasEffects;
         }
-        reader.readOthers().stream()
-                .filter(topic -> !learned.numbersIn(topic, right).isEmpty())
-                .forEach(topic -> harness.reportBypass(topic.name()));
     }
 
-    void giveUp(String why) {
-        normal = null;
-        deviations = List.of();
+    /** An application that knows the first ids from an earlier run only looks them up, and writes nothing. */
+    private void skipInputOfEarlierRuns() {
+        if (count(false) == 0
+                && subject.isConsumed()
+                && firstFreeNumber() > harness.input().nextNumber()) {
+            harness.input().skipTo(firstFreeNumber());
+            subject.send(Rounds.SIZE);
+        }
+    }
+
+    private void learnAgain(Runnable learn) {
+        boolean hadTotals =
+                harness.phase().hasFaults() && model().filter(Model::hasTotals).isPresent();
+        harness.learnAgain(learn);
+        onLearned();
+        if (hadTotals) {
+            harness.coverage()
+                    .ask(new Question(
+                            "totals that were learned again after a fault",
+                            "some effects of the first input came only after a fault, so the totals of the trials up to then were not compared",
+                            "To compare them, shorten the application's timers in the test. May they go unchecked?"));
+        }
+    }
+
+    private void onLearned() {
+        Model model = recorder.model().orElseThrow();
+        Snapshot now = subject.look();
+        reader.readOthers().stream()
+                .filter(topic -> !model.numbersIn(topic, now).isEmpty())
+                .forEach(topic -> harness.reportBypass(topic.name()));
+        Policy policy = harness.test().policy();
+        Preconditions preconditions = new Preconditions(model);
+        if (!preconditions.whyNothingIsCompared().isEmpty()) {
+            giveUp(preconditions.whyNothingIsCompared());
+        } else if (policy.isStrict()
+                && !preconditions.questions().stream().allMatch(one -> policy.allows(one.difference()))) {
+            giveUp("no fault was tried, because the undisturbed input may not show the usual work of the application");
+        }
+        backlog.compare();
+    }
+
+    private void giveUp(String why) {
+        hasGivenUp = true;
+        assessment = Assessment.NONE;
         harness.giveUp(why);
     }
 
-    Optional<Normal> normal() {
-        return Optional.ofNullable(normal);
+    private Optional<Model> model() {
+        return recorder.model().filter(known -> !hasGivenUp);
     }
 
-    /** Returns those of the last comparison. */
-    List<Deviation> deviations() {
-        return deviations;
-    }
-
-    Stock right() {
-        return right;
-    }
-
-    void markRight(Stock now) {
-        right = now;
-        confirmation.onRight();
-    }
-
-    /** Reads and compares all, and returns it. */
-    Stock takeStock() {
-        backlog.size();
-        return stock();
-    }
-
-    private Stock stock() {
-        return new Stock(samples, places);
+    @Override
+    public boolean runOwnTrials() {
+        return model().isEmpty() || new RedeliveryTrial(harness, backlog, new Causes(harness, backlog)).run(recorder);
     }
 
     @Override
     public long firstFreeNumber() {
-        return settings.rounds().after(places.values());
+        return reader.firstFreeNumber(settings.rounds());
     }
 
     @Override
@@ -157,81 +162,53 @@ final class EffectsCheck implements OutputCheck {
 
     @Override
     public boolean read() {
-        Map<String, Place> before = places;
-        places = reader.read();
-        return !places.equals(before);
+        return subject.read();
     }
 
     @Override
     public Set<Long> numbers() {
-        return normal().map(known -> known.numbers(stock())).orElse(Set.of());
+        return model().map(known -> known.numbers(subject.last())).orElse(Set.of());
     }
 
-    /** A table that only errors write is a place for dead letters. */
     @Override
-    public Map<Long, String> setAside() {
-        Normal known = normal;
-        Map<Long, String> tables = new TreeMap<>();
-        if (known != null && harness.phase().hasErrors()) {
-            places.values().stream()
-                    .filter(place -> place.kind() == Place.Kind.TABLE
-                            && !place.effects().isEmpty()
-                            && known.isNew(place)
-                            && !isInSteps(place))
-                    .forEach(table ->
-                            known.numbersIn(table, stock()).forEach(number -> tables.put(number, table.name())));
-        }
-        return tables;
-    }
-
-    private boolean isInSteps(Place table) {
-        Pattern name = Pattern.compile(
-                "(?i)\\b" + Pattern.quote(table.name().substring(table.name().lastIndexOf('.') + 1)) + "\\b");
-        return IntStream.range(0, harness.instances().stages())
-                .mapToObj(harness.traffic()::cycle)
-                .flatMap(Cycle::outputs)
-                .anyMatch(step -> name.matcher(step.name()).find());
+    public boolean hasSetAside() {
+        return !assessment.setAside().isEmpty();
     }
 
     @Override
     public int compare(List<Input> inputs) {
-        samples = inputs.stream()
-                .map(input -> new Sample(
-                        input,
-                        fields.computeIfAbsent(
-                                input.number(),
-                                number -> RecordFields.of(harness.input().sentRecords(number)))))
-                .toList();
-        Normal known = normal;
-        if (known == null) {
+        subject.onInput(inputs);
+        if (model().isEmpty()) {
             return harness.phase().isBroken() || count(false) > 0 ? 0 : 1;
         }
-        List<Deviation> found = new ArrayList<>(known.compare(right, stock(), Rounds.SIZE));
-        places.values().stream()
-                .filter(place -> isAnswer(place, known))
-                .forEach(topic -> found.addAll(known.answersIn(topic, stock())));
-        deviations = found;
-        return known.ofUndisturbed(found).isEmpty()
-                ? (int) found.stream().filter(one -> !one.isFinal()).count()
-                : 0;
+        assessment = recorder.assess(subject.last());
+        return assessment.outstanding();
     }
 
-    /** Returns true for a topic that the application has written only after a kill, which gave it no error to report. */
-    private boolean isAnswer(Place place, Normal known) {
-        return place.kind() == Place.Kind.TOPIC
-                && known.isNew(place)
-                && learning.mayHaveEffects(place)
-                && Names.doubtAbout(place.name()).isEmpty();
+    private boolean isDisturbed() {
+        return harness.phase().hasFaults()
+                || (harness.readsUncommitted()
+                        && harness.input().acknowledged().stream()
+                                .anyMatch(input -> input.fate() == InputFate.ABORTED));
     }
 
     @Override
     public boolean isWrongForGood(Consumer<List<Input>> probe) {
-        return confirmation.isDue();
+        return model().isPresent() && confirmation.isDue(isDisturbed());
     }
 
     @Override
     public void confirm() {
-        confirmation.run();
+        if (model().isPresent()) {
+            confirmation.endTrial(isDisturbed(), () -> {
+                backlog.compare();
+                backlog.awaitEmpty();
+            });
+            backlog.compare();
+            if (!assessment.end().isEmpty()) {
+                giveUp(assessment.end());
+            }
+        }
     }
 
     @Override
@@ -246,7 +223,7 @@ final class EffectsCheck implements OutputCheck {
 
     @Override
     public boolean leavesNoTrace() {
-        Normal known = normal;
+        Model known = model().orElse(null);
         if (known == null
                 || harness.traffic().topics().written().keySet().stream()
                         .anyMatch(topic -> harness.traffic().topics().isRead(topic) || topic.endsWith("-changelog"))) {
@@ -255,15 +232,16 @@ final class EffectsCheck implements OutputCheck {
         if (!harness.traffic().services().hasQueries()) {
             return true;
         }
-        Set<Long> traces = places.values().stream()
+        Snapshot now = subject.last();
+        Set<Long> traces = now.places().values().stream()
                 .filter(place -> place.kind() == Place.Kind.TABLE)
-                .flatMap(table -> known.numbersIn(table, stock()).stream())
+                .flatMap(table -> known.numbersIn(table, now).stream())
                 .collect(Collectors.toSet());
         return !known.hasTotals()
                 && reader.readsAllServices()
-                && deviations.stream()
-                        .allMatch(one -> one.input() != null
-                                && !traces.contains(one.input().number()));
+                && assessment.findings().stream()
+                        .map(Deviation::input)
+                        .allMatch(input -> input != null && !traces.contains(input.number()));
     }
 
     @Override
@@ -272,57 +250,19 @@ final class EffectsCheck implements OutputCheck {
     }
 
     private List<Violation> violations(Observation.Background background) {
-        Observation seen = new Observation("", List.of(), List.of(), Set.of(), false, background);
-        return Stream.concat(confirmation.overwritten.stream(), deviations.stream())
-                .map(one -> violation(one, seen))
+        return assessment.findings().stream()
+                .map(new EffectViolations(subject.fields(), background)::of)
                 .toList();
-    }
-
-    private Violation violation(Deviation one, Observation seen) {
-        List<String> lines = new ArrayList<>(one.evidence());
-        if (one.damage() == Damage.DUPLICATED && one.place().kind() != Place.Kind.TOPIC) {
-            lines.add("if a repeat does no harm there, allow it with .atLeastOnceIn(\"" + one.name() + "\")");
-        }
-        lines.add("if this data does not matter, leave it out with .ignoring(\"" + one.name() + "\")");
-        Input input = one.input();
-        if (input == null) {
-            return new Violation(
-                    one.damage(),
-                    Violation.OF_A_TOTAL,
-                    one.subject(),
-                    one.place().topic(),
-                    one.what(),
-                    lines,
-                    List.of());
-        }
-        Map<String, Long> committed = seen.background().committed();
-        boolean isAhead = one.damage() == Damage.LOST
-                && !committed.isEmpty()
-                && committed.getOrDefault(String.valueOf(input.partition()), 0L) <= input.offset();
-        // A key that is a number is shown as that number, and not as its bytes.
-        String key = fields.getOrDefault(input.number(), Map.of()).getOrDefault("key", List.of()).stream()
-                .findFirst()
-                .orElse(input.key());
-        List<String> details = ExactlyOnceChecker.violation(seen, one.damage(), input, "", "", List.of())
-                .details();
-        return new Violation(
-                isAhead ? Damage.UNPROCESSED : one.damage(),
-                input.number(),
-                key,
-                one.place().topic(),
-                one.what(),
-                lines,
-                details);
     }
 
     @Override
     public boolean isAggregation() {
-        return normal().filter(Normal::isAggregation).isPresent();
+        return model().filter(Model::isAggregation).isPresent();
     }
 
     @Override
     public boolean laterRecordsCover() {
-        return normal().filter(Normal::isAllOverwritten).isPresent();
+        return model().filter(Model::isAllOverwritten).isPresent();
     }
 
     @Override
@@ -330,15 +270,13 @@ final class EffectsCheck implements OutputCheck {
 
     @Override
     public List<Violation> finish(List<Input> inputs, Observation.Background background) {
-        read();
-        compare(inputs);
-        normal().ifPresent(known -> {
-            known.report(harness.coverage(), stock());
-            places.values().stream()
-                    .filter(place -> known.isNew(place)
-                            && !isAnswer(place, known)
-                            && (place.kind() != Place.Kind.TABLE || !learning.mayHaveEffects(place)))
-                    .forEach(place -> harness.coverage().notChecked(place.name(), learning.whyLeftOut(place)));
+        subject.readClosely();
+        subject.onInput(inputs);
+        recorder.model().ifPresent(model -> {
+            History history = recorder.history(subject.last());
+            Assessment last = recorder.assess(subject.last());
+            new Accounting(model, history, last, harness.coverage()).report();
+            assessment = hasGivenUp ? Assessment.NONE : last;
         });
         reader.report(harness.coverage());
         harness.coverage()
@@ -351,18 +289,14 @@ final class EffectsCheck implements OutputCheck {
 
     @Override
     public int count(boolean ofAborted) {
+        Snapshot now = subject.last();
         return ofAborted
                 ? 0
-                : places.values().stream()
-                        .mapToInt(place -> {
-                            Set<Effect> earlier = new HashSet<>(Optional.ofNullable(beforeInput.get(place.name()))
-                                    .map(Place::effects)
-                                    .orElse(List.of()));
-                            return (int) place.effects().stream()
-                                    .filter(effect -> !earlier.contains(effect))
-                                    .count();
-                        })
-                        .sum();
+                : recorder.model()
+                        .map(model -> model.countOfEffects(now))
+                        .orElseGet(() -> now.places().values().stream()
+                                .mapToInt(place -> place.effects().size())
+                                .sum());
     }
 
     @Override

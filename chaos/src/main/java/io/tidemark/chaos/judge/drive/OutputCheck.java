@@ -5,7 +5,6 @@ import io.tidemark.chaos.judge.check.Observation.Input;
 import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.chaos.judge.report.Violation;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -29,9 +28,14 @@ interface OutputCheck extends AutoCloseable {
     /** Returns the numbers that have come out. */
     Set<Long> numbers();
 
-    /** Returns the place of each number that the application has set aside in this output. */
-    default Map<Long, String> setAside() {
-        return Map.of();
+    /** Returns true if it has found input that the application has set aside. */
+    default boolean hasSetAside() {
+        return false;
+    }
+
+    /** Runs trials of its own, after those of the plan. Returns false if output stays missing. */
+    default boolean runOwnTrials() {
+        return true;
     }
 
     /** Compares what was read last with the input. Returns how many outputs are missing or not right yet. */

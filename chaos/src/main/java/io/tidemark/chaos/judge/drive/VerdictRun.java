@@ -185,7 +185,8 @@ public final class VerdictRun implements AutoCloseable {
         boolean isComplete = true;
         if (test.hasTrials()) {
             session.gateways.shortenFetches();
-            isComplete = new Trials(harness, backlog, described).run();
+            isComplete = new Trials(harness, backlog, described).run()
+                    && checks.stream().allMatch(OutputCheck::runOwnTrials);
         } else {
             Stream.of(ClientFault.values())
                     .forEach(kind -> coverage.notTried(kind.name(), "kills(0) turns all trials off"));

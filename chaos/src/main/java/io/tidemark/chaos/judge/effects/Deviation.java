@@ -2,6 +2,7 @@ package io.tidemark.chaos.judge.effects;
 
 import io.tidemark.chaos.judge.check.Observation.Input;
 import io.tidemark.chaos.judge.report.Damage;
+import io.tidemark.chaos.judge.report.Policy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param field the field that differs; empty if the number of effects does
  * @param subject what has the total, for example {@code account.balance in row [c3]}; empty if there is an input
  * @param what for example {@code left 2 rows in payment instead of 1}
+ * @param isUnfinished true if a usual effect is missing, or lacks its usual content, as for an input that is not done
  * @param isFinal true if further work of the application cannot mend it
+ * @param doubt null if it is a finding under each policy
  */
 public record Deviation(
         Damage damage,
@@ -22,18 +25,37 @@ public record Deviation(
         String subject,
         String what,
         List<String> evidence,
-        boolean isFinal) {
+        boolean isUnfinished,
+        boolean isFinal,
+        @Nullable Doubt doubt) {
     /** Returns the name by which a test leaves it out of the comparison. */
     public String name() {
         return field.isEmpty() ? place.name() : place.name() + "." + field;
     }
 
-    /** Returns true if one input has the right number of effects, with other content. */
+    /** Returns true if a field of the effects of one input has another value. */
     public boolean isOfContent() {
         return input != null && !field.isEmpty();
     }
 
     public String sentence() {
         return (input == null ? subject : "record " + input.number()) + " " + what;
+    }
+
+    boolean convicts(Policy policy) {
+        return doubt == null || doubt.convicts(policy);
+    }
+
+    boolean isAssumedHarmless() {
+        return doubt != null && doubt.isAssumedHarmless();
+    }
+
+    /** Returns it as one that no further work can mend. */
+    Deviation settled() {
+        return new Deviation(damage, place, input, field, subject, what, evidence, isUnfinished, true, doubt);
+    }
+
+    Deviation with(@Nullable Doubt other) {
+        return new Deviation(damage, place, input, field, subject, what, evidence, isUnfinished, isFinal, other);
     }
 }

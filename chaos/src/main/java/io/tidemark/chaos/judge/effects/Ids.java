@@ -1,7 +1,7 @@
 package io.tidemark.chaos.judge.effects;
 
-import io.tidemark.effects.Fields;
 import io.tidemark.effects.Names;
+import io.tidemark.effects.Times;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,7 +36,7 @@ final class Ids {
     private record Found(List<String> links, Set<Long> numbers) {}
 
     /** @param undisturbed shows at which paths each input has a value of its own */
-    Ids(List<Sample> undisturbed) {
+    Ids(List<Sample> undisturbed, Times times) {
         this.paths = undisturbed.stream()
                 .flatMap(sample -> sample.fields().keySet().stream())
                 .distinct()
@@ -44,12 +44,12 @@ final class Ids {
                                 .map(sample -> sample.fields().getOrDefault(path, List.of()))
                                 .filter(values -> values.size() == 1
                                         && values.get(0).length() >= SHORTEST_ID
-                                        && !Fields.isTime(values.get(0)))
+                                        && !times.isTime(values.get(0)))
                                 .distinct()
                                 .count()
                         == undisturbed.size())
                 .filter(path -> Names.isId(path)
-                        || undisturbed.stream().noneMatch(sample -> Totals.isNumber(first(sample, path))))
+                        || undisturbed.stream().noneMatch(sample -> Gauge.isNumber(first(sample, path))))
                 .toList();
     }
 

@@ -2,7 +2,7 @@ package io.tidemark.chaos.judge.effects;
 
 import io.tidemark.chaos.judge.check.Observation.InputFate;
 import io.tidemark.chaos.judge.report.Damage;
-import io.tidemark.effects.Names;
+import io.tidemark.effects.Times;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,9 +16,8 @@ import java.util.stream.Stream;
 
 /** Compares the effects that name their input, in one place, with those of an undisturbed twin. */
 final class PerInput {
-    private static final int MOST_PLACES = 6;
-
-    final Contents contents;
+    private final Contents contents;
+    private final boolean allowsRepeats;
     private final Reading reading;
 
     /** The newest undisturbed input at each position, and its effects. */
@@ -27,7 +26,8 @@ final class PerInput {
     /** The effects of each input when they were last found right. Each look at the application compares all inputs. */
     private final Map<Long, List<Effect>> right = new HashMap<>();
 
-    private record Twin(long number, List<Effect> effects) {}
+    /** An undisturbed input with its effects. */
+    record Twin(long number, List<Effect> effects) {}
 
     /**
      * A way to read a place.
@@ -49,14 +49,14 @@ final class PerInput {
         }
 
         /** Returns the effects of each undisturbed input; nothing if twins have different numbers of them. */
-        Optional<Map<Sample, List<Effect>>> learn(Place place, Lesson lesson) {
+        Optional<Map<Sample, List<Effect>>> learn(Place place, Baseline baseline) {
             Map<Sample, List<Effect>> learned = new LinkedHashMap<>();
             for (int batch : isOverwritten
-                    ? lesson.batches().boxed().toList()
-                    : List.of(lesson.stocks().size() - 1)) {
-                Stock stock = lesson.stocks().get(batch);
-                Map<Long, List<Effect>> effects = byInput(stock.stateOf(place));
-                List<Sample> samples = stock.since(lesson.stocks().get(0));
+                    ? baseline.batches().boxed().toList()
+                    : List.of(baseline.snapshots().size() - 1)) {
+                Snapshot snapshot = baseline.snapshots().get(batch);
+                Map<Long, List<Effect>> effects = byInput(snapshot.stateOf(place));
+                List<Sample> samples = snapshot.since(baseline.snapshots().get(0));
                 Set<Sample> current = Set.copyOf(current(samples));
                 for (Sample sample : samples) {
                     List<Effect> own = effects.getOrDefault(sample.number(), List.of());
@@ -99,22 +99,29 @@ final class PerInput {
         }
     }
 
-    private PerInput(Place place, Reading reading, Map<Sample, List<Effect>> learned, Allowances allowances) {
+    private PerInput(
+            Place place, Reading reading, Map<Sample, List<Effect>> learned, Baseline baseline, Allowances allowances) {
+        this.allowsRepeats = allowances.allowsRepeats(place);
         this.reading = reading;
 
         learned.forEach((sample, effects) -> twins.put(sample.position(), new Twin(sample.number(), effects)));
-        // What an effect of several inputs contains depends on how they were polled.
+
         boolean isShared = learned.values().stream().flatMap(List::stream).anyMatch(this::isShared);
-        this.contents = new Contents(place, learned, reading.ids(), allowances);
-        if (isShared) {
-            List.copyOf(contents.compared()).forEach(contents::leaveOut);
-        }
+        this.contents = new Contents(place, learned, isShared, reading.ids(), baseline, allowances);
     }
 
     /** Returns nothing if twins disagree, however the place is read. */
-    static Optional<PerInput> learn(Place place, List<String> links, Lesson lesson, Ids ids, Allowances allowances) {
-        boolean repeats = allowances.allowsRepeats(place)
-                || !Names.doubtAbout(place.name()).isEmpty();
+    static Optional<PerInput> learn(
+            Place place, List<String> links, Baseline baseline, Ids ids, Allowances allowances) {
+        return learn(place, links, baseline, ids, allowances, allowances.allowsRepeats(place))
+                // Its repeats are still deviations, about which the test is asked.
+                .or(() -> new Doubts(place).mayBeLog()
+                        ? learn(place, links, baseline, ids, allowances, true)
+                        : Optional.empty());
+    }
+
+    private static Optional<PerInput> learn(
+            Place place, List<String> links, Baseline baseline, Ids ids, Allowances allowances, boolean repeats) {
         Reading whole = new Reading(ids, links, false, false, repeats);
         // A cache drops records of a key, and an aggregate names an input again. Neither writes the record of one input
         // twice.
@@ -127,28 +134,61 @@ final class PerInput {
                         new Reading(ids, links, true, false, repeats),
                         new Reading(ids, links, true, true, repeats))
                 .filter(reading -> !reading.isCompacted() || mayBeCompacted || place.kind() == Place.Kind.TABLE)
-                .flatMap(
-                        reading -> reading
-                                .learn(place, lesson)
-                                .map(learned -> new PerInput(place, reading, learned, allowances))
-                                .stream())
+                .flatMap(reading -> reading
+                        .learn(place, baseline)
+                        .map(learned -> new PerInput(place, reading, learned, baseline, allowances))
+                        .stream())
                 .findFirst();
     }
 
-    private boolean isShared(Effect effect) {
+    boolean isShared(Effect effect) {
         return reading.ids().numbersIn(effect, reading.links()).size() > 1;
+    }
+
+    Contents contents() {
+        return contents;
     }
 
     boolean isOverwritten() {
         return reading.isOverwritten();
     }
 
+    /** Returns true if the test allows equal effects to come again. */
+    boolean allowsRepeats() {
+        return allowsRepeats;
+    }
+
+    /** Returns true if later work may change an effect that is there. */
+    boolean mayBeUpdated(Place place) {
+        return place.kind() == Place.Kind.TABLE || reading.isCompacted();
+    }
+
     List<String> links() {
         return reading.links();
     }
 
-    Set<Long> numbersIn(Place place) {
-        return reading.byInput(place).keySet();
+    Map<Long, List<Effect>> byInput(Place place) {
+        return reading.byInput(place);
+    }
+
+    /** Returns the part of a place that names no input. */
+    Place unlinked(Place place) {
+        return place.emptied()
+                .with(place.effects().stream()
+                        .filter(effect ->
+                                reading.ids().numbersIn(effect, reading.links()).isEmpty())
+                        .toList());
+    }
+
+    /** Returns the undisturbed input that is like this one. */
+    Optional<Twin> twinOf(Sample sample) {
+        return Optional.ofNullable(twins.get(sample.position()));
+    }
+
+    /** Returns true if an input must have an effect here now: its twin has one, and no later input has overwritten it. */
+    boolean expects(Sample sample, List<Sample> all) {
+        return twinOf(sample).filter(twin -> !twin.effects().isEmpty()).isPresent()
+                && (!isOverwritten() || reading.current(all).contains(sample));
     }
 
     /** Returns how many effects a round has. */
@@ -157,19 +197,23 @@ final class PerInput {
     }
 
     /** @param isCompared accepts the inputs that have a twin */
-    List<Deviation> compare(Place place, List<Sample> samples, Predicate<Sample> isCompared) {
+    List<Deviation> compare(Place place, List<Sample> samples, Predicate<Sample> isCompared, Times times) {
         Map<Long, List<Effect>> effects = reading.byInput(place);
         List<Deviation> found = new ArrayList<>();
         for (Sample sample : samples) {
             List<Effect> own = effects.getOrDefault(sample.number(), List.of());
             if (sample.input().fate() == InputFate.ABORTED && !own.isEmpty()) {
-                found.add(deviation(
+                found.add(new Deviation(
                         Damage.ABORTED_VISIBLE,
                         place,
-                        sample,
+                        sample.input(),
+                        "",
                         "",
                         "was aborted in the input, and left " + place.count(own.size()),
-                        own));
+                        TwinComparison.wheres(own),
+                        false,
+                        true,
+                        null));
             }
         }
         if (!isOverwritten() || samples.size() % Rounds.SIZE == 0) {
@@ -180,118 +224,14 @@ final class PerInput {
                         && !own.equals(right.get(sample.number()))
                         && sample.input().fate() != InputFate.ABORTED
                         && isCompared.test(sample)) {
-                    Optional<Deviation> deviation = compare(place, sample, own, twin);
-                    deviation.ifPresent(found::add);
-                    if (deviation.isEmpty() && sample.isDue()) {
+                    List<Deviation> deviations = new TwinComparison(this, place, sample, own, twin, times).deviations();
+                    found.addAll(deviations);
+                    if (deviations.isEmpty() && sample.isDue()) {
                         right.put(sample.number(), own);
                     }
                 }
             }
         }
         return found;
-    }
-
-    private Optional<Deviation> compare(Place place, Sample sample, List<Effect> own, Twin twin) {
-        List<Effect> missing = new ArrayList<>(twin.effects());
-        List<Effect> different = new ArrayList<>();
-        boolean hasRepeats = false;
-        for (Effect effect : own) {
-            Predicate<Effect> isEqual = usual -> isShared(effect)
-                    || contents.difference(effect, sample.number(), usual, twin.number())
-                            .isEmpty();
-            Optional<Effect> match = missing.stream().filter(isEqual).findFirst();
-            if (match.isPresent()) {
-                missing.remove(match.get());
-            } else if (twin.effects().stream().anyMatch(isEqual)) {
-                hasRepeats = true;
-            } else {
-                different.add(effect);
-            }
-        }
-        int usual = twin.effects().size();
-        String count = "left " + place.count(own.size())
-                + (own.isEmpty() && usual == 1 ? "" : " instead of " + (usual == 0 ? "none" : usual));
-        // An input that was set aside may be marked as failed, and an attempt may be logged with its error.
-        if (!different.isEmpty()
-                && sample.isDue()
-                && Names.doubtAbout(place.name()).isEmpty()) {
-            return Optional.of(
-                    usual == 0
-                            ? deviation(Damage.UNEXPECTED, place, sample, "", count, own)
-                            : different(
-                                    place,
-                                    sample,
-                                    own,
-                                    different.get(0),
-                                    new Twin(twin.number(), missing.isEmpty() ? twin.effects() : missing),
-                                    count));
-        }
-        Optional<Deviation> undecided = usual == 1 && hasRepeats ? otherDecision(place, sample, own) : Optional.empty();
-        if (undecided.isPresent()) {
-            return undecided;
-        }
-        if (hasRepeats && !reading.allowsRepeats() && own.size() > usual) {
-            return Optional.of(deviation(Damage.DUPLICATED, place, sample, "", count, own));
-        }
-        if (missing.isEmpty() || !sample.isDue()) {
-            return Optional.empty();
-        }
-        return Optional.of(deviation(
-                Damage.LOST,
-                place,
-                sample,
-                "",
-                own.size() < usual
-                        ? count
-                        : count.replaceFirst(" instead.*", "") + ", but one of the usual ones is missing",
-                own));
-    }
-
-    private Deviation different(Place place, Sample sample, List<Effect> own, Effect effect, Twin twin, String count) {
-        Effect usual = twin.effects().get(0);
-        String path = contents.difference(effect, sample.number(), usual, twin.number())
-                .orElseThrow();
-        String how = contents.describe(path, effect, sample.number(), usual, twin.number());
-        boolean isOneMore = own.size()
-                > twins.getOrDefault(sample.position(), twin).effects().size();
-        return deviation(
-                Damage.UNEXPECTED,
-                place,
-                sample,
-                path,
-                isOneMore ? count + ", and in one of them " + how : "left " + place.count(own.size()) + ", but " + how,
-                own);
-    }
-
-    private Optional<Deviation> otherDecision(Place place, Sample sample, List<Effect> own) {
-        Effect first = own.get(0);
-        return own.stream()
-                .flatMap(later -> contents
-                        .otherDecision(later, first)
-                        .map(path -> deviation(
-                                Damage.UNEXPECTED,
-                                place,
-                                sample,
-                                path,
-                                "left " + place.count(own.size()) + ", and in a later one "
-                                        + contents.describe(path, later, sample.number(), first, sample.number()),
-                                own))
-                        .stream())
-                .findFirst();
-    }
-
-    private Deviation deviation(
-            Damage damage, Place place, Sample sample, String field, String what, List<Effect> own) {
-        boolean mayChange = place.kind() == Place.Kind.TABLE || reading.isCompacted();
-        boolean isFinal = damage != Damage.LOST && (field.isEmpty() || !mayChange);
-        return new Deviation(
-                damage,
-                place,
-                sample.input(),
-                field,
-                "",
-                what,
-                own.stream().limit(MOST_PLACES).map(Effect::where).toList(),
-                isFinal);
     }
 }

@@ -72,6 +72,19 @@ public record Place(
         return new Place(name, service, kind, others, generated, traits, old);
     }
 
+    Place emptied() {
+        return new Place(name, service, kind, List.of(), generated, traits, OldRows.NONE);
+    }
+
+    /** Returns the number of its effects and its old rows. */
+    long size() {
+        return effects.size() + old.count();
+    }
+
+    public boolean hasContentOf(Place other) {
+        return effects.equals(other.effects) && old.equals(other.old);
+    }
+
     /** Returns a topic as the table of the last record of each key, and any other place as it is. */
     Place compacted() {
         if (kind != Kind.TOPIC) {

@@ -1,6 +1,5 @@
 package io.tidemark.chaos.judge.effects;
 
-import io.tidemark.effects.Fields;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,21 +15,21 @@ final class Twins {
 
     private final Map<Long, Boolean> known = new HashMap<>();
 
-    Twins(Lesson lesson, Ids ids) {
+    Twins(Baseline baseline, Ids ids) {
         this.ids = ids;
-        Set<String> paths = lesson.samples().stream()
+        Set<String> paths = baseline.samples().stream()
                 .flatMap(sample -> sample.fields().keySet().stream())
                 .collect(Collectors.toCollection(HashSet::new));
-        paths.removeIf(path -> lesson.samples().stream()
+        paths.removeIf(path -> baseline.samples().stream()
                         .flatMap(sample -> sample.fields().getOrDefault(path, List.of()).stream())
-                        .anyMatch(Fields::isTime)
-                || lesson.twins().stream()
+                        .anyMatch(baseline.times()::isTime)
+                || baseline.twins().stream()
                         .anyMatch(same -> same.stream()
                                         .map(sample -> valuesAt(path, sample))
                                         .distinct()
                                         .count()
                                 > 1));
-        lesson.samples()
+        baseline.samples()
                 .forEach(sample -> usual.put(
                         sample.position(),
                         paths.stream().collect(Collectors.toMap(path -> path, path -> valuesAt(path, sample)))));

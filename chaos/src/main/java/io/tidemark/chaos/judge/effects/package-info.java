@@ -1,11 +1,14 @@
 /**
- * Internal: compares what an application leaves behind under faults with what it leaves without them. Pure, and used by one
- * thread.
+ * Internal: concludes from the {@link io.tidemark.chaos.judge.effects.History} of a run whether faults have changed the effects of an
+ * application. Pure, and used by one thread.
  *
  * <p>The input comes in {@link io.tidemark.chaos.judge.effects.Rounds} of twelve numbers, and inputs at the same position of two
- * rounds are <i>twins</i>: they differ only in their ids. {@link io.tidemark.chaos.judge.effects.Normal} learns from four
- * undisturbed rounds what twins have in common, in each topic, table and kind of request. Effects that name their input are
- * compared input by input. Of the others, it compares how much a round adds to their number and to their sums.
+ * rounds are <i>twins</i>: they differ only in their ids. A {@link io.tidemark.chaos.judge.effects.Model} is what twins have in
+ * common in four undisturbed rounds, in each topic, table and kind of request. The {@link io.tidemark.chaos.judge.effects.Checker}
+ * compares each input with its twin and with itself, and the totals of each trial with those of its input.
+ *
+ * <p>A deviation is a finding unless it has a {@link io.tidemark.chaos.judge.effects.Doubt}. The policy then decides between a finding
+ * and an open question. {@link io.tidemark.chaos.judge.effects.Accounting} asks about each write that was not compared.
  */
 @NullMarked
 package io.tidemark.chaos.judge.effects;

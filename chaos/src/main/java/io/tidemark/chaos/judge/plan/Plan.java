@@ -163,7 +163,7 @@ public final class Plan {
             return;
         }
         if (selection.namesTrials()) {
-            if (!selection.lastTrial().equals(Selection.ABORTED_INPUT)
+            if (!Set.of(Selection.ABORTED_INPUT, Selection.SECOND_DELIVERY).contains(selection.lastTrial())
                     && begun.stream().noneMatch(trial -> trial.name().equals(selection.lastTrial()))) {
                 coverage.notShown("there is no trial [" + selection.lastTrial() + "]. The trials are "
                         + trials(StepFault::steps).map(Trial::name).toList());

@@ -15,6 +15,9 @@ public record Selection(Set<ClientFault> kinds, OptionalInt kills, String firstT
     /** The name of the trial that needs no step, because it only sends input in an aborted transaction. */
     public static final String ABORTED_INPUT = "aborted input";
 
+    /** The name of the trial in which an input is compared with itself. It is no part of a plan either. */
+    public static final String SECOND_DELIVERY = "a second delivery";
+
     public boolean namesTrials() {
         return !lastTrial.isEmpty();
     }

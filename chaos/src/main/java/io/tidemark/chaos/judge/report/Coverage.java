@@ -101,7 +101,8 @@ public final class Coverage {
                     + atOutput.get(0).story());
         }
         if (policy.isStrict() && !questions.isEmpty()) {
-            notShown(ReportText.countOf(questions.size()) + ". Mend the application or the test, or paste the line of each question"
+            notShown(ReportText.countOf(questions.size())
+                    + ". Mend the application or the test, or paste the line of each question"
                     + " whose answer is yes");
         }
         // A finding shows that the application was put to the test.

@@ -39,7 +39,8 @@ public record Redaction(UnaryOperator<String> hide) {
                 all.in(report.setAside()),
                 all.in(report.suspicions()),
                 report.questions().stream()
-                        .map(one -> new Question(hide.apply(one.difference()), hide.apply(one.seen()), hide.apply(one.text())))
+                        .map(one -> new Question(
+                                hide.apply(one.difference()), hide.apply(one.seen()), hide.apply(one.text())))
                         .toList(),
                 report.page());
     }

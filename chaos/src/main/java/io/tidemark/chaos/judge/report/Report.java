@@ -27,7 +27,18 @@ public record Report(
         List<Question> questions,
         String page) {
     public Report withPage(String address) {
-        return new Report(title, kills, killsAtWork, violations, trials, gaps, compared, setAside, suspicions, questions, address);
+        return new Report(
+                title,
+                kills,
+                killsAtWork,
+                violations,
+                trials,
+                gaps,
+                compared,
+                setAside,
+                suspicions,
+                questions,
+                address);
     }
 
     public Conclusion conclusion() {

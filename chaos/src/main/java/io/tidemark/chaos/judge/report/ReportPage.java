@@ -34,7 +34,9 @@ public final class ReportPage {
         out.append(Html.element("h1", test));
 
         out.append(Html.element(
-                "p", "conclusion " + (!report.passes() ? "fails" : report.questions().isEmpty() ? "passes" : "open"), ReportText.headline(report)));
+                "p",
+                "conclusion " + (!report.passes() ? "fails" : report.questions().isEmpty() ? "passes" : "open"),
+                ReportText.headline(report)));
         out.append(list("findings", ReportText.whyNotShown(report)));
         findings();
         section(

@@ -47,7 +47,9 @@ public final class ReportText {
         List<TrialResult> tried =
                 report.trials().stream().filter(TrialResult::wasInjected).toList();
         return report.conclusion()
-                + (report.questions().isEmpty() ? "" : " with " + countOf(report.questions().size()))
+                + (report.questions().isEmpty()
+                        ? ""
+                        : " with " + countOf(report.questions().size()))
                 + " after " + tried.size()
                 + (tried.size() == 1 ? " trial, which took " : " trials, which took ")
                 + seconds(tried.stream().map(TrialResult::time).reduce(Duration.ZERO, Duration::plus));

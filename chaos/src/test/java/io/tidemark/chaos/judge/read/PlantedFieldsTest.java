@@ -7,13 +7,15 @@ import io.tidemark.chaos.gateway.service.HttpCall;
 import io.tidemark.chaos.judge.check.Observation.Input;
 import io.tidemark.chaos.judge.check.Observation.InputFate;
 import io.tidemark.chaos.judge.effects.Allowances;
+import io.tidemark.chaos.judge.effects.Baseline;
+import io.tidemark.chaos.judge.effects.Checker;
 import io.tidemark.chaos.judge.effects.Deviation;
 import io.tidemark.chaos.judge.effects.Effect;
-import io.tidemark.chaos.judge.effects.Normal;
 import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.judge.effects.Rounds;
 import io.tidemark.chaos.judge.effects.Sample;
-import io.tidemark.chaos.judge.effects.Stock;
+import io.tidemark.chaos.judge.effects.Snapshot;
+import io.tidemark.chaos.judge.report.Policy;
 import io.tidemark.effects.Table;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,7 +86,7 @@ class PlantedFieldsTest {
     private Deviation deviation(Source source, String name, String usual, String last) {
         List<Sample> samples = new ArrayList<>();
         List<Effect> effects = new ArrayList<>();
-        List<Stock> stocks = new ArrayList<>();
+        List<Snapshot> snapshots = new ArrayList<>();
         long number = 0;
         for (int count = 1; count <= 5 * Rounds.SIZE; count++) {
             number = Rounds.ofSeed(1).from(number + 1);
@@ -94,11 +96,14 @@ class PlantedFieldsTest {
             effects.add(effect(source, id, name, count == 5 * Rounds.SIZE ? last : usual));
             if (count % Rounds.SIZE == 0) {
                 Place place = new Place("bills", "", Place.Kind.TABLE, List.copyOf(effects), Set.of());
-                stocks.add(new Stock(List.copyOf(samples), Map.of("bills", place)));
+                snapshots.add(new Snapshot(0, List.copyOf(samples), Map.of("bills", place), Map.of(), false));
             }
         }
-        List<Deviation> found = new Normal(stocks.subList(0, 4), new Allowances(Set.of(), Set.of(), false))
-                .compare(stocks.get(3), stocks.get(4), 4 * Rounds.SIZE);
+        List<Deviation> found = new Checker(
+                        new Baseline(0, snapshots.subList(0, 4), List.of(), Set.of()),
+                        new Allowances(Set.of(), Set.of(), false),
+                        Policy.LENIENT)
+                .deviationsBetween(snapshots.get(3), snapshots.get(4));
         assertThat(found).as(name).hasSize(1);
         return found.get(0);
     }

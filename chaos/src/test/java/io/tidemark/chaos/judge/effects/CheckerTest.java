@@ -3,42 +3,22 @@ package io.tidemark.chaos.judge.effects;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.chaos.judge.check.Observation.Input;
-import io.tidemark.chaos.judge.check.Observation.InputFate;
-import io.tidemark.chaos.judge.report.Coverage;
-import io.tidemark.effects.Fields;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each application is a function that leaves the effects of one input. A fault calls it twice, or not at all. */
-class NormalTest {
-    private final Rounds rounds = Rounds.ofSeed(1);
-    private final List<Sample> samples = new ArrayList<>();
-    private final Map<String, Map<String, Effect>> contents = new TreeMap<>();
-    private final SplittableRandom random = new SplittableRandom(1);
-    private Allowances allowances = new Allowances(Set.of(), Set.of(), false);
-    private LongFunction<String> input = n -> "{\"id\": \"o-" + n + "\", \"amount\": " + amountOf(n) + "}";
-    private LongConsumer application;
-    private Normal normal;
-    private Stock right;
-    private int sequence;
-    private long offset;
-
+/** Tests the comparison with twins and of totals. */
+class CheckerTest extends Scripted {
     @Test
     void countsTheRowsOfEachInput() {
         learn(n -> put(
@@ -119,7 +99,7 @@ class NormalTest {
     }
 
     @Test
-    void offsetsAttemptsAndTheNameOfTheInstanceAreBookkeeping() {
+    void attemptsAndTheNameOfTheInstanceAreQuestionsButOffsetsAreNot() {
         learn(n -> {
             put(
                     "inbox",
@@ -130,7 +110,9 @@ class NormalTest {
         });
 
         assertThat(trial(2, -1)).isEmpty();
-        assertThat(normal.disagreements()).isEmpty();
+        assertThat(model.disagreements()).isEmpty();
+        assertThat(differences())
+                .containsExactly("another value in inbox.v.attempts", "another value in inbox.v.owner");
     }
 
     @Test
@@ -157,7 +139,7 @@ class NormalTest {
                 .forEach(relay -> contents.computeIfAbsent("bills topic", first -> new LinkedHashMap<>())
                         .put("" + sequence++, new Effect("c" + n % 5, Map.of("v", List.of("" + n)), ""))));
 
-        assertThat(normal.disagreements().keySet()).hasSize(isAllowed ? 0 : 1);
+        assertThat(model.disagreements().keySet()).hasSize(isAllowed ? 0 : 1);
         assertThat(trial(-1, 0)).hasSize(isAllowed ? 1 : 0);
     }
 
@@ -179,6 +161,7 @@ class NormalTest {
         learn(n -> put("payment", "" + n, "" + n));
 
         assertThat(trial(-1, 1)).isEmpty();
+        assertThat(differences()).containsExactly("inputs that are unlike all undisturbed ones");
     }
 
     @Test
@@ -189,8 +172,8 @@ class NormalTest {
             }
         });
 
-        assertThat(normal.isEmpty()).isTrue();
-        assertThat(normal.disagreements()).containsOnlyKeys("winners");
+        assertThat(model.isEmpty()).isTrue();
+        assertThat(model.disagreements()).containsOnlyKeys("winners");
     }
 
     @Test
@@ -200,20 +183,14 @@ class NormalTest {
             put("average", "shop", "" + (30 + 10.0 / ++sequence));
         });
 
-        assertThat(normal.disagreements()).containsOnlyKeys("account.v");
+        assertThat(model.disagreements()).containsOnlyKeys("account.v");
     }
 
     @Test
-    void tableThatChangesByNoRuleIsListedWithItsField() {
+    void tableThatChangesByNoRuleIsAQuestion() {
         learn(n -> put("average", "shop", "" + (30 + 10.0 / ++sequence)));
-        Coverage coverage = new Coverage();
-
-        normal.report(coverage, right);
-
-        assertThat(coverage.report("", 0, 0, List.of()).gaps()).singleElement().satisfies(gap -> {
-            assertThat(gap.what()).isEqualTo("average");
-            assertThat(gap.why()).contains("equal input changed v by different amounts");
-        });
+        assertThat(questions()).singleElement().satisfies(question -> assertThat(question.difference())
+                .isEqualTo("changes of average.v that follow no rule"));
     }
 
     @Test
@@ -227,80 +204,10 @@ class NormalTest {
     void effectThatIsReadBeforeItsInputIsKnownIsFoundLater() {
         learn(n -> put("payment", "" + n, "" + n));
         round(-1, -1);
-        Place payment = stock().places().get("payment");
+        Place payment = snapshot().places().get("payment");
         long last = samples.get(samples.size() - 1).number();
 
-        assertThat(normal.numbersIn(payment, right)).doesNotContain(last);
-        assertThat(normal.numbersIn(payment, stock())).contains(last);
-    }
-
-    private static long amountOf(long number) {
-        return 10 + number % 5 * 10;
-    }
-
-    private void put(String place, String key, String json) {
-        contents.computeIfAbsent(place, first -> new LinkedHashMap<>())
-                .put(key, new Effect(key, Fields.of("v", json.getBytes(UTF_8)), key));
-    }
-
-    private void add(String table, String key, int amount) {
-        Effect row = contents.getOrDefault(table, Map.of()).get(key);
-        put(
-                table,
-                key,
-                ""
-                        + (amount
-                                + (row == null
-                                        ? 0
-                                        : Long.parseLong(row.valuesAt("v").get(0)))));
-    }
-
-    private void learn(LongConsumer work) {
-        application = work;
-        List<Stock> stocks = new ArrayList<>();
-        for (int count : List.of(1, 1, 1, 2)) {
-            IntStream.range(0, count).forEach(unused -> round(-1, -1));
-            stocks.add(stock());
-        }
-        normal = new Normal(stocks, allowances);
-        right = stock();
-    }
-
-    /** Returns what is wrong after a round in which the inputs at these positions are processed twice, and never. */
-    private List<String> trial(int repeated, int lost) {
-        int first = samples.size();
-        round(repeated, lost);
-        List<String> found = normal.compare(right, stock(), first).stream()
-                .map(Deviation::sentence)
-                .toList();
-        right = stock();
-        return found;
-    }
-
-    private void round(int repeated, int lost) {
-        for (int position = 0; position < Rounds.SIZE; position++) {
-            // The markers of transactions have offsets too.
-            offset += samples.size() % 7 == 0 ? 2 : 1;
-            long number = rounds.from(
-                    samples.isEmpty() ? 0 : samples.get(samples.size() - 1).number() + 1);
-            samples.add(new Sample(
-                    new Input(number, "c" + number % 5, InputFate.THERE, "orders-" + number % 5 % 2, offset, false),
-                    Fields.of("value", input.apply(number).getBytes(UTF_8))));
-            IntStream.range(0, position == lost ? 0 : position == repeated ? 2 : 1)
-                    .forEach(unused -> application.accept(number));
-        }
-    }
-
-    private Stock stock() {
-        Map<String, Place> places = new TreeMap<>();
-        contents.forEach((name, effects) -> places.put(
-                name,
-                new Place(
-                        name,
-                        "",
-                        name.endsWith("topic") ? Place.Kind.TOPIC : Place.Kind.TABLE,
-                        List.copyOf(effects.values()),
-                        Set.of())));
-        return new Stock(List.copyOf(samples), places);
+        assertThat(model.numbersIn(payment, right)).doesNotContain(last);
+        assertThat(model.numbersIn(payment, snapshot())).contains(last);
     }
 }

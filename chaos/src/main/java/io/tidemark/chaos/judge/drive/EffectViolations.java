@@ -1,0 +1,60 @@
+package io.tidemark.chaos.judge.drive;
+
+import io.tidemark.chaos.judge.check.ExactlyOnceChecker;
+import io.tidemark.chaos.judge.check.Observation;
+import io.tidemark.chaos.judge.check.Observation.Input;
+import io.tidemark.chaos.judge.effects.Deviation;
+import io.tidemark.chaos.judge.effects.Doubt;
+import io.tidemark.chaos.judge.report.Damage;
+import io.tidemark.chaos.judge.report.Question;
+import io.tidemark.chaos.judge.report.Violation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Turns the deviations of effects into violations.
+ *
+ * @param fields those of each input, by its number
+ */
+record EffectViolations(Map<Long, Map<String, List<String>>> fields, Observation.Background background) {
+    Violation of(Deviation one) {
+        Observation seen = new Observation("", List.of(), List.of(), Set.of(), false, background);
+        List<String> lines = new ArrayList<>(one.evidence());
+        Doubt doubt = one.doubt();
+        lines.add(
+                doubt != null
+                        ? "if exactly this does no harm, allow it with " + Question.lineFor(doubt.difference())
+                        : "if this data does not matter, leave it out with .ignoring(\"" + one.name() + "\")");
+        Input input = one.input();
+        if (input == null) {
+            return new Violation(
+                    one.damage(),
+                    Violation.OF_A_TOTAL,
+                    one.subject(),
+                    one.place().topic(),
+                    one.what(),
+                    lines,
+                    List.of());
+        }
+        Map<String, Long> committed = seen.background().committed();
+        boolean isAhead = one.damage() == Damage.LOST
+                && !committed.isEmpty()
+                && committed.getOrDefault(String.valueOf(input.partition()), 0L) <= input.offset();
+        // A key that is a number is shown as that number, and not as its bytes.
+        String key = fields.getOrDefault(input.number(), Map.of()).getOrDefault("key", List.of()).stream()
+                .findFirst()
+                .orElse(input.key());
+        List<String> details = ExactlyOnceChecker.violation(seen, one.damage(), input, "", "", List.of())
+                .details();
+        return new Violation(
+                isAhead ? Damage.UNPROCESSED : one.damage(),
+                input.number(),
+                key,
+                one.place().topic(),
+                one.what(),
+                lines,
+                details);
+    }
+}

@@ -1,0 +1,207 @@
+package io.tidemark.chaos.judge.drive;
+
+import io.tidemark.chaos.judge.check.Observation.Input;
+import io.tidemark.chaos.judge.effects.Place;
+import io.tidemark.chaos.judge.effects.Sample;
+import io.tidemark.chaos.judge.effects.Snapshot;
+import io.tidemark.chaos.judge.effects.Write;
+import io.tidemark.chaos.judge.observe.Hit;
+import io.tidemark.chaos.judge.observe.Step;
+import io.tidemark.chaos.judge.observe.Trigger;
+import io.tidemark.chaos.judge.plan.Selection;
+import io.tidemark.chaos.judge.read.Places;
+import io.tidemark.chaos.judge.read.RecordFields;
+import io.tidemark.chaos.judge.record.Subject;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/** A real application behind its gateways, as the recorder of a history sees it. */
+final class LiveSubject implements Subject {
+    private final Harness harness;
+    private final Backlog backlog;
+    private final Places reader;
+    private final long startNanos = System.nanoTime();
+    private final Map<Long, Map<String, List<String>>> fields = new HashMap<>();
+    private Map<String, Place> places = Map.of();
+    private Map<Long, Snapshot.Letter> letters = Map.of();
+    private List<Sample> samples = List.of();
+    private boolean mustReadClosely;
+
+    LiveSubject(Harness harness, Backlog backlog, Places reader) {
+        this.harness = harness;
+        this.backlog = backlog;
+        this.reader = reader;
+    }
+
+    /** Reads the effects. Returns true if they have changed. */
+    boolean read() {
+        Map<String, Place> before = places;
+        Map<Long, Snapshot.Letter> earlier = letters;
+        places = mustReadClosely ? reader.readFresh() : reader.read();
+        mustReadClosely = false;
+        letters = backlog.letters();
+        return !places.equals(before) || !letters.equals(earlier);
+    }
+
+    void readClosely() {
+        mustReadClosely = true;
+        read();
+    }
+
+    void onInput(List<Input> inputs) {
+        samples = inputs.stream()
+                .map(input -> new Sample(
+                        input,
+                        fields.computeIfAbsent(
+                                input.number(),
+                                number -> RecordFields.of(harness.input().sentRecords(number)))))
+                .toList();
+    }
+
+    /** Returns the fields of each input, by its number. */
+    Map<Long, Map<String, List<String>>> fields() {
+        return Collections.unmodifiableMap(fields);
+    }
+
+    /** Returns what was read last. */
+    Snapshot last() {
+        return new Snapshot(
+                System.currentTimeMillis(),
+                samples,
+                places,
+                letters,
+                harness.phase().hasErrors());
+    }
+
+    @Override
+    public Snapshot look() {
+        backlog.size();
+        return last();
+    }
+
+    @Override
+    public Snapshot lookClosely() {
+        mustReadClosely = true;
+        return look();
+    }
+
+    @Override
+    public long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+    }
+
+    @Override
+    public boolean await(Duration most, BooleanSupplier condition) {
+        return harness.waits().until(most, condition);
+    }
+
+    @Override
+    public void send(int inputs) {
+        harness.input().sendTogether(Collections.nCopies(inputs, ""));
+    }
+
+    @Override
+    public List<Write> writes() {
+        return reader.writes();
+    }
+
+    @Override
+    public boolean isConsumed() {
+        return backlog.isConsumed();
+    }
+
+    @Override
+    public Commits commits() {
+        if (harness.test().source() != null || backlog.isAllCommitted()) {
+            return Commits.ALL;
+        }
+        return harness.commits().committed().isEmpty() ? Commits.NONE : Commits.SOME;
+    }
+
+    @Override
+    public boolean isBusy() {
+        return harness.instances().running().stream()
+                .map(life -> harness.traffic().of(life.instance()))
+                .anyMatch(instance -> instance.hasFetched()
+                        && !instance.group().isPolling()
+                        && !instance.group().isJoining());
+    }
+
+    @Override
+    public boolean areGroupsStable() {
+        return harness.areGroupsStable(true);
+    }
+
+    @Override
+    public int starts() {
+        return harness.instances().starts();
+    }
+
+    @Override
+    public int deliveries() {
+        return harness.traffic().fetches();
+    }
+
+    @Override
+    public void restart() {
+        harness.instances().leave(0);
+        harness.instances().start(0);
+    }
+
+    @Override
+    public Optional<HeldCommit> sendAndHoldCommit() {
+        Trigger trigger = new Trigger(
+                (exchange, step, request) -> step.stage() == 0 && isCommit(step),
+                false,
+                Trigger.Needs.NEW_INPUT,
+                hit -> hit.exchange().hold());
+        harness.traffic().arm(trigger);
+        try {
+            send(1);
+            await(harness.test().patience(), () -> trigger.hit().isPresent() || backlog.isAllCommitted());
+        } finally {
+            harness.traffic().disarm();
+        }
+        return trigger.hit().map(Held::new);
+    }
+
+    /** Returns true for a request after which Kafka does not deliver the input again. */
+    static boolean isCommit(Step step) {
+        return step.role() == Step.Role.END || (step.role() == Step.Role.COMMIT && !step.isInTransaction());
+    }
+
+    @Override
+    public void doing(String text) {
+        harness.progress().doing(text);
+    }
+
+    private final class Held implements HeldCommit {
+        private final Hit hit;
+
+        Held(Hit hit) {
+            this.hit = hit;
+        }
+
+        @Override
+        public void release() {
+            harness.traffic().healAll();
+        }
+
+        @Override
+        public void lose() {
+            harness.traffic().journal().onFault(hit.instance(), Selection.SECOND_DELIVERY);
+            harness.instances().disturb(hit.instance(), () -> {
+                harness.instances().kill(hit.instance(), hit.point(), () -> true);
+                return "";
+            });
+            harness.traffic().healAll();
+            harness.instances().startAll();
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.tidemark.chaos.judge.effects;
+
+import io.tidemark.effects.Times;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Undisturbed work, from which the usual effects are learned.
+ *
+ * @param startMs when the first input of the run was sent
+ * @param snapshots the state before the first batch of whole rounds, and after each batch
+ * @param writes all that the proxy had seen by then
+ * @param restless the places that change without input too
+ */
+public record Baseline(long startMs, List<Snapshot> snapshots, List<Write> writes, Set<String> restless) {
+    Snapshot first() {
+        return snapshots.get(0);
+    }
+
+    public Snapshot last() {
+        return snapshots.get(snapshots.size() - 1);
+    }
+
+    List<Sample> samples() {
+        return last().since(first());
+    }
+
+    Set<Long> numbers() {
+        return samples().stream().map(Sample::number).collect(Collectors.toSet());
+    }
+
+    /** Returns the inputs at each position. */
+    Collection<List<Sample>> twins() {
+        return samples().stream()
+                .collect(Collectors.groupingBy(Sample::position))
+                .values();
+    }
+
+    List<Sample> batch(int number) {
+        return snapshots.get(number).since(snapshots.get(number - 1));
+    }
+
+    IntStream batches() {
+        return IntStream.range(1, snapshots.size());
+    }
+
+    List<Place> statesOf(Place place) {
+        return snapshots.stream().map(snapshot -> snapshot.stateOf(place)).toList();
+    }
+
+    boolean hasChanged(Place place) {
+        return statesOf(place).stream().anyMatch(state -> !state.hasContentOf(first().stateOf(place)));
+    }
+
+    /** Returns true if the work on input writes to a place, whether or not that leaves anything. */
+    boolean writesTo(Place place) {
+        return writes.stream()
+                .anyMatch(write ->
+                        !write.is(Write.Fact.ONLY_AT_START) && write.places().contains(place.name()));
+    }
+
+    /** Returns true if a statement uses a column as an optimistic lock. */
+    boolean isLock(Place place, String path) {
+        return writes.stream()
+                .anyMatch(write -> write.places().contains(place.name())
+                        && write.lockColumns().contains(path));
+    }
+
+    /** Returns how far the clock may have moved between any two values up to a snapshot. */
+    Times timesAt(Snapshot now) {
+        return new Times(startMs, now.timeMs() - startMs);
+    }
+
+    Times times() {
+        return timesAt(last());
+    }
+
+    /** Returns the same work with only a part of one place. */
+    Baseline with(Place place, UnaryOperator<Place> part) {
+        return new Baseline(
+                startMs,
+                snapshots.stream()
+                        .map(snapshot -> {
+                            Map<String, Place> places = new HashMap<>(snapshot.places());
+                            places.put(place.name(), part.apply(snapshot.stateOf(place)));
+                            return snapshot.with(places);
+                        })
+                        .toList(),
+                writes,
+                restless);
+    }
+}

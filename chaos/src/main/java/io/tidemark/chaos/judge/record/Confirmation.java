@@ -1,0 +1,185 @@
+package io.tidemark.chaos.judge.record;
+
+import io.tidemark.chaos.judge.effects.Assessment;
+import io.tidemark.chaos.judge.effects.Deviation;
+import io.tidemark.chaos.judge.effects.History.Kind;
+import io.tidemark.chaos.judge.effects.Rounds;
+import io.tidemark.chaos.judge.effects.Snapshot;
+import io.tidemark.chaos.judge.observe.Timing;
+import io.tidemark.chaos.judge.record.Subject.Commits;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Ends a trial, and records the experiments that show whether its fault has caused the deviations. The application may also have
+ * been slower than the baseline, have a race, add data at each start, or have run out of stock.
+ */
+public final class Confirmation {
+    private final Recorder recorder;
+    private final Subject subject;
+    private final Quiescence quiescence;
+    private final Consumer<Runnable> relearning;
+
+    /** The deviations in doubt that have outlasted a wait. */
+    private final Set<String> settled = new HashSet<>();
+
+    private int startsWhenRight;
+    private boolean wasCutShort;
+    private boolean isConfirmed;
+
+    /** @param relearning runs the recording of another baseline */
+    public Confirmation(Recorder recorder, Consumer<Runnable> relearning) {
+        this.recorder = recorder;
+        this.subject = recorder.subject();
+        this.quiescence = recorder.quiescence();
+        this.relearning = relearning;
+    }
+
+    private Assessment assess() {
+        return recorder.assess(subject.look());
+    }
+
+    /**
+     * Returns true if a wait for the usual effects can end before the patience of the test does.
+     *
+     * @param isDisturbed true if there has been a fault
+     */
+    public boolean isDue(boolean isDisturbed) {
+        List<Deviation> findings = assess().findings();
+        if (findings.stream().anyMatch(Deviation::isFinal)) {
+            return !quiescence.isWorking();
+        }
+        if (!isDisturbed) {
+            // The cache of Kafka Streams holds output back until the next commit, which takes 30 s by default.
+            return !quiescence.isWorking()
+                    && quiescence.staysFor(Collections.max(List.of(Recorder.MOST_PATIENT, quiescence.ample())));
+        }
+        // Whether a field differs without a fault too is quicker to try than to wait for.
+        wasCutShort = !isConfirmed
+                && !findings.isEmpty()
+                && findings.stream().allMatch(Deviation::isOfContent)
+                && subject.commits() == Commits.ALL;
+        return wasCutShort;
+    }
+
+    /**
+     * Called when the wait for the effects of a trial has ended.
+     *
+     * @param waitAgain waits for them once more, if {@link #isDue} has cut that wait short
+     */
+    public void endTrial(boolean isDisturbed, Runnable waitAgain) {
+        if (isConfirmed) {
+            return;
+        }
+        recorder.completeRound();
+        while (recorder.mayLearnAgain() && assess().isOutdated()) {
+            relearning.accept(recorder::learn);
+        }
+        // No wait for the usual effects covers these, and the totals of the next trial count from here.
+        if (assess().findings().isEmpty() && !isSettled()) {
+            quiescence.settle();
+            isSettled();
+        }
+        Assessment assessment = recorder.assess(recorder.end(isDisturbed ? Kind.TRIAL : Kind.UNDISTURBED));
+        if (subject.starts() > startsWhenRight
+                && !assessment.findings().isEmpty()
+                && assessment.findings().stream().allMatch(one -> one.input() == null)) {
+            tryRestart();
+        }
+        if (!assess().findings().isEmpty()) {
+            control(waitAgain);
+        }
+        if (!isConfirmed) {
+            startsWhenRight = subject.starts();
+        }
+    }
+
+    /** Returns false if there is a new deviation in doubt that further work may mend, and remembers it. */
+    private boolean isSettled() {
+        return !settled.addAll(assess().doubted().stream()
+                .filter(one -> !one.isFinal())
+                .map(Deviation::sentence)
+                .toList());
+    }
+
+    private void tryRestart() {
+        int deliveries = subject.deliveries();
+        subject.restart();
+        quiescence.settle();
+        // If it has read records again, their effects are what the finding is about.
+        recorder.end(subject.deliveries() > deliveries ? Kind.RECOVERY : Kind.RESTART);
+    }
+
+    private void control(Runnable waitAgain) {
+        subject.doing("confirming a finding with more input and no fault");
+        boolean isUsual = sendRound();
+        recorder.end(Kind.RECOVERY);
+        if (!isUsual && !isStuck()) {
+            sendRound();
+            recorder.end(isStuck() ? Kind.RECOVERY : Kind.CONTROL);
+        }
+        isConfirmed = true;
+        if (wasCutShort && !assess().findings().isEmpty()) {
+            waitAgain.run();
+        }
+        wasCutShort = false;
+        isConfirmed = !assess().findings().isEmpty();
+        if (!isConfirmed) {
+            recorder.end(Kind.TRIAL);
+        }
+    }
+
+    /** Sends a round, and returns true if its own effects are the usual ones. */
+    private boolean sendRound() {
+        Snapshot start = subject.lookClosely();
+        subject.send(Rounds.SIZE);
+        Watch watch = new Watch(start);
+        subject.await(Quiescence.FOREVER, watch::isOver);
+        return watch.isUsual(subject.lookClosely());
+    }
+
+    /** Returns true if the application does not get past the input, as it would if it turned that down. */
+    private boolean isStuck() {
+        return subject.commits() == Commits.SOME;
+    }
+
+    private final class Watch {
+        private final Snapshot start;
+        private Snapshot last;
+        private long changedMs = subject.nowMs();
+        private long workingMs = subject.nowMs();
+
+        Watch(Snapshot start) {
+            this.start = start;
+            this.last = start;
+        }
+
+        boolean isUsual(Snapshot now) {
+            return recorder.checker().findingsBetween(start, now).isEmpty();
+        }
+
+        boolean isOver() {
+            Snapshot now = subject.look();
+            long nowMs = subject.nowMs();
+            if (now.places().values().stream()
+                    .anyMatch(place -> !quiescence.restless().contains(place.name())
+                            && !place.equals(last.places().get(place.name())))) {
+                changedMs = nowMs;
+            }
+            last = now;
+            workingMs = quiescence.isWorking() || !subject.areGroupsStable() ? nowMs : workingMs;
+            Duration unchanged = Duration.ofMillis(nowMs - changedMs);
+            return isUsual(now)
+                    || nowMs - Math.max(workingMs, changedMs)
+                            >= quiescence.ample().toMillis()
+                    || (isStuck()
+                            && !subject.isBusy()
+                            && unchanged.compareTo(Timing.REBALANCE.plus(quiescence.ample())) >= 0)
+                    || unchanged.compareTo(recorder.patience()) >= 0;
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package io.tidemark.chaos.judge.record;
+
+import io.tidemark.chaos.judge.effects.Place;
+import io.tidemark.chaos.judge.effects.Snapshot;
+import io.tidemark.chaos.judge.observe.Timing;
+import io.tidemark.chaos.judge.record.Subject.Commits;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Finds out when an application whose effects are not known yet has finished its work. Its times follow those that the application
+ * has shown, so a slow one gets longer waits.
+ */
+final class Quiescence {
+    static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
+
+    /** A place that keeps changing for this long, after all input was done, does not depend on the input. */
+    private static final long RESTLESS_MS = 15_000;
+
+    private static final long MARGIN_MS = 1_000;
+
+    private final Subject subject;
+    private final long patienceMs;
+    private final Set<String> restless = new TreeSet<>();
+    private Set<String> awaited = Set.of();
+
+    /** The time without a change after which the work is done, if all usual places have changed. */
+    private long quietMs = Timing.MOMENT.toMillis();
+
+    /** The longest time so far from the end of the work on the input to its last effect. */
+    private long slowestMs;
+
+    /** The longest time so far between two changes of one place, while the input was not committed. */
+    private long paceMs;
+
+    Quiescence(Subject subject, Duration patience) {
+        this.subject = subject;
+        this.patienceMs = patience.toMillis();
+    }
+
+    /** Returns the places that change all the time, as a topic of heartbeats does. */
+    Set<String> restless() {
+        return Set.copyOf(restless);
+    }
+
+    void bePatientFor(Duration time) {
+        quietMs = Math.max(quietMs, time.toMillis());
+    }
+
+    /** Returns the time without a change after which undisturbed input has had its effects, with a margin. */
+    Duration ample() {
+        return Duration.ofMillis(quietMs + MARGIN_MS + 2 * Math.max(slowestMs, paceMs));
+    }
+
+    /** Returns true if the application has not got all input yet, or is still at it. */
+    boolean isWorking() {
+        return !subject.isConsumed() || (subject.isBusy() && subject.commits() != Commits.ALL);
+    }
+
+    /**
+     * Sends input, and waits until it is consumed and nothing changes any more. Returns false if nothing has changed.
+     *
+     * @param isFirst true to wait for the commit too, after which an application that collects records has written them,
+     *     and to wait for the first change as long as the patience of the test allows
+     * @param onLook is called at each look, and may throw
+     */
+    boolean await(Runnable send, boolean isFirst, Runnable onLook) {
+        Watch watch = new Watch();
+        send.run();
+        subject.await(FOREVER, () -> {
+            watch.look();
+            onLook.run();
+            return watch.hasLasted(patienceMs) || watch.isAtRest(isFirst);
+        });
+        awaited = isFirst || watch.firstChanges.isEmpty()
+                ? Set.copyOf(watch.firstChanges.keySet())
+                : watch.firstChanges.keySet().stream().filter(awaited::contains).collect(Collectors.toSet());
+        return !watch.firstChanges.isEmpty();
+    }
+
+    /** Returns true if nothing changes for this time. */
+    boolean staysFor(Duration time) {
+        return !subject.await(time, new Watch()::look);
+    }
+
+    /** Waits until the application has got all input, and nothing has changed for an ample time. */
+    void settle() {
+        subject.await(Duration.ofMillis(patienceMs), () -> !isWorking() && staysFor(ample()) && !isWorking());
+    }
+
+    private final class Watch {
+        private final Map<String, Long> firstChanges = new HashMap<>();
+        private final Map<String, Long> lastChanges = new HashMap<>();
+        private Map<String, Place> last = subject.look().places();
+        private long changedMs = subject.nowMs();
+        private long uncommittedMs = subject.nowMs();
+
+        /** Since when the application has been done with the input; negative while it is not. */
+        private long doneMs = -1;
+
+        boolean look() {
+            Snapshot snapshot = subject.look();
+            Map<String, Place> now = snapshot.places();
+            boolean hasChanged = false;
+            for (Place place : now.values()) {
+                Place before = last.get(place.name());
+                if (!restless.contains(place.name())
+                        && (before == null ? !place.effects().isEmpty() : !place.hasContentOf(before))) {
+                    hasChanged = true;
+                    onChange(
+                            place.name(),
+                            doneMs >= 0
+                                    && before != null
+                                    && snapshot.recentInputsIn(place) > snapshot.recentInputsIn(before));
+                }
+            }
+            last = now;
+            return hasChanged;
+        }
+
+        /** @param hasNewInput true if a further input has got an effect there. That is slow work, however long it takes */
+        private void onChange(String name, boolean hasNewInput) {
+            changedMs = subject.nowMs();
+            long firstMs = firstChanges.computeIfAbsent(name, first -> changedMs);
+            Long previousMs = lastChanges.put(name, changedMs);
+            if (doneMs < 0) {
+                return;
+            }
+            if (previousMs != null && subject.commits() != Commits.ALL) {
+                paceMs = Math.max(paceMs, changedMs - previousMs);
+            }
+            long tooLongMs = RESTLESS_MS + quietMs;
+            if (changedMs - doneMs >= tooLongMs && changedMs - firstMs >= tooLongMs && !hasNewInput) {
+                restless.add(name);
+                firstChanges.remove(name);
+                slowestMs = 0;
+                paceMs = 0;
+            } else {
+                slowestMs = Math.max(slowestMs, changedMs - doneMs);
+            }
+        }
+
+        boolean hasLasted(long timeMs) {
+            return subject.nowMs() - changedMs >= timeMs;
+        }
+
+        boolean isAtRest(boolean isFirst) {
+            if (isWorking()) {
+                return false;
+            }
+            long nowMs = subject.nowMs();
+            doneMs = doneMs < 0 ? nowMs : doneMs;
+            boolean isCommitted = subject.commits() == Commits.ALL;
+            long ampleMs = ample().toMillis();
+            if (firstChanges.isEmpty()) {
+                // What was written just before a late commit is seen only at one of the next looks.
+                uncommittedMs = isCommitted ? uncommittedMs : nowMs;
+                return !isFirst
+                        && isCommitted
+                        && nowMs - uncommittedMs >= ampleMs
+                        && nowMs - doneMs >= RESTLESS_MS + ampleMs;
+            }
+            long neededMs = isFirst
+                    ? isCommitted ? MARGIN_MS : Timing.COMMIT_INTERVAL.toMillis()
+                    : firstChanges.keySet().containsAll(awaited) ? quietMs : ampleMs;
+            return hasLasted(isCommitted ? neededMs : Math.max(neededMs, 2 * paceMs));
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package io.tidemark.chaos.judge.record;
+
+import io.tidemark.chaos.judge.effects.Allowances;
+import io.tidemark.chaos.judge.effects.Assessment;
+import io.tidemark.chaos.judge.effects.Baseline;
+import io.tidemark.chaos.judge.effects.Checker;
+import io.tidemark.chaos.judge.effects.History;
+import io.tidemark.chaos.judge.effects.Model;
+import io.tidemark.chaos.judge.effects.Rounds;
+import io.tidemark.chaos.judge.effects.Snapshot;
+import io.tidemark.chaos.judge.observe.Timing;
+import io.tidemark.chaos.judge.report.Policy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Records the baseline of an application, and keeps the history that grows from it. */
+public final class Recorder {
+    /** The times of quiet for further attempts, if the work may have been unfinished. Pollers have such intervals. */
+    private static final Duration PATIENT = Duration.ofSeconds(3);
+
+    static final Duration MOST_PATIENT = Duration.ofSeconds(12);
+    private static final int MOST_ATTEMPTS = 3;
+
+    private final Subject subject;
+    private final Allowances allowances;
+    private final Policy policy;
+    private final Duration patience;
+    private final Quiescence quiescence;
+    private final List<History.Phase> phases = new ArrayList<>();
+    private long startMs;
+    private int attempts;
+    private @Nullable Baseline baseline;
+    private @Nullable Checker checker;
+
+    public Recorder(Subject subject, Allowances allowances, Policy policy, Duration patience) {
+        this.subject = subject;
+        this.allowances = allowances;
+        this.policy = policy;
+        this.patience = patience;
+        this.quiescence = new Quiescence(subject, patience);
+    }
+
+    /**
+     * Sends the first round, which may have effects that come only once. Returns false if it has none.
+     *
+     * @param onLook is called at each look, and may throw
+     */
+    public boolean warmUp(Runnable onLook) {
+        subject.doing("waiting for the first effects");
+        startMs = subject.lookClosely().timeMs();
+        return quiescence.await(() -> subject.send(Rounds.SIZE), true, onLook);
+    }
+
+    /** Records a baseline, and begins a new history with it. */
+    public void learn() {
+        subject.doing("learning which effects the input has without a fault");
+        checker = null;
+        Checker learned = attempt();
+        if (learned.model().isUnsure() && attempts == 1) {
+            learned = attempt();
+        }
+        if (!learned.model().disagreements().isEmpty() && attempts == 2 && !quiescence.staysFor(MOST_PATIENT)) {
+            learned = attempt();
+        }
+        phases.clear();
+        checker = learned;
+    }
+
+    boolean mayLearnAgain() {
+        return attempts < MOST_ATTEMPTS;
+    }
+
+    /** The batches differ in their size and their transactions, which shows what depends on polls and offsets. */
+    private Checker attempt() {
+        if (attempts++ > 0) {
+            quiescence.bePatientFor(attempts == 2 ? PATIENT : MOST_PATIENT);
+            quiescence.await(() -> subject.send(Rounds.SIZE), false, () -> {});
+        }
+        List<Snapshot> snapshots = new ArrayList<>(List.of(subject.lookClosely()));
+        for (Runnable batch : List.<Runnable>of(
+                () -> subject.send(Rounds.SIZE), this::sendInPieces, () -> subject.send(2 * Rounds.SIZE))) {
+            quiescence.await(batch, false, () -> {});
+            snapshots.add(subject.lookClosely());
+        }
+        Baseline recorded = new Baseline(startMs, List.copyOf(snapshots), subject.writes(), quiescence.restless());
+        baseline = recorded;
+        return new Checker(recorded, allowances, policy);
+    }
+
+    private void sendInPieces() {
+        for (int piece = 0; piece < 2; piece++) {
+            subject.send(1);
+            subject.await(Timing.MOMENT, subject::isConsumed);
+        }
+        completeRound();
+    }
+
+    void completeRound() {
+        if (subject.look().samples().size() % Rounds.SIZE != 0) {
+            subject.send(Rounds.SIZE);
+        }
+    }
+
+    /** Returns nothing before and while it learns. */
+    public Optional<Model> model() {
+        return Optional.ofNullable(checker).map(Checker::model);
+    }
+
+    /** Returns the history up to a snapshot. */
+    public History history(Snapshot now) {
+        return new History(Objects.requireNonNull(baseline), List.copyOf(phases), subject.writes(), now);
+    }
+
+    /** Returns what the history up to a snapshot shows so far. */
+    public Assessment assess(Snapshot now) {
+        return checker == null
+                ? Assessment.NONE
+                : checker.check(new History(Objects.requireNonNull(baseline), phases, List.of(), now));
+    }
+
+    /** Ends a phase of the history now, and returns its last snapshot. */
+    Snapshot end(History.Kind kind) {
+        Snapshot now = subject.lookClosely();
+        add(kind, now);
+        return now;
+    }
+
+    void add(History.Kind kind, Snapshot end) {
+        phases.add(new History.Phase(kind, end));
+    }
+
+    Checker checker() {
+        return Objects.requireNonNull(checker);
+    }
+
+    Subject subject() {
+        return subject;
+    }
+
+    Quiescence quiescence() {
+        return quiescence;
+    }
+
+    Duration patience() {
+        return patience;
+    }
+}
