@@ -1,0 +1,113 @@
+package io.tidemark.chaos.judge.recover;
+
+import static io.tidemark.chaos.judge.recover.Diagnosis.Fact.AT_REST;
+import static io.tidemark.chaos.judge.recover.Diagnosis.Fact.CUT_OFF;
+import static io.tidemark.chaos.judge.recover.Diagnosis.Fact.DISTURBED;
+import static io.tidemark.chaos.judge.recover.Diagnosis.Fact.FINISHED;
+import static io.tidemark.chaos.judge.recover.Diagnosis.Fact.KEPT_NOWHERE;
+import static io.tidemark.chaos.judge.recover.Diagnosis.Fact.RESTART_HIDES_NOTHING;
+import static io.tidemark.chaos.judge.recover.Diagnosis.Fact.UNRESPONSIVE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongFunction;
+import org.junit.jupiter.api.Test;
+
+class RecoveryTest {
+    private static final Timeouts TIMEOUTS = new Timeouts(Duration.ofSeconds(60), Duration.ZERO, false);
+    private static final Look STUCK = new Look(14, 0, false);
+    private static final Duration LOOK = Duration.ofMillis(10);
+
+    private final Precedents precedents = new Precedents();
+
+    @Test
+    void liveInstanceGetsMoreInputAndAllThePatienceBeforeARestart() {
+        assertThat(decisions("an error", Diagnosis.of(DISTURBED)))
+                .containsExactly("6 s SEND_MORE", "60 s RESTART_IN_DOUBT", "120 s GIVE_UP");
+    }
+
+    @Test
+    void restartThatHidesNothingComesWhenTheOutputHasStalled() {
+        assertThat(decisions("an error", Diagnosis.of(DISTURBED, RESTART_HIDES_NOTHING)))
+                .containsExactly("6 s RESTART", "66 s GIVE_UP");
+    }
+
+    @Test
+    void undisturbedInstanceIsNotRestarted() {
+        assertThat(decisions("an error", Diagnosis.of(RESTART_HIDES_NOTHING))).containsExactly("60 s GIVE_UP");
+    }
+
+    @Test
+    void instanceThatDoesNotAnswerIsNotConvicted() {
+        assertThat(decisions("a kill", Diagnosis.of(UNRESPONSIVE))).containsExactly("60 s GIVE_UP_UNPROVEN");
+    }
+
+    @Test
+    void recordsThatAreKeptNowhereGetOneRestartOfAllInstances() {
+        assertThat(decisions("a kill", Diagnosis.of(KEPT_NOWHERE, AT_REST)))
+                .containsExactly("2 s RESTART_ALL", "62 s GIVE_UP");
+    }
+
+    @Test
+    void finishedJobRunsOnceMore() {
+        assertThat(decisions("a kill", Diagnosis.of(FINISHED)))
+                .containsExactly("60 s RESTART_FINISHED", "120 s GIVE_UP");
+    }
+
+    @Test
+    void openQuestionShortensTheWaitOnlyForItsOwnFault() {
+        decisions("an error", Diagnosis.of(DISTURBED));
+
+        assertThat(decisions("an error", Diagnosis.of(DISTURBED))).startsWith("6 s SEND_MORE", "6 s RESTART_IN_DOUBT");
+        assertThat(decisions("an outage", Diagnosis.of(DISTURBED))).contains("60 s RESTART_IN_DOUBT");
+    }
+
+    @Test
+    void poolThatNeverReconnectsIsRestartedSoonerButOnlyOnEvidence() {
+        Diagnosis retrying = Diagnosis.of(DISTURBED, CUT_OFF, RESTART_HIDES_NOTHING);
+
+        assertThat(decisions("a broken connection", retrying)).startsWith("6 s RESTART");
+        assertThat(decisions("a broken connection", retrying)).startsWith("1 s RESTART");
+        assertThat(decisions("a broken connection", Diagnosis.of(DISTURBED, CUT_OFF)))
+                .startsWith("6 s SEND_MORE", "60 s RESTART_IN_DOUBT");
+    }
+
+    @Test
+    void workThatCompletesNoOutputRenewsThePatience() {
+        LongFunction<Look> working = second -> new Look(7, Math.min(100, second) / 50, false);
+
+        assertThat(decisions("a kill", working, Diagnosis.of())).containsExactly("160 s GIVE_UP");
+    }
+
+    @Test
+    void timeInWhichTheJvmStoodStillDoesNotCount() {
+        Recovery recovery = new Recovery(TIMEOUTS, "a kill", precedents, 0);
+        recovery.onLook(STUCK, 0);
+
+        assertThat(recovery.onLook(STUCK, Duration.ofHours(1).toNanos())).isEqualTo(Decision.WAIT);
+    }
+
+    private List<String> decisions(String fault, Diagnosis seen) {
+        return decisions(fault, second -> STUCK, seen);
+    }
+
+    /** Returns what the machine does until it gives up, with the times in whole seconds. */
+    private List<String> decisions(String fault, LongFunction<Look> atSecond, Diagnosis seen) {
+        Recovery recovery = new Recovery(TIMEOUTS, fault, precedents, 0);
+        List<String> decisions = new ArrayList<>();
+        for (Duration now = Duration.ZERO; now.toMinutes() < 10; now = now.plus(LOOK)) {
+            if (recovery.onLook(atSecond.apply(now.toSeconds()), now.toNanos()) == Decision.DIAGNOSE) {
+                Decision decision = recovery.onDiagnosis(seen);
+                if (decision != Decision.WAIT) {
+                    decisions.add(now.toSeconds() + " s " + decision);
+                }
+                if (decision == Decision.GIVE_UP || decision == Decision.GIVE_UP_UNPROVEN) {
+                    break;
+                }
+            }
+        }
+        return decisions;
+    }
+}
