@@ -11,14 +11,12 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
@@ -167,32 +165,33 @@ class DefaultVerdictIT {
         assertThat(cluster.partition("letters", 3).readCommittedRecords()).isNotEmpty();
     }
 
+    /**
+     * A race in kafka-clients 4.4.0 can make the producer repeat TxnOffsetCommit for ever after the abort. The application
+     * then never commits past the dropped records, and only a restart brings it on.
+     */
     @Test
     void abortWithoutSeekingBackLoses() throws Exception {
-        // Longer than the test's timeout: later records of the same keys show the loss.
-        test.patience(Duration.ofHours(1));
+        test.patience(Duration.ofSeconds(30));
 
-        assertFinds(Kind.LOST, "had to abort", verdict(1, life -> {
+        ExactlyOnceVerdict verdict = verdict(1, life -> {
             Consumer<String, String> consumer = life.consumer(Map.of());
             Producer<String, String> producer = life.transactional();
             while (!life.isOver()) {
-                ConsumerRecords<String, String> records = life.poll(consumer);
-                if (records.isEmpty()) {
-                    continue;
-                }
-                producer.beginTransaction();
                 try {
-                    // Offsets that are sent just after a failed send can stall the producer: see troubleshooting.md.
-                    for (var record : records) {
-                        producer.send(life.processed(record)).get();
-                    }
-                    producer.sendOffsetsToTransaction(life.after(records), consumer.groupMetadata());
-                    producer.commitTransaction();
-                } catch (ExecutionException | KafkaException e) {
+                    WrongPipelines.copy(life, consumer, producer, records -> {});
+                } catch (KafkaException e) {
                     producer.abortTransaction();
                 }
             }
-        }));
+        });
+
+        if (verdict.questions().isEmpty()) {
+            assertFinds(Kind.LOST, "had to abort", verdict);
+        } else {
+            assertThat(verdict.questions())
+                    .extracting(OpenQuestion::difference)
+                    .contains("a restart after an aborted transaction at PRODUCE to bills");
+        }
     }
 
     @Test

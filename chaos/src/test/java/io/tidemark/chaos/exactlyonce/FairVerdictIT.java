@@ -43,6 +43,7 @@ class FairVerdictIT extends Bookshop {
                 .map(letter -> letter.valueText())
                 .toList();
         assertThat(verdict.assertHolds().report()).contains("set aside", "in " + topic + ": " + letters);
+        assertThat(verdict.questions()).isEmpty();
     }
 
     @Test

@@ -148,7 +148,11 @@ class SeveralOutputsIT extends Bookshop {
     @ValueSource(booleans = {true, false})
     void trialThatARestartHasOverlappedIsRepeated(boolean polls) throws Exception {
         Application.Trap pause = new Application.Trap();
-        test.to("bills").onlyTrial("a failed PRODUCE to bills").atLeastOnce().inAnyOrder();
+        test.to("bills")
+                .onlyTrial("a failed PRODUCE to bills")
+                .atLeastOnce()
+                .inAnyOrder()
+                .patience(SHORT_PATIENCE);
         test.pipeline(
                 1,
                 instance -> new Application(instance, life -> {

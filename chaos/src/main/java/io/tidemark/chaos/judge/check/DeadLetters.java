@@ -7,16 +7,20 @@ import io.tidemark.state.RecordText;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the input records that the application has set aside in a topic that the test has not named. That is a topic with
@@ -28,23 +32,35 @@ public final class DeadLetters implements AutoCloseable {
     private final Cluster cluster;
     private final TopicTraffic traffic;
     private final Collection<String> named;
-    private final ToLongFunction<ConsumerRecord<byte[], byte[]>> number;
+
+    private final Input input;
     private final Map<String, TopicReader> readers = new TreeMap<>();
+    /** The numbers of the inputs of which each topic has a copy or an envelope. */
+    private final Map<String, Set<Long>> carried = new HashMap<>();
+
+    private final Set<String> withOthers = new HashSet<>();
     private Predicate<String> isUsual = topic -> true;
 
-    /**
-     * @param named the topics that the test has named
-     * @param number returns the number of the input record that a dead letter stands for; negative if none
-     */
-    public DeadLetters(
-            Cluster cluster,
-            TopicTraffic traffic,
-            Collection<String> named,
-            ToLongFunction<ConsumerRecord<byte[], byte[]>> number) {
+    /** The input of the run. */
+    public interface Input {
+        /** Returns false for a dead letter from before the run. */
+        boolean isOfRun(ConsumerRecord<byte[], byte[]> letter);
+
+        /** Returns the number of an input that the test finds in a dead letter as it would in an output. */
+        Optional<Long> namedIn(ConsumerRecord<byte[], byte[]> letter);
+
+        /** Returns the first record of each number. */
+        Map<Long, ProducerRecord<byte[], byte[]>> records();
+
+        List<ProducerRecord<byte[], byte[]>> recordsOf(long number);
+    }
+
+    /** @param named the topics that the test has named */
+    public DeadLetters(Cluster cluster, TopicTraffic traffic, Collection<String> named, Input input) {
         this.cluster = cluster;
         this.traffic = traffic;
         this.named = named;
-        this.number = number;
+        this.input = input;
     }
 
     /** Says that the topics written so far belong to the work without faults. */
@@ -69,7 +85,54 @@ public final class DeadLetters implements AutoCloseable {
         return !topic.isEmpty()
                 && !named.contains(topic)
                 && !topic.endsWith("-changelog")
-                && (NAME.matcher(topic).find() || (!isUsual.test(topic) && !traffic.isRead(topic)));
+                && (NAME.matcher(topic).find() || isOnlyForErrors(topic));
+    }
+
+    private boolean isOnlyForErrors(String topic) {
+        return !isUsual.test(topic) && !traffic.isRead(topic);
+    }
+
+    /** Returns true if a dead letter that was polled is a copy or an envelope of this input. */
+    public boolean isCarried(long number) {
+        return carried.values().stream().anyMatch(numbers -> numbers.contains(number));
+    }
+
+    /** Returns what each dead letter topic has. */
+    public List<SetAside> contents() {
+        poll();
+        return readers.keySet().stream()
+                .filter(this::isForDeadLetters)
+                .map(this::contentsOf)
+                .toList();
+    }
+
+    private SetAside contentsOf(String topic) {
+        Set<Long> copies = Set.copyOf(carried.getOrDefault(topic, Set.of()));
+        Set<Long> others = readers.computeIfAbsent(topic, this::open).poll().stream()
+                .map(letter -> letter.number())
+                .filter(number -> number >= 0 && !copies.contains(number))
+                .collect(Collectors.toSet());
+        return new SetAside(topic, copies, others, withOthers.contains(topic), !isOnlyForErrors(topic));
+    }
+
+    /** Returns the number of the input record that a dead letter stands for; negative if none. */
+    private long read(ConsumerRecord<byte[], byte[]> letter) {
+        if (!input.isOfRun(letter)) {
+            return -1;
+        }
+
+        long number = input.namedIn(letter).orElseGet(() -> numberOf(letter, input.records()));
+        if (number < 0) {
+            withOthers.add(letter.topic());
+        } else if (input.recordsOf(number).stream().anyMatch(record -> carries(letter.value(), record.value()))) {
+            carried.computeIfAbsent(letter.topic(), first -> new HashSet<>()).add(number);
+        }
+        return number;
+    }
+
+    /** Returns true if the value of a dead letter is a copy or an envelope of that of a record. */
+    static boolean carries(byte @Nullable [] letter, byte @Nullable [] value) {
+        return Arrays.equals(letter, value) || (letter != null && value != null && wraps(letter, value));
     }
 
     private TopicReader open(String topic) {
@@ -77,7 +140,7 @@ public final class DeadLetters implements AutoCloseable {
                 cluster,
                 List.of(topic),
                 "read_committed",
-                record -> List.of(new Content(number.applyAsLong(record), topic, "", causeIn(record))));
+                record -> List.of(new Content(read(record), topic, "", causeIn(record))));
     }
 
     /** Spring, Connect and Quarkus put the error into a header. */

@@ -6,11 +6,11 @@ import io.tidemark.chaos.judge.check.Observation.InputFate;
 import io.tidemark.chaos.judge.effects.Snapshot;
 import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.chaos.judge.observe.Step.Role;
-import io.tidemark.chaos.judge.observe.Timing;
+import io.tidemark.chaos.judge.recover.Look;
+import io.tidemark.chaos.judge.recover.Timeouts;
 import io.tidemark.chaos.judge.report.Progress.Guess;
 import io.tidemark.chaos.judge.report.Violation;
 import io.tidemark.chaos.judge.run.SourceCalls;
-import io.tidemark.waiting.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,6 +23,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
  * Waits until the application has processed the input so far. It waits for the patience of the test, unless it is certain that
@@ -30,9 +31,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  */
 final class Backlog implements AutoCloseable {
     /** The least time without output after which the application is taken to have nothing left to do. */
-    static final Duration QUIET = Duration.ofSeconds(1);
-    /** The least time without output after which a disturbed instance is restarted: two default heartbeat intervals. */
-    private static final Duration STALLED = Duration.ofSeconds(6);
+    static final Duration QUIET = Timeouts.QUIET;
     /** How often more records are sent in one wait, to see whether the application has gone on. */
     private static final int MOST_PROBES = 3;
 
@@ -44,30 +43,23 @@ final class Backlog implements AutoCloseable {
     private final Harness harness;
     private final List<OutputCheck> checks = new ArrayList<>();
     private final DeadLetters deadLetters;
-    /** The inputs that a dead letter carries whole. */
-    private final Set<Long> carried = new HashSet<>();
-
+    private final Supervisor supervisor;
     private List<Input> inputs = List.of();
     private Set<Long> excused = Set.of();
     private int size;
     private int fetchesAtProbe;
-    private long changedNanos;
+    private long changes;
     private Duration latency = Duration.ZERO;
-    private boolean isAfterBrokenConnection;
-    /**
-     * True if the application has once stood still after a broken connection until it was restarted, without another request. Its
-     * pool keeps broken connections, as HikariCP does with those of H2, so the next restart need not wait as long.
-     */
-    private boolean neverReconnects;
 
     Backlog(Harness harness) {
         this.harness = harness;
+        this.supervisor = new Supervisor(harness);
         this.deadLetters = new DeadLetters(
                 harness.test().cluster(),
                 harness.traffic().topics(),
                 Stream.concat(harness.test().inputs().stream(), harness.test().writtenTopics().stream())
                         .toList(),
-                this::numberOfDeadLetter);
+                new SentInput());
     }
 
     /** Adds an output that has to be complete. */
@@ -75,29 +67,13 @@ final class Backlog implements AutoCloseable {
         checks.add(check);
     }
 
-    /** Returns the number of the record of which a dead letter is a copy, an output or an envelope; negative if none. */
-    private long numberOfDeadLetter(ConsumerRecord<byte[], byte[]> letter) {
-        long number = !harness.input().isSinceStart(letter.topic() + "-" + letter.partition(), letter.offset())
-                ? -1
-                : numbersIn(letter)
-                        .filter(harness.input()::hasSent)
-                        .findFirst()
-                        .orElseGet(() ->
-                                DeadLetters.numberOf(letter, harness.input().records()));
-        if (number >= 0
-                && harness.input().sentRecords(number).stream()
-                        .anyMatch(record -> DeadLetters.numberOf(letter, Map.of(number, record)) == number)) {
-            carried.add(number);
-        }
-        return number;
-    }
-
     /** Returns the dead letter of each input that has one. */
     Map<Long, Snapshot.Letter> letters() {
         Map<Long, Snapshot.Letter> letters = new TreeMap<>();
         deadLetters
                 .poll()
-                .forEach((number, topic) -> letters.put(number, new Snapshot.Letter(topic, carried.contains(number))));
+                .forEach((number, topic) ->
+                        letters.put(number, new Snapshot.Letter(topic, deadLetters.isCarried(number))));
         return letters;
     }
 
@@ -113,9 +89,8 @@ final class Backlog implements AutoCloseable {
         return isComplete;
     }
 
-    /** Says whether the fault before the next waits has broken a connection to a service. */
-    void followBrokenConnection(boolean hasBroken) {
-        isAfterBrokenConnection = hasBroken;
+    Supervisor supervisor() {
+        return supervisor;
     }
 
     Duration latency() {
@@ -151,6 +126,10 @@ final class Backlog implements AutoCloseable {
     /** Returns true for a send to a dead letter topic. */
     boolean isForErrors(Step step) {
         return step.role() == Role.PRODUCE && deadLetters.isForDeadLetters(step.target());
+    }
+
+    boolean isForDeadLetters(String topic) {
+        return deadLetters.isForDeadLetters(topic);
     }
 
     /** Says that the application may get errors from now on, and so may set records aside. */
@@ -234,7 +213,7 @@ final class Backlog implements AutoCloseable {
                     harness.input().hasUnknownOutcomes()
                             ? readInput()
                             : harness.input().acknowledged());
-            changedNanos = System.nanoTime();
+            changes++;
             compare();
         }
         harness.progress().outstanding(size);
@@ -270,7 +249,10 @@ final class Backlog implements AutoCloseable {
 
     /** Returns what is wrong with the output that was last read, without evidence. */
     List<Violation> violations() {
-        return checks.stream().flatMap(check -> check.violations().stream()).toList();
+        return checks.stream()
+                .flatMap(check -> check.violations().stream())
+                .filter(supervisor::isProven)
+                .toList();
     }
 
     /** Fails if outputs are missing because the test cannot recognize them. Called when the wait for them has ended. */
@@ -293,16 +275,14 @@ final class Backlog implements AutoCloseable {
     boolean awaitEnd() {
         boolean isComplete = awaitEmpty();
         if (isComplete && !harness.commits().committed().isEmpty()) {
-            harness.waits().until(QUIET, this::isAllCommitted);
+            harness.waits().until(QUIET.plus(latency), this::isAllCommitted);
         }
         return isComplete;
     }
 
     /** Waits until the output is complete or a condition holds; returns false if neither happens. */
     boolean awaitEmptyOr(BooleanSupplier condition) {
-        changedNanos = System.nanoTime();
-        Wait wait = new Wait();
-        harness.waits().until(() -> condition.getAsBoolean() || size() == 0 || wait.isInVain());
+        supervisor.await(() -> condition.getAsBoolean() || size() == 0, new MissingOutput(), latency);
         return size == 0 || condition.getAsBoolean();
     }
 
@@ -326,6 +306,11 @@ final class Backlog implements AutoCloseable {
                 .collect(Collectors.groupingBy(
                         Map.Entry::getValue, Collectors.mapping(Map.Entry::getKey, Collectors.toList())))
                 .forEach((topic, numbers) -> harness.coverage().setAside("in " + topic + ": " + numbers));
+        if (harness.test().effects() == null) {
+            Set<Long> done =
+                    checks.stream().flatMap(check -> check.numbers().stream()).collect(Collectors.toSet());
+            deadLetters.contents().forEach(topic -> topic.questions(done).forEach(harness.coverage()::ask));
+        }
         return excuse(last);
     }
 
@@ -342,95 +327,81 @@ final class Backlog implements AutoCloseable {
         checks.forEach(OutputCheck::close);
     }
 
-    /** One wait for missing output. */
-    private final class Wait {
-        private int least = Integer.MAX_VALUE;
-        private long progressNanos;
-        private final Deadline patience = Deadline.after(harness.test().patience());
-        private long examinedNanos = System.nanoTime();
-        private final long exchangesAtStart = harness.traffic().services().exchanges();
-        private int probes;
-        private boolean hasEmptiedMemory;
+    /** The input, as dead letters refer to it. */
+    private final class SentInput implements DeadLetters.Input {
+        @Override
+        public boolean isOfRun(ConsumerRecord<byte[], byte[]> letter) {
+            return harness.input().isSinceStart(letter.topic() + "-" + letter.partition(), letter.offset());
+        }
 
-        boolean isInVain() {
-            if (size < least) {
-                least = size;
-                goOn();
+        @Override
+        public Optional<Long> namedIn(ConsumerRecord<byte[], byte[]> letter) {
+            return numbersIn(letter).filter(harness.input()::hasSent).findFirst();
+        }
+
+        @Override
+        public Map<Long, ProducerRecord<byte[], byte[]>> records() {
+            return harness.input().records();
+        }
+
+        @Override
+        public List<ProducerRecord<byte[], byte[]>> recordsOf(long number) {
+            return harness.input().sentRecords(number);
+        }
+    }
+
+    /** The output during one wait. */
+    private final class MissingOutput implements Supervisor.Awaited {
+        private long seenChanges = changes;
+        private Map<String, Long> endOffsets = harness.input().endOffsets();
+        private int updates;
+        private int probes;
+
+        @Override
+        public Look look() {
+            boolean hasChanged = changes != seenChanges;
+            seenChanges = changes;
+            if (hasChanged) {
+                endOffsets = harness.input().endOffsets();
+                // An aggregate is wrong until the last record of its key, however steadily it is updated.
+                updates += hasAggregation() && updates < inputs.size() && !isAllCommitted() ? 1 : 0;
             }
-            Duration quiet = QUIET.plus(latency.multipliedBy(2));
-            if (Timing.hasPassed(quiet, changedNanos) && Timing.hasPassed(quiet, examinedNanos)) {
-                examinedNanos = System.nanoTime();
-                if (checks.stream().anyMatch(this::isWrongForGood)) {
-                    return true;
-                }
-                if (hasEmptiedMemory
-                        && Timing.hasPassed(quiet, progressNanos)
-                        && harness.areGroupsStable(false)
-                        && seemsKeptNowhere()) {
-                    harness.progress()
-                            .hint(
-                                    Guess.LOSS,
-                                    () -> "The output is probably lost: the offsets of its input are committed, and a"
-                                            + " restart has not brought it. Only a place that the test cannot see, such as a file, may still hold it.");
-                }
-            }
-            boolean isOver = patience.hasPassed();
-            boolean isCutOff =
-                    isAfterBrokenConnection && harness.traffic().services().exchanges() == exchangesAtStart;
-            if ((isOver || hasStalled(quiet, isCutOff)) && restart(isOver)) {
-                neverReconnects |= isCutOff;
-                probes = 0;
-                goOn();
-                return false;
-            }
-            return isOver;
+            return new Look(size, harness.traffic().journal().progressUpTo(endOffsets) + updates, hasChanged);
+        }
+
+        @Override
+        public boolean isWrongForGood(Runnable onInput) {
+            return checks.stream().anyMatch(check -> isWrongForGood(check, onInput));
         }
 
         /** An output that the test may be misreading proves nothing. */
-        private boolean isWrongForGood(OutputCheck check) {
+        private boolean isWrongForGood(OutputCheck check, Runnable onInput) {
             Optional<Misreading.Sign> sign = isConsumed() ? check.misreading(false) : Optional.empty();
             sign.ifPresent(seen -> harness.progress().hint(Guess.UNRECOGNIZED_OUTPUT, seen::hint));
-            return sign.isEmpty() && check.isWrongForGood(this::probe);
-        }
-
-        private boolean hasStalled(Duration quiet, boolean isCutOff) {
-            return (isCutOff && neverReconnects && Timing.hasPassed(quiet, progressNanos))
-                    || Timing.hasPassed(
-                            harness.test().source() == null ? STALLED.plus(latency) : quiet.plus(QUIET), progressNanos)
-                    || (!hasEmptiedMemory
-                            && Timing.hasPassed(quiet.multipliedBy(2), progressNanos)
-                            && harness.traffic().isAtRest()
-                            && seemsKeptNowhere());
-        }
-
-        private void goOn() {
-            progressNanos = System.nanoTime();
-            patience.restart();
-        }
-
-        private boolean restart(boolean isOver) {
-            if (!hasEmptiedMemory && seemsKeptNowhere()) {
-                hasEmptiedMemory = harness.instances().restartSilent(life -> true);
-                return hasEmptiedMemory;
-            }
-            return harness.instances().restartDisturbed()
-                    || (isOver && harness.instances().restartFinished());
+            return sign.isEmpty() && check.isWrongForGood(behind -> probe(behind, onInput));
         }
 
         /**
-         * Returns true if only the memory or a file of the instances can still have the missing records: Kafka will not deliver them
-         * again, and the application writes nothing but its output. A test that has set its patience gets all of it.
+         * Kafka will not deliver the missing records again, and the application writes nothing but its output. A test that has set its
+         * patience gets all of it.
          */
-        private boolean seemsKeptNowhere() {
+        @Override
+        public boolean isKeptNowhere() {
             return harness.phase().hasFaults()
                     && harness.test().mayKill()
+                    && harness.instances().canKill(0)
                     && harness.test().patience().equals(Description.PATIENCE)
-                    && writesOnlyItsOutput()
                     && isAllCommitted()
+                    && writesOnlyItsOutput()
                     && isNothingOpen(harness.test().outputTopics());
         }
 
-        private void probe(List<Input> behind) {
+        @Override
+        public void onRestart() {
+            probes = 0;
+        }
+
+        private void probe(List<Input> behind, Runnable onInput) {
             // An application that is starting or rebalancing has not even read the last ones.
             boolean isReading = harness.traffic().fetches() > fetchesAtProbe;
             if (!behind.isEmpty()
@@ -439,15 +410,13 @@ final class Backlog implements AutoCloseable {
                     && !laterRecordsCover()
                     && probes++ < MOST_PROBES) {
                 fetchesAtProbe = harness.traffic().fetches();
-                int sent = harness.input().sent();
                 harness.input()
                         .sendBehind(behind.stream()
                                 .map(Input::key)
                                 .distinct()
                                 .limit(MOST_PROBED_KEYS)
                                 .toList());
-                // Otherwise an application that works off these records would seem to stand still.
-                least += hasAggregation() ? 0 : (harness.input().sent() - sent) * checks.size();
+                onInput.run();
             }
         }
     }

@@ -63,6 +63,11 @@ final class DescribedOutput implements OutputCheck {
         return evidence;
     }
 
+    /** Returns true if the records of a topic are checked as a part of this output. */
+    boolean covers(String topic) {
+        return isChecked && target.topics().contains(topic);
+    }
+
     Promise promise() {
         return promise;
     }

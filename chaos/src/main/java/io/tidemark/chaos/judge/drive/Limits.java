@@ -1,10 +1,14 @@
 package io.tidemark.chaos.judge.drive;
 
+import io.tidemark.chaos.judge.check.UndescribedWrites;
 import io.tidemark.chaos.judge.observe.Cycle;
 import io.tidemark.chaos.judge.observe.Step;
-import io.tidemark.chaos.judge.observe.Step.Role;
+import io.tidemark.chaos.judge.observe.TopicTraffic;
 import io.tidemark.chaos.judge.report.Coverage;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Reports the limits of a verdict that apply to its application. */
@@ -13,7 +17,7 @@ final class Limits {
 
     private Limits() {}
 
-    static void report(Harness harness, List<DescribedOutput> described) {
+    static void report(Harness harness, Backlog backlog, List<DescribedOutput> described) {
         Coverage coverage = harness.coverage();
         List<Cycle> cycles = IntStream.range(0, harness.instances().stages())
                 .mapToObj(harness.traffic()::cycle)
@@ -27,19 +31,10 @@ final class Limits {
                     .filter(topic -> !harness.traffic().topics().written().containsKey(topic))
                     .forEach(harness::reportBypass);
         }
-        // What the application reads again is no output, but a step on the way to it.
-        cycles.stream()
-                .flatMap(Cycle::outputs)
-                .filter(step -> step.role() == Role.PRODUCE
-                        ? !harness.test().writtenTopics().contains(step.target())
-                                && !harness.traffic().topics().isRead(step.target())
-                                && !step.target().endsWith("-changelog")
-                        : !harness.test().setup().hasSink())
-                .filter(step -> !described.isEmpty())
-                .map(Step::target)
-                .distinct()
-                .forEach(target ->
-                        coverage.notChecked("what it writes to " + target, "the test does not describe that output"));
+        if (!described.isEmpty()) {
+            askAboutTopics(harness, backlog, described);
+            askAboutServices(harness, cycles, described);
+        }
         if (harness.instances().kills() > 0 && !harness.instances().isProcess(0)) {
             coverage.notChecked(
                     "static fields and files",
@@ -65,5 +60,36 @@ final class Limits {
                             + (left.size() > MOST_NAMES ? " and more" : ""),
                     "they use Kafka and outlive the close() of their instance, so they may disturb later tests");
         }
+    }
+
+    private static void askAboutTopics(Harness harness, Backlog backlog, List<DescribedOutput> described) {
+        TopicTraffic topics = harness.traffic().topics();
+        topics.written().keySet().stream()
+                .filter(topic -> described.stream().noneMatch(output -> output.covers(topic))
+                        && !harness.test().chain().contains(topic)
+                        && !backlog.isForDeadLetters(topic)
+                        && !isOfStreams(harness, topic))
+                .sorted()
+                .forEach(topic -> harness.coverage().ask(UndescribedWrites.ofTopic(topic, topics.isRead(topic))));
+    }
+
+    /** Kafka Streams names its internal topics after its group. */
+    private static boolean isOfStreams(Harness harness, String topic) {
+        return harness.traffic().groups().working().stream()
+                .anyMatch(group ->
+                        topic.matches(Pattern.quote(group) + "-.+-(changelog|repartition|subscription-\\w+-.*topic)"));
+    }
+
+    private static void askAboutServices(Harness harness, List<Cycle> cycles, List<DescribedOutput> described) {
+        // Without trials no steps are learned, so the requests of a start count too.
+        Collection<Step> writes = harness.test().hasTrials()
+                ? cycles.stream().flatMap(Cycle::outputs).toList()
+                : harness.traffic().answeredOutputs().keySet();
+        List<Optional<String>> sinks = described.stream()
+                .map(DescribedOutput::evidence)
+                .filter(OutputEvidence::comesFromService)
+                .map(OutputEvidence::service)
+                .toList();
+        UndescribedWrites.ofServices(writes, sinks).forEach(harness.coverage()::ask);
     }
 }

@@ -50,6 +50,16 @@ final class OutputEvidence {
         }
     }
 
+    /** Returns true for a sink, and for a topic that a relay outside of the test publishes from a service. */
+    boolean comesFromService() {
+        return target.sink() != null || service().isPresent();
+    }
+
+    /** Returns the service whose request the probe has seen to write the output. */
+    Optional<String> service() {
+        return write.filter(Step::isToService).map(Step::target);
+    }
+
     boolean writesOutput(Step step) {
         return write.equals(Optional.of(step))
                 || (step.role() == Role.PRODUCE && target.topics().contains(step.target()));

@@ -1,6 +1,7 @@
 package io.tidemark.chaos.judge.drive;
 
 import io.tidemark.chaos.judge.inject.Trial;
+import io.tidemark.chaos.judge.observe.Groups;
 import io.tidemark.chaos.judge.observe.Hit;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -14,8 +15,7 @@ final class Overlaps {
     /** What can overlap a trial. */
     enum Overlap {
         EARLIER_REBALANCE("a rebalance that had begun before it"),
-        OTHER_REBALANCE("a rebalance that another instance began"),
-        RESTART("a restart of a silent instance");
+        OTHER_REBALANCE("a rebalance that another instance began");
 
         final String words;
 
@@ -31,7 +31,6 @@ final class Overlaps {
     private volatile boolean wasStable;
     private volatile int rebalances;
     private int starts;
-    private int restarts;
 
     Overlaps(Harness harness) {
         this.harness = harness;
@@ -39,7 +38,6 @@ final class Overlaps {
 
     void beginTrial() {
         starts = harness.instances().plannedStarts();
-        restarts = harness.instances().restartsWhileActive();
     }
 
     /** Called on the loop. */
@@ -49,9 +47,11 @@ final class Overlaps {
     }
 
     Optional<Overlap> of(Trial trial, Hit hit, boolean isRepetition) {
+        // Whether a restart may have hidden a loss is decided when it is made.
         Optional<Integer> first = harness.traffic().groups().rebalances().stream()
                 .skip(rebalances)
-                .findFirst();
+                .findFirst()
+                .filter(instance -> instance != Groups.RESTART);
         Optional<Overlap> found;
         if (trial.isKill()
                 || trial.fault().rebalances()
@@ -60,8 +60,7 @@ final class Overlaps {
             found = Optional.empty();
         } else if (!wasStable) {
             found = Optional.of(Overlap.EARLIER_REBALANCE);
-        } else if (harness.instances().restartsWhileActive() > restarts) {
-            found = Optional.of(Overlap.RESTART);
+
         } else {
             found = first.filter(instance -> instance != hit.instance()).map(other -> Overlap.OTHER_REBALANCE);
         }

@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Set;
 
 /** Makes the report of a run with numbered input, when its application has stopped. */
-record Summary(Harness harness, Causes causes, List<OutputCheck> checks, List<DescribedOutput> described) {
+record Summary(
+        Harness harness, Causes causes, Backlog backlog, List<OutputCheck> checks, List<DescribedOutput> described) {
     Report of(List<Input> inputs) {
         List<Event> events = harness.session().events();
         Observation.Background background = new Observation.Background(
@@ -22,13 +23,14 @@ record Summary(Harness harness, Causes causes, List<OutputCheck> checks, List<De
         Set<Damage> drawn = new HashSet<>();
         List<Violation> violations = checks.stream()
                 .flatMap(check -> check.finish(inputs, background).stream())
+                .filter(backlog.supervisor()::isProven)
                 .distinct()
                 .sorted(Comparator.comparing(Violation::damage).thenComparing(Violation::number))
                 .toList()
                 .stream()
                 .map(one -> explained(one, drawn.add(one.damage())))
                 .toList();
-        Limits.report(harness, described);
+        Limits.report(harness, backlog, described);
         inputs.stream().filter(input -> input.fate() == InputFate.UNKNOWN).forEach(input -> harness.coverage()
                 .unknown(
                         "outcome of sending input [" + input.number() + "] unknown, and it is not in the input topic"));

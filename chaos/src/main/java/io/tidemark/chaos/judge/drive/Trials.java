@@ -20,6 +20,7 @@ import io.tidemark.waiting.Deadline;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,9 @@ final class Trials {
     private final Plan plan;
     private final Nemesis nemesis;
     private final Overlaps overlaps;
+    private final Supervisor supervisor;
+    /** The faults that were repeated because a restart had left a trial open. */
+    private final Set<String> repeatedFaults = new HashSet<>();
     /** The first trial that each running instance has lived through. Its memory may have something of all since then. */
     private final Map<Life, Integer> firstTrials = new HashMap<>();
 
@@ -62,6 +66,7 @@ final class Trials {
         this.learning = new Learning(harness, backlog, workload, described);
         this.nemesis = new Nemesis(test.cluster(), harness.instances(), harness.traffic(), harness.waits(), workload);
         this.plan = new Plan(this::profiles, test.selection());
+        this.supervisor = backlog.supervisor();
         this.overlaps = new Overlaps(harness);
     }
 
@@ -124,14 +129,17 @@ final class Trials {
             harness.waits().until(Timing.REBALANCE, () -> harness.areGroupsStable(true));
         }
         overlaps.beginTrial();
+        harness.instances().noteConsumerThreads();
+        supervisor.follow(faultOf(trial, false));
         Trigger trigger = nemesis.arm(trial, overlaps::onHit);
         boolean isComplete = lead(trial, trigger, keys);
         Hit hit = trigger.hit().orElse(null);
         TrialResult ended = end(trial, hit);
         harness.instances().startAll();
-        backlog.followBrokenConnection(hit != null && trial.fault().breaksConnections());
+        Supervisor.Fault fault = faultOf(trial, hit != null);
+        supervisor.follow(fault);
         isComplete = (isComplete || hit != null) && recover();
-        backlog.followBrokenConnection(false);
+
         nemesis.restoreLeaders();
         TrialResult result = ended.with(
                         ended.outcome(),
@@ -141,7 +149,7 @@ final class Trials {
                                         : ""))
                 .since(startNanos);
         if (hit == null || !result.wasInjected()) {
-            causes.blame(causes::withoutTrial);
+            supervisor.conclude(causes.blame(causes::withoutTrial).isEmpty() && isComplete);
             harness.coverage().add(result);
             return isComplete || backlog.hasCaughtUp();
         }
@@ -155,6 +163,19 @@ final class Trials {
                         test.seed(),
                         firstTrial))
                 .isEmpty();
+        if (supervisor.conclude(!isHarmed && isComplete)) {
+            // The next attempt may show the loss that this restart may have hidden.
+            boolean repeats = repeatedFaults.add(fault.words());
+            harness.coverage()
+                    .add(result.with(
+                            Outcome.RESTARTED,
+                            result.story() + (repeats ? "; repeated because of a restart of a silent instance" : "")));
+            return !repeats || run(trial, true);
+        }
+        if (!isHarmed && supervisor.isUnproven()) {
+            harness.coverage().add(result.with(Outcome.UNDECIDED, result.story()));
+            return false;
+        }
         Optional<Overlaps.Overlap> overlap =
                 isHarmed || !isComplete ? Optional.empty() : overlaps.of(trial, hit, isRepetition);
         if (overlap.isPresent()) {
@@ -165,6 +186,14 @@ final class Trials {
         }
         harness.coverage().add(isHarmed ? result.with(Outcome.HARMED, result.story()) : result);
         return isComplete || backlog.hasCaughtUp();
+    }
+
+    private Supervisor.Fault faultOf(Trial trial, boolean hasBegun) {
+        boolean breaksConnections = trial.fault().breaksConnections();
+        return new Supervisor.Fault(
+                breaksConnections ? "a broken connection to " + trial.step().target() : trial.name(),
+                hasBegun && breaksConnections,
+                hasBegun && trial.fault().needsRecordsAfterwards() ? workload::sendMore : () -> {});
     }
 
     /** Returns the earliest trial that a running instance has lived through; this one if they all are new. */
@@ -196,14 +225,12 @@ final class Trials {
 
     /** Waits until the application works again and has caught up. Returns false if output stays missing. */
     private boolean recover() {
-        harness.input()
-                .source()
-                .ifPresent(source -> source.awaitAccepting(harness.waits(), test.patience(), () -> harness.input()
-                        .sendTogether(harness.input().keys(1, 1))));
+        harness.input().source().ifPresent(calls -> new SourceHealth(harness, calls).await(supervisor));
         boolean isComplete = backlog.awaitEmpty();
         if (isComplete && commitsAll && !backlog.isAllCommitted()) {
             // Records that come again would otherwise count for the next trial.
-            commitsAll = harness.waits().until(Timing.REBALANCE, backlog::isAllCommitted);
+            commitsAll = harness.waits()
+                    .until(Timing.REBALANCE.plus(backlog.latency().multipliedBy(2)), backlog::isAllCommitted);
             isComplete = backlog.awaitEmpty();
         }
         if (isComplete && workload.allowsReplayOrder() && !backlog.violations().isEmpty()) {
@@ -219,13 +246,15 @@ final class Trials {
         Cycle cycle = harness.traffic().cycle(trial.step().stage());
         boolean isRare = cycle.isPeriodic(trial.step());
         // An instance that has left before the trial may have work that no other one can do.
-        Deadline absence = Deadline.after(test.patience().dividedBy(4));
+        Deadline absence = Deadline.after(
+                test.patience().dividedBy(4).plus(workload.slowness().multipliedBy(2)));
         BooleanSupplier isOver =
                 () -> trigger.hit().isPresent() || (!harness.instances().areAllRunning() && absence.hasPassed());
         try {
             for (int tries = 0; tries < (isRare ? 1 : MOST_TRIES) && !isOver.getAsBoolean(); tries++) {
                 if (tries == 2 && backlog.hasExcused()) {
-                    // Since an earlier fault, it may set every record aside.
+                    // Since an earlier fault, it may set every record aside. No output is missing, so this hides no
+                    // loss.
                     harness.instances().restartDisturbed();
                 }
                 if (tries > 0) {
@@ -241,7 +270,7 @@ final class Trials {
                 if (!backlog.awaitEmptyOr(isOver)) {
                     return false;
                 }
-                trigger.await(isRare ? Timing.COMMIT_INTERVAL : Timing.MOMENT);
+                trigger.await((isRare ? Timing.COMMIT_INTERVAL : Timing.MOMENT).plus(workload.latency()));
             }
             return true;
         } finally {

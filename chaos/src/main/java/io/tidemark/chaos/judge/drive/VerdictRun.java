@@ -199,6 +199,7 @@ public final class VerdictRun implements AutoCloseable {
             progress.doing("processing the rest of the input");
             input.send(test.records());
             isComplete = backlog.awaitEnd();
+            backlog.supervisor().conclude(isComplete);
         }
         checks.forEach(OutputCheck::confirm);
         if (!isComplete) {
@@ -215,7 +216,8 @@ public final class VerdictRun implements AutoCloseable {
         endTransactions();
         published = Optional.of(ReportFiles.publish(
                 testName,
-                new Summary(harness, new Causes(harness, backlog), checks, described).of(backlog.finish(inputs)),
+                new Summary(harness, new Causes(harness, backlog), backlog, checks, described)
+                        .of(backlog.finish(inputs)),
                 ClusterSecrets.of(cluster)));
         return published.get();
     }

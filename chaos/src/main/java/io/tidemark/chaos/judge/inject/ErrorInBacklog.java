@@ -25,7 +25,8 @@ final class ErrorInBacklog extends ServiceFault {
     public void prepare(Profile profile, Nemesis nemesis) {
         profile.instances().stream().skip(1).forEach(nemesis.instances::leave);
         nemesis.workload.sendMore();
-        nemesis.waits.until(Timing.REBALANCE, () -> nemesis.workload.isAllOut() && nemesis.traffic.isAtRest());
+        nemesis.waits.until(
+                nemesis.stretched(Timing.REBALANCE), () -> nemesis.workload.isAllOut() && nemesis.traffic.isAtRest());
     }
 
     @Override
@@ -43,7 +44,8 @@ final class ErrorInBacklog extends ServiceFault {
         nemesis.waits.pause(Timing.REACTION);
         nemesis.traffic.gateways().run(hit.gateway()::resume);
         nemesis.waits.until(
-                Timing.REBALANCE, () -> hit.activity().disturbedRequests() > 0 || nemesis.workload.isAllOut());
+                nemesis.stretched(Timing.REBALANCE),
+                () -> hit.activity().disturbedRequests() > 0 || nemesis.workload.isAllOut());
         if (hit.activity().heal() == 0) {
             throw new CannotInject("the application worked off its backlog before a request could be made to fail");
         }

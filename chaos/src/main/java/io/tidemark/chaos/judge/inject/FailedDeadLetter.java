@@ -43,7 +43,8 @@ final class FailedDeadLetter extends ServiceFault {
 
     @Override
     String end(Hit hit, Nemesis nemesis) {
-        nemesis.waits.until(Outage.LONGEST, () -> hit.activity().disturbedRequests() > 0);
+        nemesis.waits.until(
+                nemesis.stretched(Outage.LONGEST), () -> hit.activity().disturbedRequests() > 0);
         return "got errors for " + hit.request()
                 + (hit.activity().heal() > 0
                         ? ", and then for the send that was to set the record aside"

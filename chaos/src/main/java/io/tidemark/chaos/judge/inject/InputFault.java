@@ -22,7 +22,7 @@ abstract class InputFault extends StepFault {
 
     /** Stops all instances when they have done their work. They are started again after the fault. */
     static void stopAll(Hit hit, Nemesis nemesis) {
-        nemesis.waits.until(Timing.REBALANCE, nemesis.workload::isAllOut);
+        nemesis.waits.until(nemesis.stretched(Timing.REBALANCE), nemesis.workload::isAllOut);
         nemesis.instances.peersOf(hit.instance()).forEach(nemesis.instances::leave);
         nemesis.instances.leave(hit.instance());
     }

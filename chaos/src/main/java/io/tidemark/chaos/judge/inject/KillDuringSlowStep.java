@@ -50,7 +50,7 @@ final class KillDuringSlowStep extends StepFault {
     @Override
     String end(Hit hit, Nemesis nemesis) {
         if (awaitsPeriodicCommit) {
-            nemesis.waits.until(Timing.COMMIT_INTERVAL, hit::isOvertaken);
+            nemesis.waits.until(Timing.COMMIT_INTERVAL.plus(nemesis.workload.slowness()), hit::isOvertaken);
         } else {
             nemesis.letOthersWork(hit);
         }

@@ -105,9 +105,15 @@ public final class Nemesis {
         return traffic.gateways().call(hit.gateway()::groups);
     }
 
+    /** Returns a time for which a fault waits for the application, longer for a slow one. */
+    Duration stretched(Duration time) {
+        return time.plus(workload.slowness().multipliedBy(2));
+    }
+
     /** Gives the other threads of an instance time to finish what they can. */
     void letOthersWork(Hit hit) {
         waits.pause(Timing.MOMENT.plus(workload.latency()));
+        waits.until(workload.slowness(), hit::isOvertaken);
         waits.until(Duration.ofSeconds(1), () -> hit.activity().isQuietFor(Timing.MOMENT));
     }
 

@@ -23,8 +23,9 @@ abstract class Outage extends ServiceFault {
         long startNanos = System.nanoTime();
         Activity victim = hit.activity();
         int leaves = victim.group().leaves();
+        // A slow application gets the time for its attempts. An outage that counts none lasts equally long for all.
         nemesis.waits.until(
-                LONGEST,
+                mostRequests == Integer.MAX_VALUE ? LONGEST : nemesis.stretched(LONGEST),
                 () -> victim.disturbedRequests() + 1 >= mostRequests
                         || victim.group().leaves() > leaves
                         || nemesis.traffic.of(hit.instance()) != victim

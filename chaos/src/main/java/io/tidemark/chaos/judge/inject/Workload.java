@@ -22,6 +22,11 @@ public interface Workload {
         return Duration.ZERO;
     }
 
+    /** Returns how long a slow application, or one on a busy machine, needs beyond {@link #latency}. */
+    default Duration slowness() {
+        return Duration.ZERO;
+    }
+
     /** Sends the last records again. */
     default void sendAgain() {}
 

@@ -75,8 +75,10 @@ final class Zombie extends StepFault {
         Set<String> partitions = hit.activity().newInput();
         nemesis.workload.sendMore();
         // The output may stay incomplete: the zombie can hold a lock in a database, or an open transaction.
-        boolean isTakenOver = nemesis.waits.until(Timing.REBALANCE, () -> {
-            Duration quiet = nemesis.workload.isAllOut() ? Timing.REACTION : Timing.MOMENT.multipliedBy(2);
+        boolean isTakenOver = nemesis.waits.until(nemesis.stretched(Timing.REBALANCE), () -> {
+            Duration quiet = nemesis.workload.isAllOut()
+                    ? Timing.REACTION
+                    : Timing.MOMENT.multipliedBy(2).plus(nemesis.workload.slowness());
             return peers.stream()
                     .map(nemesis.traffic::of)
                     .anyMatch(peer -> (partitions.isEmpty() || !Collections.disjoint(peer.newInput(), partitions))

@@ -38,7 +38,7 @@ public final class GroupActivity {
     private int heartbeats;
     private int leaves;
     private long fetchNanos = System.nanoTime();
-    private long workNanos = System.nanoTime();
+
     private long changeNanos = System.nanoTime();
     private long exchangeNanos = System.nanoTime();
 
@@ -66,7 +66,7 @@ public final class GroupActivity {
     synchronized Optional<String> on(ApiKey api, Exchange exchange) {
         hasConnected = true;
         exchangeNanos = System.nanoTime();
-        workNanos = HEARTBEATS.containsKey(api) ? workNanos : exchangeNanos;
+
         if (api == ApiKey.FETCH || api == ApiKey.SHARE_FETCH) {
             hasPolled = true;
             fetchNanos = exchangeNanos;
@@ -166,9 +166,14 @@ public final class GroupActivity {
         return !Timing.hasPassed(Timing.MOMENT.multipliedBy(2), fetchNanos);
     }
 
-    /** Returns true if it has just sent more than heartbeats: it polls, or one of its clients retries a request. */
-    public synchronized boolean isActive() {
-        return !Timing.hasPassed(Timing.MOMENT.multipliedBy(2), workNanos);
+    /** Returns true if it has asked for records, and has sent any request within this time. */
+    public synchronized boolean isResponsive(Duration time) {
+        return hasPolled && !Timing.hasPassed(time, exchangeNanos);
+    }
+
+    /** Returns true if its consumers have left the groups that process input. */
+    public synchronized boolean hasLeft() {
+        return leaves > 0 && members.keySet().stream().noneMatch(member -> isWorking.test(member.group()));
     }
 
     /** Returns true if it has ever asked for records. */

@@ -14,6 +14,9 @@ import java.util.function.IntPredicate;
 
 /** The consumer groups of all instances, and their rebalances. Thread-safe. */
 public final class Groups {
+    /** Stands in {@link #rebalances} for a restart of silent instances, which causes those that follow. */
+    public static final int RESTART = -1;
+
     private final Map<Integer, GroupActivity> instances = new ConcurrentHashMap<>();
     /** The groups that each instance was in, in any of its lives. */
     private final Map<Integer, Set<String>> joined = new ConcurrentHashMap<>();
@@ -60,6 +63,10 @@ public final class Groups {
     /** Records that the fixture has removed the members of an instance from their groups. */
     public void onExpired(GroupActivity instance) {
         instance.groups().forEach(group -> instances.values().forEach(any -> any.unsettle(group)));
+    }
+
+    public void onRestart() {
+        rebalances.add(RESTART);
     }
 
     /** Returns true if any client of the application has committed offsets for this group. */

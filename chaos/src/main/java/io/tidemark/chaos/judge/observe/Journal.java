@@ -6,6 +6,7 @@ import io.tidemark.broker.protocol.message.TxnOffsetCommitRequest;
 import io.tidemark.chaos.gateway.Exchange;
 import io.tidemark.chaos.gateway.Gateway;
 import io.tidemark.chaos.judge.report.Moment;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -26,6 +27,7 @@ public final class Journal {
     private final Map<Gateway, Map<String, Long>> inTransaction = new WeakHashMap<>();
 
     private final Map<String, Long> committed = new HashMap<>();
+    private final Map<String, Long> advancedNanos = new HashMap<>();
     private final Map<String, Long> delivered = new HashMap<>();
     private boolean hasRedeliveredCommitted;
 
@@ -113,6 +115,11 @@ public final class Journal {
                     .map(error -> "got " + error.name())
                     .orElse("");
             if (entry.failure.isEmpty()) {
+                entry.commits.forEach((partition, offset) -> {
+                    if (offset > committed(partition)) {
+                        advancedNanos.put(partition, System.nanoTime());
+                    }
+                });
                 committed.putAll(entry.commits);
             }
         }
@@ -127,6 +134,31 @@ public final class Journal {
         return !committed.isEmpty();
     }
 
+    public synchronized boolean hasCommitsIn(String topic) {
+        return committed.keySet().stream()
+                .anyMatch(partition ->
+                        partition.substring(0, partition.lastIndexOf('-')).equals(topic));
+    }
+
+    /** Returns the offset that an instance has committed last; 0 if none has. */
+    public synchronized long committed(String partition) {
+        return committed.getOrDefault(partition, 0L);
+    }
+
+    /** Returns true if the committed offset of a partition has risen within this time. */
+    public synchronized boolean hasAdvancedWithin(String partition, Duration time) {
+        Long nanos = advancedNanos.get(partition);
+        return nanos != null && !Timing.hasPassed(time, nanos);
+    }
+
+    /** Returns a number that rises when records below these end offsets are first delivered, and when they are committed. */
+    public synchronized long progressUpTo(Map<String, Long> endOffsets) {
+        return endOffsets.entrySet().stream()
+                .mapToLong(end -> Math.min(end.getValue(), delivered.getOrDefault(end.getKey(), 0L))
+                        + Math.min(end.getValue(), committed(end.getKey())))
+                .sum();
+    }
+
     /** Returns true if the instances have got records up to these end offsets, by partition. */
     public synchronized boolean hasDelivered(Map<String, Long> endOffsets) {
         return endOffsets.entrySet().stream()
@@ -134,7 +166,7 @@ public final class Journal {
     }
 
     /**
-     * Returns the way of a record through the instances.
+     * Returns the trace of a record through the instances.
      *
      * @param trial the trial after which its output was wrong; may be empty
      */

@@ -27,6 +27,7 @@ public final class Traffic implements Interceptor {
 
     private final Groups groups = new Groups();
     private final Journal journal = new Journal();
+    private final Deliveries deliveries = new Deliveries();
     private final Services services = new Services();
     private final Map<Step, Integer> answered = new HashMap<>();
     private final Map<Request.Kind, Integer> byKind = new HashMap<>();
@@ -128,6 +129,10 @@ public final class Traffic implements Interceptor {
         return groups;
     }
 
+    public Deliveries deliveries() {
+        return deliveries;
+    }
+
     public Journal journal() {
         return journal;
     }
@@ -190,6 +195,7 @@ public final class Traffic implements Interceptor {
         List<Step> steps = instance.reader.steps(exchange);
         observe(instance, exchange, !instance.reader.isIdle());
         journal.onRequest(exchange, steps);
+        deliveries.onRequest(exchange);
         instance.applyToxic(exchange, steps);
         for (Step step : steps) {
             unanswered.put(exchange, step);
@@ -244,6 +250,7 @@ public final class Traffic implements Interceptor {
         if (!fetched.isEmpty()) {
             fetches++;
             fetched.forEach(delivery -> journal.onDelivery(exchange.gateway().instance(), delivery));
+            fetched.forEach(delivery -> deliveries.onDelivery(exchange, delivery));
             instance.onFetch(fetched.stream().map(Journal.Delivery::partition).toList());
             stage.awaitsCommit = true;
             stage.membership =

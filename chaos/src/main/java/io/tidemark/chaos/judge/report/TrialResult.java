@@ -36,6 +36,10 @@ public record TrialResult(Label label, Outcome outcome, String story, Duration t
         HARMED,
         /** Something else happened meanwhile that could have hidden a loss, so the trial was repeated. */
         OVERLAPPED,
+        /** The output came only after a restart of a live instance, which could have hidden a loss. It is an open question. */
+        RESTARTED,
+        /** The application stopped answering, so its missing output proves nothing. */
+        UNDECIDED,
         /** The application did not come to the step again. */
         NOT_REACHED,
         /** The cluster, its backend or the test does not allow the fault. */
@@ -57,6 +61,9 @@ public record TrialResult(Label label, Outcome outcome, String story, Duration t
     }
 
     public boolean wasInjected() {
-        return outcome == Outcome.SURVIVED || outcome == Outcome.HARMED || outcome == Outcome.OVERLAPPED;
+        return switch (outcome) {
+            case SURVIVED, HARMED, OVERLAPPED, RESTARTED, UNDECIDED -> true;
+            case NOT_REACHED, COULD_NOT_RUN, NOT_NEEDED -> false;
+        };
     }
 }

@@ -55,7 +55,7 @@ public final class Instances implements AutoCloseable {
     private int killsAtWork;
     private int starts;
     private int restarts;
-    private int restartsWhileActive;
+
     private final AtomicInteger turn = new AtomicInteger();
     private int outputsAtLastEnd;
     /** True if an instance has ended by itself and went on with its work after a restart, as a job does. */
@@ -74,6 +74,8 @@ public final class Instances implements AutoCloseable {
         volatile boolean isDisturbed;
         /** True when its start has returned. */
         volatile boolean isStarted;
+
+        volatile ConsumerThreads consumers = new ConsumerThreads();
 
         Slot(int number, int stage, Program.Factory factory) {
             this.number = number;
@@ -123,11 +125,6 @@ public final class Instances implements AutoCloseable {
     /** Returns how often a fault or the test has started an instance. */
     public int plannedStarts() {
         return starts - restarts;
-    }
-
-    /** Returns how often an instance was restarted for its silence although it still sent requests to Kafka. */
-    public int restartsWhileActive() {
-        return restartsWhileActive;
     }
 
     /** Returns how often an instance was restarted because it had died. */
@@ -243,6 +240,7 @@ public final class Instances implements AutoCloseable {
             slot.running = life;
             slot.last = life;
             slot.isDisturbed = false;
+            slot.consumers = new ConsumerThreads();
             life.start();
             slot.isStarted = true;
         }
@@ -428,14 +426,42 @@ public final class Instances implements AutoCloseable {
         return life == null || life.pipeline().hasEnded() || (isJob && hasFinished(life, true));
     }
 
-    /** Restarts the jobs that have closed their clients but left a thread running. Returns false if there is none. */
-    public boolean restartFinished() {
-        List<Life> chosen = running().stream()
-                .filter(life -> hasFinished(life, true) && canKill(slot(life.instance()).stage))
-                .toList();
-        isJob |= !chosen.isEmpty() && !traffic.answeredOutputs().isEmpty();
-        chosen.forEach(life -> restart(life, "has ended"));
-        return isJob && !chosen.isEmpty();
+    /** Notes the threads that poll, so that their end shows after a fault. */
+    public void noteConsumerThreads() {
+        running().forEach(this::consumersOf);
+    }
+
+    private ConsumerThreads consumersOf(Life life) {
+        ConsumerThreads consumers = slot(life.instance()).consumers;
+        if (!life.pipeline().isProcess()) {
+            consumers.note(life.gateway().threads().members());
+        }
+        return consumers;
+    }
+
+    /** Returns true if no consumer of an instance can go on from its position. */
+    public boolean hasLostItsConsumers(Life life) {
+        return life.pipeline().hasEnded()
+                || traffic.of(life.instance()).group().hasLeft()
+                || hasFinished(life, true)
+                || consumersOf(life).areGone();
+    }
+
+    /** Returns true if an instance in this JVM is between two attempts at records that it keeps in memory. */
+    public boolean isRetrying(Life life) {
+        return consumersOf(life).areRetrying();
+    }
+
+    /** Returns true if a job has closed its clients after some work, but has left a thread running. */
+    public boolean hasFinishedJob() {
+        return !killable(life -> hasFinished(life, true)).isEmpty()
+                && (isJob || !traffic.answeredOutputs().isEmpty());
+    }
+
+    /** Restarts the jobs that have closed their clients. */
+    public void restartFinished() {
+        isJob = true;
+        killable(life -> hasFinished(life, true)).forEach(life -> restart(life, "has ended"));
     }
 
     /** Restarts only the instances that say that they have ended. */
@@ -445,24 +471,34 @@ public final class Instances implements AutoCloseable {
                 .forEach(life -> restart(life, "has ended"));
     }
 
-    /** Restarts the disturbed instances, as a liveness probe does when no output comes. Returns false if there is none. */
-    public boolean restartDisturbed() {
-        return restartSilent(life -> slot(life.instance()).isDisturbed);
+    /** Returns true if {@link #restartDisturbed} would restart an instance. */
+    public boolean hasDisturbed() {
+        return !killable(this::isDisturbed).isEmpty();
     }
 
-    /** Restarts those of these instances that can be killed. Returns false if there is none. */
-    public boolean restartSilent(Predicate<Life> which) {
-        List<Life> chosen = running().stream()
+    /** Restarts the disturbed instances, as a liveness probe does when no output comes. */
+    public void restartDisturbed() {
+        restartSilent(this::isDisturbed);
+    }
+
+    /** Restarts all instances that can be killed. */
+    public void restartAll() {
+        restartSilent(life -> true);
+    }
+
+    private void restartSilent(Predicate<Life> which) {
+        traffic.groups().onRestart();
+        killable(which).forEach(life -> restart(life, "may have stopped working"));
+    }
+
+    private boolean isDisturbed(Life life) {
+        return slot(life.instance()).isDisturbed;
+    }
+
+    private List<Life> killable(Predicate<Life> which) {
+        return running().stream()
                 .filter(life -> which.test(life) && canKill(slot(life.instance()).stage))
                 .toList();
-        restartsWhileActive += !chosen.isEmpty()
-                        && chosen.stream()
-                                .allMatch(life ->
-                                        traffic.of(life.instance()).group().isActive())
-                ? 1
-                : 0;
-        chosen.forEach(life -> restart(life, "may have stopped working"));
-        return !chosen.isEmpty();
     }
 
     private void restart(Life life, String why) {

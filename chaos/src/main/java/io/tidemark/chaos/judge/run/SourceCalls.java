@@ -2,9 +2,7 @@ package io.tidemark.chaos.judge.run;
 
 import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.chaos.judge.observe.Step.Role;
-import io.tidemark.chaos.judge.observe.Timing;
 import io.tidemark.chaos.judge.observe.Traffic;
-import io.tidemark.waiting.Deadline;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -24,15 +22,13 @@ import org.jspecify.annotations.Nullable;
  * record may come out or not. Used by the test's thread.
  */
 public final class SourceCalls implements AutoCloseable {
-    /** The time after which an application whose calls fail or hang is restarted, as by a health check. */
-    private static final Duration UNHEALTHY = Duration.ofSeconds(3);
-
     private final Source source;
     private final Traffic traffic;
     private final Instances instances;
     private final Set<Long> failed = ConcurrentHashMap.newKeySet();
     private final Map<Long, Step> failedAfterWrite = new ConcurrentHashMap<>();
     private final AtomicInteger pending = new AtomicInteger();
+    private final AtomicInteger accepted = new AtomicInteger();
     /** The writes to services that every call without a fault has waited for; null before the first call. */
     private volatile @Nullable Set<Step> writesOfACall;
 
@@ -88,6 +84,7 @@ public final class SourceCalls implements AutoCloseable {
         try {
             source.add(number, instances::nextRunning);
             lastFailure = null;
+            accepted.incrementAndGet();
         } catch (Exception | AssertionError e) {
             // Kotlin does not declare checked exceptions, and a test may assert the status of its call.
             lastFailure = new IllegalStateException(
@@ -117,39 +114,27 @@ public final class SourceCalls implements AutoCloseable {
         }
     }
 
-    /**
-     * Waits until the source accepts records again after a fault. An application that does not recover is restarted.
-     *
-     * @throws IllegalStateException if that does not help in time
-     */
-    public void awaitAccepting(Waits waits, Duration patience, Runnable sendOne) {
-        Deadline deadline = Deadline.after(patience);
-        Deadline health = Deadline.after(UNHEALTHY);
-        while (true) {
-            int before = pending.get();
-            boolean hasReturned = before == 0 || waits.until(Timing.MOMENT, () -> pending.get() < before);
-            RuntimeException failure = lastFailure;
-            if (hasReturned && failure == null) {
-                if (pending.get() == 0) {
-                    return;
-                }
-                health.restart();
-                deadline.restart();
-            } else if (health.hasPassed()
-                    && (failure != null || deadline.hasPassed())
-                    && instances.restartDisturbed()) {
-                deadline.restart();
-            } else if (deadline.hasPassed()) {
-                throw failure != null
-                        ? failure
-                        : new IllegalStateException(
-                                "The function of fromSource() has not returned within " + patience.toMillis()
-                                        + " ms after a fault. Give its call a shorter timeout, or raise patience(duration)");
-            } else if (pending.get() == 0) {
-                waits.pause(Timing.REACTION);
-                sendOne.run();
-            }
+    /** Fails if the last call has failed, or one has not returned. Called when the wait for them has ended. */
+    public void requireAccepting(Duration patience) {
+        RuntimeException failure = lastFailure;
+        if (failure != null) {
+            throw failure;
         }
+        if (!isIdle()) {
+            throw new IllegalStateException(
+                    "The function of fromSource() has not returned within " + patience.toMillis()
+                            + " ms after a fault. Give its call a shorter timeout, or raise patience(duration)");
+        }
+    }
+
+    /** Returns true if the last call that has returned has failed. */
+    public boolean isFailing() {
+        return lastFailure != null;
+    }
+
+    /** Returns how many calls have succeeded in the time of faults. */
+    public int accepted() {
+        return accepted.get();
     }
 
     /** Returns true if all calls have returned. */

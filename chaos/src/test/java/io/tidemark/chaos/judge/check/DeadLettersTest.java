@@ -28,6 +28,17 @@ class DeadLettersTest {
         assertThat(DeadLetters.numberOf(letter, INPUT)).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"id":17,"amount":5}                      | true
+            {"error":"x","order":{"id":17,"amount":5}} | true
+            {"id":17,"status":"failed"}               | false
+            """)
+    void letterCarriesOnlyAWholeRecord(String letter, boolean carries) {
+        assertThat(DeadLetters.carries(letter.getBytes(UTF_8), "{\"id\":17,\"amount\":5}".getBytes(UTF_8)))
+                .isEqualTo(carries);
+    }
+
     private static ProducerRecord<byte[], byte[]> input(String key, String value) {
         return new ProducerRecord<>("orders", key.getBytes(UTF_8), value.getBytes(UTF_8));
     }

@@ -1,0 +1,118 @@
+package io.tidemark.chaos.judge.drive;
+
+import io.tidemark.chaos.judge.check.Observation.Input;
+import io.tidemark.chaos.judge.check.Observation.InputFate;
+import io.tidemark.chaos.judge.observe.Deliveries;
+import io.tidemark.chaos.judge.observe.Journal;
+import io.tidemark.chaos.judge.observe.Timing;
+import io.tidemark.chaos.judge.recover.Diagnosis;
+import io.tidemark.chaos.judge.recover.Diagnosis.Fact;
+import io.tidemark.chaos.judge.recover.Timeouts;
+import io.tidemark.chaos.judge.recover.Uncommitted;
+import io.tidemark.chaos.judge.run.Instances;
+import io.tidemark.chaos.judge.run.Life;
+import io.tidemark.chaos.judge.run.SourceCalls;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Collects the evidence on an application whose output has stopped. */
+record Diagnostics(Harness harness) {
+    /** Once is a rebalance or a single retry. */
+    private static final int REWINDS_OF_A_LOOP = 2;
+
+    /** @param silence for how long no output has come; see {@link Fact} for the other arguments */
+    Diagnosis diagnose(Duration silence, boolean isKeptNowhere, boolean isCutOff) {
+        return new Diagnosis(Map.of(
+                        Fact.DISTURBED, harness.instances().hasDisturbed(),
+                        Fact.FINISHED, harness.instances().hasFinishedJob(),
+                        Fact.RESTART_HIDES_NOTHING, restartHidesNothing(silence),
+                        Fact.KEPT_NOWHERE, isKeptNowhere,
+                        Fact.AT_REST, harness.traffic().isAtRest(),
+                        Fact.CUT_OFF, isCutOff,
+                        Fact.UNRESPONSIVE, isUnresponsive())
+                .entrySet()
+                .stream()
+                .filter(Map.Entry::getValue)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet()));
+    }
+
+    /** It has to hold for all instances, because the restart of one makes the others rebalance. */
+    private boolean restartHidesNothing(Duration silence) {
+        Optional<SourceCalls> source = harness.input().source();
+        if (source.isPresent()) {
+            // No request shows where a source would continue.
+            return source.get().isFailing();
+        }
+        Map<String, Long> committed = harness.commits().committed();
+        List<Input> inputs = harness.input().acknowledged();
+        return harness.traffic().deliveries().last().stream()
+                .flatMap(last -> uncommitted(last, committed, inputs, silence).stream())
+                .noneMatch(Uncommitted::mayBeDropped);
+    }
+
+    private Optional<Uncommitted> uncommitted(
+            Deliveries.Last last, Map<String, Long> committed, List<Input> inputs, Duration silence) {
+        String partition = last.partition();
+        String topic = partition.substring(0, partition.lastIndexOf('-'));
+        Journal journal = harness.traffic().journal();
+        if (harness.test().inputs().contains(topic)) {
+            return inputs.stream()
+                    .filter(input -> input.fate() == InputFate.THERE && partition.equals(input.partition()))
+                    .map(Input::offset)
+                    .filter(offset -> offset >= committed.getOrDefault(partition, 0L) && offset < last.endOffset())
+                    .min(Long::compare)
+                    .map(offset -> uncommitted(last, offset, false));
+        }
+        // Nobody commits in a changelog or in a table of reference data. Each start reads these from their beginning.
+        boolean isWork = harness.test().chain().contains(topic) || journal.hasCommitsIn(topic);
+        long offset = journal.committed(partition);
+        // The marker of a transaction may have the committed offset.
+        return isWork && offset < last.endOffset()
+                ? Optional.of(uncommitted(
+                        last, offset + 1, journal.hasAdvancedWithin(partition, silence.minus(Timeouts.QUIET))))
+                : Optional.empty();
+    }
+
+    private Uncommitted uncommitted(Deliveries.Last last, long firstOffset, boolean isCirculating) {
+        Instances instances = harness.instances();
+        Optional<Life> holder = instances.running().stream()
+                .filter(life -> life.gateway() == last.gateway())
+                .findFirst();
+        boolean keepsRewinding =
+                last.rewinds() >= REWINDS_OF_A_LOOP && !Timing.hasPassed(Timeouts.RECENT, last.rewoundNanos());
+        return new Uncommitted(
+                firstOffset,
+                holder.map(instances::hasLostItsConsumers).orElse(true),
+                keepsRewinding ? last.rewoundOffset() : -1,
+                holder.filter(instances::isRetrying).isPresent(),
+                isCirculating);
+    }
+
+    private boolean isUnresponsive() {
+        Instances instances = harness.instances();
+        return harness.test().source() == null
+                && IntStream.range(0, instances.stages())
+                        // An application in this JVM that has never connected has a wrong address.
+                        .filter(stage -> instances.isProcess(stage)
+                                || harness.session().gateways.isUsed())
+                        .anyMatch(this::isUnresponsive);
+    }
+
+    private boolean isUnresponsive(int stage) {
+        Instances instances = harness.instances();
+        List<Life> alive = instances.running().stream()
+                .filter(life -> instances.instancesOf(stage).contains(life.instance()))
+                .filter(life -> !instances.hasLostItsConsumers(life))
+                .toList();
+        return !alive.isEmpty()
+                && alive.stream()
+                        .noneMatch(life ->
+                                harness.traffic().of(life.instance()).group().isResponsive(Timeouts.RESPONSIVE))
+                && !harness.commits().haveReached(harness.input().endOffsets());
+    }
+}

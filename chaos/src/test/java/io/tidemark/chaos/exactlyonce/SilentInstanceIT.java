@@ -1,0 +1,131 @@
+package io.tidemark.chaos.exactlyonce;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.tidemark.chaos.Conclusion;
+import io.tidemark.chaos.exactlyonce.Application.Life;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Tests that the restart of an instance whose output has stopped neither hides a loss nor counts as its survival. */
+@Tag("slow")
+@Timeout(180)
+@Execution(ExecutionMode.CONCURRENT)
+class SilentInstanceIT extends Bookshop {
+    private static final String TRIAL = "a failed PRODUCE to bills";
+    private static final Duration PATIENCE = Duration.ofSeconds(8);
+
+    /** What a loop does when a send has failed. Afterwards it goes on with the next order. */
+    private interface OnError {
+        void run(Life life, Consumer<String, String> consumer, ConsumerRecord<String, String> order) throws Exception;
+    }
+
+    @Test
+    void pauseAfterAnErrorHidesNoLoss() throws Exception {
+        ExactlyOnceVerdict verdict = judge((life, consumer, order) -> pause(life, Duration.ofSeconds(10)));
+
+        assertThat(verdict.kinds()).as(verdict.report()).containsExactly(Finding.Kind.LOST);
+        assertThat(verdict.report()).doesNotContain("then restarted");
+    }
+
+    @Test
+    void outputThatOnlyARestartBringsIsAQuestion() throws Exception {
+        test.patience(PATIENCE);
+
+        ExactlyOnceVerdict verdict = judge((life, consumer, order) -> pause(life, Duration.ofHours(1)));
+
+        assertThat(verdict.assertHolds().questions())
+                .extracting(OpenQuestion::difference)
+                .containsExactly("a restart after " + TRIAL);
+    }
+
+    @Test
+    void instanceThatKeepsSeekingBackIsRestartedWithoutAQuestion() throws Exception {
+        ExactlyOnceVerdict verdict = judge((life, consumer, order) -> {
+            TopicPartition partition = new TopicPartition(order.topic(), order.partition());
+            consumer.seek(partition, order.offset());
+            consumer.commitSync();
+            while (!life.isOver()) {
+                if (!life.poll(consumer).isEmpty()) {
+                    consumer.seek(partition, order.offset());
+                }
+            }
+            throw new Application.Death();
+        });
+
+        assertThat(verdict.assertHolds().report()).contains("then restarted");
+        assertThat(verdict.questions()).isEmpty();
+    }
+
+    @Test
+    void instanceThatHasLeftItsGroupIsRestartedWithoutAQuestion() throws Exception {
+        ExactlyOnceVerdict verdict = judge((life, consumer, order) -> {
+            consumer.unsubscribe();
+            pause(life, Duration.ofHours(1));
+        });
+
+        assertThat(verdict.assertHolds().report()).contains("then restarted");
+        assertThat(verdict.questions()).isEmpty();
+    }
+
+    @Test
+    void instanceThatIsStillStartingIsNotConvicted() throws Exception {
+        AtomicInteger starts = new AtomicInteger();
+        test.to("bills")
+                .atLeastOnce()
+                .onlyTrial("a kill after PRODUCE to bills")
+                .patience(PATIENCE);
+
+        ExactlyOnceVerdict verdict = test.pipeline(
+                        1,
+                        instance -> new Application(instance, life -> {
+                            pause(life, starts.getAndIncrement() == 0 ? Duration.ZERO : Duration.ofHours(1));
+                            copy(life, (same, consumer, order) -> {});
+                        }))
+                .verdict();
+
+        assertThat(verdict.conclusion()).as(verdict.report()).isEqualTo(Conclusion.SHOWN_NOTHING);
+        assertThat(verdict.report()).contains("has not asked for its input");
+    }
+
+    private ExactlyOnceVerdict judge(OnError onError) throws Exception {
+        return test.to("bills")
+                .atLeastOnce()
+                .onlyTrial(TRIAL)
+                .pipeline(1, instance -> new Application(instance, life -> copy(life, onError)))
+                .verdict();
+    }
+
+    private static void copy(Life life, OnError onError) throws Exception {
+        var consumer = life.consumer(Map.of("session.timeout.ms", "60000"));
+        var producer = life.producer(Map.of());
+        while (!life.isOver()) {
+            for (var order : life.poll(consumer)) {
+                if (catchThrowable(() -> send(producer, "bills", order)) != null) {
+                    onError.run(life, consumer, order);
+                }
+            }
+            consumer.commitSync();
+        }
+    }
+
+    /** Ends the application if it is stopped meanwhile. */
+    private static void pause(Life life, Duration time) throws InterruptedException {
+        for (long leftMs = time.toMillis(); leftMs > 0; leftMs -= 50) {
+            if (life.isOver()) {
+                throw new Application.Death();
+            }
+            Thread.sleep(50);
+        }
+    }
+}
