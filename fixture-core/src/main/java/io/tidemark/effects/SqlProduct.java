@@ -34,9 +34,11 @@ enum SqlProduct {
                         + digest + " ELSE " + value + " END";
             }
             case MYSQL -> {
-                String value = "CONCAT(" + column + ")";
-                yield "IF(CHAR_LENGTH(" + value + ") > " + most + ", CONCAT(LEFT(" + value + ", " + most + "), SHA2("
-                        + value + ", 256)), " + value + ")";
+                // The server refuses to join texts of different character sets.
+                String set = isBinary ? " USING binary)" : " USING utf8mb4)";
+                String value = "CONVERT(CONCAT(" + column + ")" + set;
+                yield "IF(CHAR_LENGTH(" + value + ") > " + most + ", CONCAT(LEFT(" + value + ", " + most
+                        + "), CONVERT(SHA2(" + value + ", 256)" + set + "), " + value + ")";
             }
         };
     }

@@ -39,6 +39,24 @@ public record Table(String name, List<Column> columns, List<String> keyColumns, 
         return Fields.cut(bytes, LONGEST_CELL);
     }
 
+    /** Returns 64 bits that differ for different rows, except by a very rare chance. */
+    public static long digestOf(List<String> row) {
+        long digest = 0;
+        for (String cell : row) {
+            for (int index = 0; index < cell.length(); index++) {
+                digest = mixed(digest, cell.charAt(index));
+            }
+            // No character has this value, so the end of a cell counts.
+            digest = mixed(digest, 1 << Character.SIZE);
+        }
+        return digest;
+    }
+
+    private static long mixed(long digest, int next) {
+        long product = (digest + next + 1) * 0x9E3779B97F4A7C15L;
+        return product ^ (product >>> 29);
+    }
+
     private static int compare(List<String> one, List<String> other) {
         int order = 0;
         for (int index = 0; order == 0 && index < one.size(); index++) {

@@ -5,12 +5,14 @@ import java.sql.Blob;
 import java.sql.Clob;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,8 +20,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Selects the rows of one table. It keeps what it knows of the columns until they change. */
 final class TableQuery {
@@ -27,6 +31,8 @@ final class TableQuery {
     private static final int CELL_BYTES = 50;
     private static final int CELLS_OF_A_FETCH = 2_000;
     private static final int LONGEST_LOB = 1 << 20;
+    private static final int DATE_LENGTH = 10;
+    private static final String LARGE_OBJECTS = "refers to large objects";
 
     private static final Set<Integer> NUMBERS = Set.of(
             Types.TINYINT,
@@ -55,24 +61,19 @@ final class TableQuery {
 
     private final Connection connection;
     private final SqlProduct product;
-    private final Id id;
-    private final String name;
+    private final TableId id;
+    private final boolean readsTimes;
     private final List<Selected> selected = new ArrayList<>();
     private List<String> keyColumns = List.of();
     private List<String> definition = List.of();
-
-    record Id(@Nullable String catalog, @Nullable String schema, String table) {
-        /** MySQL has catalogs in place of schemas. */
-        String owner() {
-            return Objects.requireNonNullElse(schema, Objects.requireNonNullElse(catalog, ""));
-        }
-    }
+    private boolean hasLegacyCharacterSet;
 
     /** The rows of the table, and about how much memory they take. */
     record Result(Table table, long bytes) {}
 
     private enum Form {
         TEXT,
+        TIME,
         BYTES,
         CLOB,
         BLOB,
@@ -82,20 +83,21 @@ final class TableQuery {
 
     private record Selected(Column column, String expression, Form form) {}
 
-    TableQuery(Connection connection, SqlProduct product, Id id, String name) {
+    /** @param readsTimes false to leave out dates and times that are no part of the primary key */
+    TableQuery(Connection connection, SqlProduct product, TableId id, boolean readsTimes) {
         this.connection = connection;
         this.product = product;
         this.id = id;
-        this.name = name;
+        this.readsTimes = readsTimes;
     }
 
-    String name() {
-        return name;
+    TableId id() {
+        return id;
     }
 
     /** Looks at the columns. Only if they are new does it ask for more, which costs a driver several queries. */
     void describe() throws SQLException {
-        try (Statement statement = statement();
+        try (Statement statement = statement(QUERY_SECONDS);
                 ResultSet none = statement.executeQuery("SELECT *" + from() + " WHERE 1 = 0")) {
             ResultSetMetaData all = none.getMetaData();
             List<String> found = new ArrayList<>();
@@ -107,14 +109,40 @@ final class TableQuery {
                 selected.clear();
                 List<String> keys = primaryKey();
                 for (int index = 1; index <= all.getColumnCount(); index++) {
-                    if (!TIMES.contains(all.getColumnType(index)) || keys.contains(all.getColumnLabel(index))) {
+                    if (readsTimes
+                            || !TIMES.contains(all.getColumnType(index))
+                            || keys.contains(all.getColumnLabel(index))) {
                         selected.add(select(all, index));
                     }
                 }
                 keyColumns = keys.stream().map(TableQuery::lowerCase).toList();
+                hasLegacyCharacterSet = readsTimes && product == SqlProduct.MYSQL && findsLegacyCharacterSet();
                 definition = found;
             }
         }
+    }
+
+    private boolean findsLegacyCharacterSet() throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement("SELECT 1 FROM INFORMATION_SCHEMA.COLUMNS"
+                + " WHERE TABLE_SCHEMA = ? AND TABLE_NAME = ? AND CHARACTER_SET_NAME NOT LIKE 'utf8%'")) {
+            statement.setString(1, id.owner());
+            statement.setString(2, id.table());
+            try (ResultSet found = statement.executeQuery()) {
+                return found.next();
+            }
+        }
+    }
+
+    TableScanner.Shape shape(String name) {
+        Set<String> times = selected.stream()
+                .filter(one -> one.form() == Form.TIME)
+                .map(one -> one.column().name())
+                .collect(Collectors.toSet());
+        return new TableScanner.Shape(tableOf(name, List.of()), times, hasLegacyCharacterSet);
+    }
+
+    private Table tableOf(String name, List<List<String>> rows) {
+        return new Table(name, selected.stream().map(Selected::column).toList(), keyColumns, rows);
     }
 
     private List<String> primaryKey() throws SQLException {
@@ -145,6 +173,9 @@ final class TableQuery {
         if (product == SqlProduct.H2 && (type == Types.CLOB || type == Types.BLOB)) {
             return type == Types.CLOB ? Form.CLOB : Form.BLOB;
         }
+        if (readsTimes && TIMES.contains(type)) {
+            return Form.TIME;
+        }
         if (typeName.equals("oid")) {
             return Form.REFERENCE;
         }
@@ -152,41 +183,71 @@ final class TableQuery {
     }
 
     /** Returns nothing if the table exceeds a bound. Adds a gap for each column that it cannot read in full. */
-    Optional<Result> run(int mostRows, long mostBytes, BooleanSupplier hasTime, Set<String> gaps) throws SQLException {
-        int width = Math.max(1, selected.size());
-        int most = (int) Math.min(mostRows, mostBytes / CELL_BYTES / width);
+    Optional<Result> run(String name, int mostRows, long mostBytes, BooleanSupplier hasTime, Set<String> gaps)
+            throws SQLException {
+        int most = (int) Math.min(mostRows, mostBytes / CELL_BYTES / width());
+        List<List<String>> rows = new ArrayList<>();
+        AtomicLong bytes = new AtomicLong();
+        Map<String, String> ofColumns = new LinkedHashMap<>();
+        Predicate<List<String>> keep = row -> {
+            rows.add(row);
+            row.forEach(value -> bytes.addAndGet(CELL_BYTES + value.length()));
+            return rows.size() <= most && bytes.get() <= mostBytes && hasTime.getAsBoolean();
+        };
+        boolean isWhole = scan(most + 1, QUERY_SECONDS, keep, ofColumns);
+        ofColumns.forEach((column, why) -> gaps.add(
+                why.equals(LARGE_OBJECTS)
+                        ? "The large objects in " + name + "." + column + " were not compared."
+                        : "Only the first megabyte of a value in " + name + "." + column + " was compared."));
+        if (!isWhole) {
+            return Optional.empty();
+        }
+        rows.sort(Table.ROW_ORDER);
+        return Optional.of(new Result(tableOf(name, rows), bytes.get()));
+    }
+
+    /** Returns false if the receiver has stopped it. Puts the reason for each column that it cannot read in full. */
+    boolean scan(int mostRows, int seconds, Predicate<List<String>> receiver, Map<String, String> gaps)
+            throws SQLException {
         String list = selected.isEmpty()
                 ? "1"
                 : String.join(", ", selected.stream().map(Selected::expression).toList());
-        List<List<String>> rows = new ArrayList<>();
-        long bytes = 0;
-        try (Statement statement = statement()) {
+        try (Statement statement = statement(seconds)) {
             // Without it, a driver has all rows in memory before the first one is counted.
             boolean isConnectorJ = connection.getMetaData().getDriverName().startsWith("MySQL");
-            statement.setFetchSize(isConnectorJ ? Integer.MIN_VALUE : Math.max(1, CELLS_OF_A_FETCH / width));
-            try (ResultSet found = statement.executeQuery("SELECT " + list + from() + product.limit(most + 1))) {
+            statement.setFetchSize(isConnectorJ ? Integer.MIN_VALUE : Math.max(1, CELLS_OF_A_FETCH / width()));
+            try (ResultSet found = statement.executeQuery("SELECT " + list + from() + product.limit(mostRows))) {
                 while (found.next()) {
-                    List<String> row = new ArrayList<>();
-                    for (Selected column : selected) {
-                        String value = cell(found, row.size() + 1, column, gaps);
-                        bytes += CELL_BYTES + value.length();
-                        row.add(value);
+                    String[] row = new String[selected.size()];
+                    for (int index = 0; index < row.length; index++) {
+                        row[index] = cell(found, index + 1, selected.get(index), gaps);
                     }
-                    rows.add(List.copyOf(row));
-                    if (rows.size() > most || bytes > mostBytes || !hasTime.getAsBoolean()) {
-                        return Optional.empty();
+                    if (!receiver.test(List.of(row))) {
+                        return false;
                     }
                 }
             }
         }
-        rows.sort(Table.ROW_ORDER);
-        List<Column> columns = selected.stream().map(Selected::column).toList();
-        return Optional.of(new Result(new Table(name, columns, keyColumns, rows), bytes));
+        return true;
     }
 
-    private String cell(ResultSet row, int index, Selected column, Set<String> gaps) throws SQLException {
+    private int width() {
+        return Math.max(1, selected.size());
+    }
+
+    long count(int most, int seconds) throws SQLException {
+        // H2 knows the size of a table, and would copy the rows of a subquery.
+        String rows = product == SqlProduct.H2 ? from() : " FROM (SELECT 1" + from() + product.limit(most + 1) + ") t";
+        try (Statement statement = statement(seconds);
+                ResultSet found = statement.executeQuery("SELECT COUNT(*)" + rows)) {
+            return found.next() ? found.getLong(1) : 0;
+        }
+    }
+
+    private String cell(ResultSet row, int index, Selected column, Map<String, String> gaps) throws SQLException {
         return switch (column.form()) {
             case TEXT -> Fields.cut(Objects.requireNonNullElse(row.getString(index), ""), Table.LONGEST_CELL);
+            case TIME -> isoTime(Objects.requireNonNullElse(row.getString(index), ""));
             case BYTES -> Table.cellOf(Objects.requireNonNullElse(row.getBytes(index), new byte[0]));
             case CLOB -> {
                 Clob text = row.getClob(index);
@@ -199,25 +260,34 @@ final class TableQuery {
                 yield bytes == null ? "" : Table.cellOf(bytes.getBytes(1, readable(bytes.length(), column, gaps)));
             }
             case REFERENCE -> {
-                gaps.add("The large objects in " + name + "." + column.column().name() + " were not compared.");
+                gaps.put(column.column().name(), LARGE_OBJECTS);
                 yield Objects.requireNonNullElse(row.getString(index), "");
             }
         };
     }
 
-    private int readable(long length, Selected column, Set<String> gaps) {
+    /** SQL has a space between the date and the time, and may leave out the minutes of an offset. */
+    private static String isoTime(String sql) {
+        int length = sql.length();
+        String text = length > DATE_LENGTH && sql.charAt(DATE_LENGTH) == ' '
+                ? sql.substring(0, DATE_LENGTH) + 'T' + sql.substring(DATE_LENGTH + 1)
+                : sql;
+        boolean endsWithHours = text.indexOf(':') > 0 && length > 3 && "+-".indexOf(text.charAt(length - 3)) >= 0;
+        return endsWithHours ? text + ":00" : text;
+    }
+
+    private int readable(long length, Selected column, Map<String, String> gaps) {
         if (length > LONGEST_LOB) {
-            gaps.add("Only the first megabyte of a value in " + name + "."
-                    + column.column().name() + " was compared.");
+            gaps.put(column.column().name(), "has a value of more than 1 MB");
         }
         return (int) Math.min(length, LONGEST_LOB);
     }
 
-    private Statement statement() throws SQLException {
+    private Statement statement(int seconds) throws SQLException {
         Statement statement = connection.createStatement();
         // H2 would keep the timeout for the next user of the connection.
         if (product != SqlProduct.H2) {
-            statement.setQueryTimeout(QUERY_SECONDS);
+            statement.setQueryTimeout(seconds);
         }
         return statement;
     }

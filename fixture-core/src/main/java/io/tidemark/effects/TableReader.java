@@ -1,10 +1,8 @@
 package io.tidemark.effects;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -13,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * times are left out, unless they are part of the primary key.
  */
 public final class TableReader implements AutoCloseable {
-    private static final int MOST_TABLES = 200;
+    static final int MOST_TABLES = 200;
+
     private static final int MOST_BYTES = 16 << 20;
     private static final int READ_MS = 10_000;
     private static final int VALIDATION_SECONDS = 2;
@@ -32,25 +30,16 @@ public final class TableReader implements AutoCloseable {
     /** For so long, the list of tables and their columns is kept, and a table that could not be read is not tried again. */
     private static final long LIST_MS = 500;
 
-    private static final Set<String> OF_THE_SYSTEM = Set.of("information_schema", "pg_catalog", "performance_schema");
-
     private final Connection connection;
     private final int mostRows;
-    private final Map<TableQuery.Id, TableQuery> queries = new LinkedHashMap<>();
+    private final Map<TableId, TableQuery> queries = new LinkedHashMap<>();
     private final Map<TableQuery, String> leftOut = new HashMap<>();
+    private final TableNames names = new TableNames();
     private final Set<String> gaps = new LinkedHashSet<>();
-    private @Nullable Settings original;
+    private @Nullable ReadingSession session;
     private boolean hasMoreTables;
     private long listedNanos;
     private long startNanos;
-
-    private record Settings(boolean isAutoCommit, int isolation, int networkTimeoutMs) {
-        /** These levels see what is not committed, or lock rows. */
-        boolean hasUnfitIsolation() {
-            return isolation == Connection.TRANSACTION_READ_UNCOMMITTED
-                    || isolation == Connection.TRANSACTION_SERIALIZABLE;
-        }
-    }
 
     /**
      * Creates a reader that has the connection to itself until it is closed.
@@ -77,7 +66,7 @@ public final class TableReader implements AutoCloseable {
             gaps.add(gapForLocks(name));
             return List.of();
         }
-        if (original == null) {
+        if (session == null) {
             prepare();
         } else if (msSince(listedNanos) < LIST_MS) {
             int known = leftOut.size();
@@ -102,60 +91,27 @@ public final class TableReader implements AutoCloseable {
     }
 
     private void prepare() throws SQLException {
-        Settings found = new Settings(
-                connection.getAutoCommit(), connection.getTransactionIsolation(), connection.getNetworkTimeout());
-        original = found;
+        ReadingSession opened = new ReadingSession(connection);
+        session = opened;
         listedNanos = startNanos - TimeUnit.MILLISECONDS.toNanos(LIST_MS);
-        connection.setNetworkTimeout(Runnable::run, READ_MS);
-        // Only within a transaction does PostgreSQL send the rows in parts.
-        connection.setAutoCommit(false);
-        connection.rollback();
-        if (found.hasUnfitIsolation()) {
-            connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-        }
+        opened.begin(READ_MS);
     }
 
     private void list(SqlProduct product) throws SQLException {
-        List<TableQuery.Id> ids = new ArrayList<>();
-        try (ResultSet found = connection
-                .getMetaData()
-                .getTables(connection.getCatalog(), null, "%", new String[] {"TABLE", "BASE TABLE"})) {
-            while (ids.size() <= MOST_TABLES && found.next()) {
-                TableQuery.Id id = new TableQuery.Id(
-                        found.getString("TABLE_CAT"), found.getString("TABLE_SCHEM"), found.getString("TABLE_NAME"));
-                if (!OF_THE_SYSTEM.contains(TableQuery.lowerCase(id.owner()))) {
-                    ids.add(id);
-                }
-            }
-            String current = connection.getSchema();
-            ids.sort(Comparator.comparing(id -> !id.owner().equals(current)));
-        } finally {
-            connection.rollback();
-        }
+        List<TableId> ids = Catalog.list(connection, MOST_TABLES, "TABLE", "BASE TABLE");
         hasMoreTables = ids.size() > MOST_TABLES;
-        List<TableQuery.Id> kept = ids.subList(0, Math.min(ids.size(), MOST_TABLES));
+        List<TableId> kept = ids.subList(0, Math.min(ids.size(), MOST_TABLES));
         queries.keySet().retainAll(kept);
-        for (TableQuery.Id id : kept) {
-            if (!queries.containsKey(id)) {
-                queries.put(id, new TableQuery(connection, product, id, nameOf(id)));
-            }
-        }
+        names.retain(kept);
+        kept.forEach(id -> queries.computeIfAbsent(id, first -> new TableQuery(connection, product, id, false)));
         leftOut.clear();
         listedNanos = startNanos;
-    }
-
-    private String nameOf(TableQuery.Id id) {
-        return Stream.of(id.table(), id.owner() + "." + id.table())
-                .map(TableQuery::lowerCase)
-                .filter(name -> queries.values().stream()
-                        .noneMatch(other -> other.name().equals(name)))
-                .findFirst()
-                .orElse("\"" + id.owner() + "\".\"" + id.table() + "\"");
     }
 
     private List<Table> readAll(boolean describes) throws SQLException {
         List<Table> tables = new ArrayList<>();
         long bytesLeft = MOST_BYTES;
+        queries.keySet().forEach(names::of);
         for (TableQuery query : queries.values()) {
             Optional<TableQuery.Result> result =
                     leftOut.containsKey(query) ? Optional.empty() : readOne(query, describes, bytesLeft);
@@ -163,7 +119,7 @@ public final class TableReader implements AutoCloseable {
                 tables.add(result.get().table());
                 bytesLeft -= result.get().bytes();
             } else {
-                gaps.add("Table " + query.name() + " was not compared, because " + leftOut.get(query) + ".");
+                gaps.add("Table " + names.of(query.id()) + " was not compared, because " + leftOut.get(query) + ".");
             }
         }
         if (hasMoreTables) {
@@ -183,20 +139,25 @@ public final class TableReader implements AutoCloseable {
             if (describes) {
                 query.describe();
             }
-            result = query.run(mostRows, bytesLeft, this::hasTime, gaps);
+            result = query.run(names.of(query.id()), mostRows, bytesLeft, this::hasTime, gaps);
             if (result.isEmpty()) {
                 leftOut.put(query, "it is too large");
             }
         } catch (SQLException e) {
-            if (!connection.isValid(VALIDATION_SECONDS)) {
-                throw e;
-            }
+            requireValid(connection, e);
             // The message of a driver may quote a value.
             leftOut.put(query, "reading it has failed with SQL state " + e.getSQLState());
             result = Optional.empty();
         }
         connection.rollback();
         return result;
+    }
+
+    /** Throws the failure of a statement if it has cost the connection. */
+    static void requireValid(Connection connection, SQLException failure) throws SQLException {
+        if (!connection.isValid(VALIDATION_SECONDS)) {
+            throw failure;
+        }
     }
 
     private boolean hasTime() {
@@ -210,15 +171,10 @@ public final class TableReader implements AutoCloseable {
     /** Ends its transaction, and gives the connection its settings back. The connection stays open. */
     @Override
     public void close() throws SQLException {
-        Settings found = original;
-        original = null;
-        if (found != null && !connection.isClosed()) {
-            connection.rollback();
-            if (found.hasUnfitIsolation()) {
-                connection.setTransactionIsolation(found.isolation());
-            }
-            connection.setAutoCommit(found.isAutoCommit());
-            connection.setNetworkTimeout(Runnable::run, found.networkTimeoutMs());
+        ReadingSession open = session;
+        session = null;
+        if (open != null) {
+            open.end();
         }
     }
 }

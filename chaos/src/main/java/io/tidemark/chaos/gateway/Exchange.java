@@ -43,7 +43,9 @@ public final class Exchange {
     private final boolean canFail;
     private final @Nullable InetSocketAddress serviceAddress;
     private final @Nullable RedisLogin redisLogin;
+    private final @Nullable ServiceRequest serviceRequest;
     private volatile @Nullable HttpCall http;
+    private volatile boolean hasChangedNoRow;
     private @Nullable ByteBuf frame;
     private @Nullable ApiMessage request;
     private @Nullable ApiMessage answer;
@@ -67,6 +69,7 @@ public final class Exchange {
         this.statement = "";
         this.serviceAddress = null;
         this.redisLogin = null;
+        this.serviceRequest = null;
         this.canFail = false;
         this.isChange = apiKey == ApiKey.SHARE_FETCH ? acknowledges() : CHANGES.contains(apiKey);
     }
@@ -85,6 +88,7 @@ public final class Exchange {
         this.service = service;
         this.serviceAddress = serviceAddress;
         this.redisLogin = redisLogin;
+        this.serviceRequest = request;
         this.statement = request.name();
         this.canFail = request.canFail();
         this.isChange = request.isChange();
@@ -155,6 +159,24 @@ public final class Exchange {
      */
     public InetSocketAddress serviceAddress() {
         return Objects.requireNonNull(serviceAddress, "A request to Kafka has no service");
+    }
+
+    /**
+     * Returns what the protocol of the service knows of the request.
+     *
+     * @throws NullPointerException for a request to Kafka
+     */
+    public ServiceRequest serviceRequest() {
+        return Objects.requireNonNull(serviceRequest, "A request to Kafka has no service");
+    }
+
+    /** Returns true if a database has answered with an update count of 0. */
+    public boolean hasChangedNoRow() {
+        return hasChangedNoRow;
+    }
+
+    void onNoRows() {
+        hasChangedNoRow = true;
     }
 
     /** Returns how the connection has logged in; null unless it leads to Redis. */

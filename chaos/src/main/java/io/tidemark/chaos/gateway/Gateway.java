@@ -100,6 +100,7 @@ public final class Gateway {
 
     /** Returns the address at which the instance reaches another service than Kafka. Thread-safe. */
     public InetSocketAddress addressOf(String name, String host, int port) {
+        all().services.add(name);
         return services.addressOf(new ServicePorts.Service(name, host, port));
     }
 

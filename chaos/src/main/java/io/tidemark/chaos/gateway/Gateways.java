@@ -59,6 +59,9 @@ public final class Gateways implements AutoCloseable {
 
     Interceptor interceptor = exchange -> {};
 
+    /** The names of the services whose addresses the instances have asked for. Thread-safe. */
+    final Set<String> services = ConcurrentHashMap.newKeySet();
+
     private final OpenTransactions transactions = new OpenTransactions(this);
     private final Cluster cluster;
     private final GatewaySecurity security;
@@ -78,6 +81,11 @@ public final class Gateways implements AutoCloseable {
                                 CONNECT_TIMEOUT_MS,
                                 SocketSettings.ofFrames(MAX_FRAME_BYTES).withTls(security.contexts())),
                         thrown -> this.failure = thrown);
+    }
+
+    /** Returns true if an instance reaches the service of this name through its gateway. Thread-safe. */
+    public boolean leadTo(String service) {
+        return services.contains(service);
     }
 
     /** Opens a new gateway each time that an instance starts. */

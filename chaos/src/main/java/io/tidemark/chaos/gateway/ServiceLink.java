@@ -119,6 +119,11 @@ final class ServiceLink implements Exchange.Connection {
             }
 
             @Override
+            public void onNoRows() {
+                exchange.onNoRows();
+            }
+
+            @Override
             public void onAnswer() throws IOException {
                 if (!isFailed) {
                     onLoop(toClient, () -> exchange.interceptAnswer(null));

@@ -2,19 +2,16 @@ package io.tidemark.chaos.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.entry;
 
 import io.tidemark.chaos.gateway.redis.RedisLogin;
 import io.tidemark.chaos.gateway.redis.RedisReader;
-import io.tidemark.effects.Table;
+import io.tidemark.chaos.gateway.redis.ScannedKeys;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,7 +31,7 @@ class RedisTables {
     private final InetSocketAddress server = new InetSocketAddress(url.getHost(), url.getPort());
     private final RedisLogin login = new RedisLogin("default", url.getUserInfo().split(":", 2)[1], DATABASE);
     private final Jedis direct = new Jedis(URI.create(url + "/" + DATABASE), 60_000);
-    private final RedisReader reader = new RedisReader(server, login, 2_000);
+    private final RedisReader reader = new RedisReader(server, login);
 
     @AfterEach
     void close() throws IOException {
@@ -65,7 +62,7 @@ class RedisTables {
     }
 
     @Test
-    void keysOfOnePatternShareATable() throws IOException {
+    void eachTypeOfKeyGivesRows() throws IOException {
         String lock = "lock:" + UUID.randomUUID();
         direct.mset("balance:c1", "5", "balance:c22", "-1.5");
         direct.setex(lock, 600, "ä");
@@ -75,59 +72,59 @@ class RedisTables {
         direct.zadd("ranks", 2.5, "ann");
         direct.xadd("events", new StreamEntryID(1, 2), Map.of("note", "\""));
 
-        assertThat(reader.read().stream().collect(Collectors.toMap(Table::name, table -> table.rows()
-                        .toString())))
-                .containsOnly(
-                        entry("balance:c#", "[[balance:c1, , 5], [balance:c22, , -1.5]]"),
-                        entry("lock:# (expiring)", "[[" + lock + ", , ä]]"),
-                        entry("user:#", "[[user:1, age, 7], [user:1, name, ann]]"),
-                        entry("queue", "[[queue, , b], [queue, , a], [queue, , b]]"),
-                        entry("seen", "[[seen, x, ], [seen, y, ]]"),
-                        entry("ranks", "[[ranks, ann, 2.5]]"),
-                        entry("events", "[[events, 1-2, {\"note\":\"\\\"\"}]]"));
-        assertThat(reader.read())
-                .filteredOn(table -> table.columns().get(2).isNumber())
-                .extracting(Table::name)
-                .containsExactly("balance:c#", "ranks");
-        assertThat(reader.gaps()).isEmpty();
+        ScannedKeys found = ScannedKeys.by(reader);
+        assertThat(found.rows)
+                .map(List::toString)
+                .containsExactlyInAnyOrder(
+                        "[balance:c1, , 5]",
+                        "[balance:c22, , -1.5]",
+                        "[" + lock + ", , ä]",
+                        "[user:1, age, 7]",
+                        "[user:1, name, ann]",
+                        "[queue, , b]",
+                        "[queue, , a]",
+                        "[queue, , b]",
+                        "[seen, x, ]",
+                        "[seen, y, ]",
+                        "[ranks, ann, 2.5]",
+                        "[events, 1-2, {\"note\":\"\\\"\"}]");
+        assertThat(found.gaps).isEmpty();
     }
 
     @Test
-    void whatExceedsABoundIsAGap() throws IOException {
-        direct.mset(
-                IntStream.range(0, 2 * 1_998).mapToObj(number -> "k" + number).toArray(String[]::new));
+    void longKeysAreReadInPages() throws IOException {
+        direct.eval(
+                "for i = 1, 2500 do redis.call('rpush', 'l', i) redis.call('sadd', 's', 'm' .. i)"
+                        + " redis.call('hset', 'h', i, i) redis.call('zadd', 'z', i, i) redis.call('xadd', 'x', '*', 'n', i) end");
+
+        assertThat(ScannedKeys.by(reader).rows).hasSize(5 * 2_500).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void keyThatExceedsABoundIsAGap() throws IOException {
         direct.mset("file1", "x".repeat(2_000_000), "file2", "x");
-        assertThat(reader.read()).singleElement().returns(1_998, table -> table.rows()
-                .size());
-        assertThat(reader.gaps()).singleElement().asString().contains("file#", "too large");
-
-        direct.set("more", "x");
-        assertThat(reader.read()).isEmpty();
-        assertThat(reader.gaps()).singleElement().asString().contains("more than 2000");
-
-        direct.flushDB();
         direct.hset("files", "one", "x".repeat(40_000_000));
-        assertThat(reader.read()).isEmpty();
-        assertThat(reader.gaps()).singleElement().asString().contains("too large");
 
-        direct.hset("files", "one", "x");
-        assertThat(reader.read()).hasSize(1);
+        ScannedKeys found = ScannedKeys.by(reader);
+        assertThat(found.rows).containsExactly(List.of("file2", "", "x"));
+        assertThat(found.gaps).containsExactlyInAnyOrder("file1: one is too large", "files: one is too large");
     }
 
     @Test
     void needsOnlyTheRightToReadAndReportsKeysWithoutIt() throws IOException {
         direct.aclSetUser("auditor", "on", ">sesame", "+@read", "+select", "~open*");
         direct.mset("open", "1", "closed", "2");
-        try (RedisReader limited = new RedisReader(server, new RedisLogin("auditor", "sesame", DATABASE), 9)) {
-            assertThat(limited.read()).extracting(Table::rows).containsExactly(List.of(List.of("open", "", "1")));
-            assertThat(limited.gaps()).singleElement().asString().contains("closed", "NOPERM");
+        try (RedisReader limited = new RedisReader(server, new RedisLogin("auditor", "sesame", DATABASE))) {
+            ScannedKeys found = ScannedKeys.by(limited);
+            assertThat(found.rows).containsExactly(List.of("open", "", "1"));
+            assertThat(found.gaps).singleElement().asString().contains("closed", "NOPERM");
         }
     }
 
     @Test
     void refusedLoginIsAnErrorWithoutThePassword() throws IOException {
-        try (RedisReader refused = new RedisReader(server, new RedisLogin("", "hunter2", 0), 9)) {
-            assertThatThrownBy(refused::read).hasMessageContaining("WRONGPASS").hasMessageNotContaining("hunter2");
+        try (RedisReader refused = new RedisReader(server, new RedisLogin("", "hunter2", 0))) {
+            assertThatThrownBy(refused::size).hasMessageContaining("WRONGPASS").hasMessageNotContaining("hunter2");
         }
     }
 }

@@ -5,23 +5,19 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.tidemark.effects.Table;
 import java.net.ProtocolException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 /** The types of keys that can be read, and the rows that each gives. */
-enum KeyType {
+public enum KeyType {
     STRING,
     HASH,
     LIST,
     SET,
     ZSET,
     STREAM;
-
-    private static final int MOST_ELEMENTS = 10_000;
-    private static final int LONGEST_STRING = 1 << 20;
 
     static Optional<KeyType> named(String name) {
         return Stream.of(values())
@@ -40,10 +36,6 @@ enum KeyType {
         };
     }
 
-    int mostSize() {
-        return this == STRING ? LONGEST_STRING : MOST_ELEMENTS;
-    }
-
     List<String> contentCommand(String key) {
         return switch (this) {
             case STRING -> List.of("GET", key);
@@ -52,6 +44,32 @@ enum KeyType {
             case SET -> List.of("SMEMBERS", key);
             case ZSET -> List.of("ZRANGE", key, "0", "-1", "WITHSCORES");
             case STREAM -> List.of("XRANGE", key, "-", "+");
+        };
+    }
+
+    /** @param from {@code 0} for the first page */
+    List<String> pageCommand(String key, String from, int size) {
+        String count = Integer.toString(size);
+        return switch (this) {
+            case STRING -> contentCommand(key);
+            case HASH -> List.of("HSCAN", key, from, "COUNT", count);
+            case SET -> List.of("SSCAN", key, from, "COUNT", count);
+            case ZSET -> List.of("ZSCAN", key, from, "COUNT", count);
+            case LIST -> List.of("LRANGE", key, from, Long.toString(Long.parseLong(from) + size - 1));
+            case STREAM -> List.of("XRANGE", key, from, "+", "COUNT", count);
+        };
+    }
+
+    /** Returns where the next page begins; {@code 0} if this was the last one. */
+    String afterPage(String from, Reply page, int size) throws ProtocolException {
+        return switch (this) {
+            case STRING -> "0";
+            case HASH, SET, ZSET -> page.element(0).text();
+            case LIST -> page.elements().size() < size ? "0" : Long.toString(Long.parseLong(from) + size);
+            case STREAM ->
+                page.elements().size() < size
+                        ? "0"
+                        : "(" + page.element(size - 1).element(0).text();
         };
     }
 
@@ -78,9 +96,6 @@ enum KeyType {
                                 ? List.of(name, cell(element.text()), "")
                                 : List.of(name, "", cell(element.text())));
             }
-        }
-        if (hasPairs || this == SET) {
-            rows.sort(Comparator.comparing(row -> row.get(1)));
         }
         return rows;
     }

@@ -1,26 +1,14 @@
 package io.tidemark.chaos.gateway.redis;
 
-import io.tidemark.effects.Table;
-import io.tidemark.effects.Table.Column;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
-import java.util.EnumSet;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one database of a Redis server, as often as it is asked, and only with commands that change nothing.
- *
- * <p>Keys that differ only in numbers and UUIDs share a table, such as {@code balance:c#}. Those with a time to live have one whose
- * name ends with {@code (expiring)}. The columns are {@code key}, {@code field} and {@code value}:
+ * Passes the keys of one database of a Redis server to a caller as rows, and keeps none. It uses only commands that change
+ * nothing. The columns are {@code key}, {@code field} and {@code value}:
  *
  * <table>
  * <caption>The rows of a key</caption>
@@ -32,61 +20,92 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>entry of a stream<td>its id<td>its fields as JSON
  * </table>
  *
- * <p>The key and the field identify a row, except in a table with a list. A table is read in full or is a gap, which it is if a
- * string has more than 1 MB, or another key more than 10,000 elements. One reading takes at most 32 MB and about 10 s.
+ * <p>After an {@link IOException}, which means that the server cannot be reached, refuses the login or is too slow, the next call
+ * connects again.
  */
 public final class RedisReader implements AutoCloseable {
     private static final int LONGEST_KEY = 1_024;
-    private static final Pattern VARIABLE =
-            Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|\\d++");
-    private static final Pattern NUMBER = Pattern.compile("-?\\d{1,40}(\\.\\d{1,40})?([eE][+-]?\\d{1,3})?");
+    private static final int LONGEST_STRING = 1 << 20;
+    private static final int PAGE = 1_000;
+
+    /** So many bytes of strings, or a hundredth as many elements, are asked for at a time. */
+    private static final int BATCH_BYTES = 1 << 20;
+
+    private static final int ELEMENT_BYTES = 100;
 
     private final InetSocketAddress server;
     private final RedisLogin login;
-    private final int mostKeys;
-    private final Set<String> gaps = new LinkedHashSet<>();
-    private final Set<String> leftOut = new HashSet<>();
     private @Nullable RedisConnection connection;
 
-    private record Key(String name, KeyType type, String table) {}
+    /** @param name with one character for each byte */
+    public record Key(String name, KeyType type, boolean isExpiring) {}
 
-    private record Content(Set<KeyType> types, List<List<String>> rows) {}
+    /** Gets what a scan finds. */
+    public interface Receiver {
+        /** Returns true if the key is to be read, or to be read further. */
+        boolean wants(String key);
 
-    /**
-     * Creates a reader, which connects when it first reads.
-     *
-     * @param mostKeys a database with more keys is a gap
-     */
-    public RedisReader(InetSocketAddress server, RedisLogin login, int mostKeys) {
-        this.server = server;
-        this.login = login;
-        this.mostKeys = mostKeys;
+        void onRow(Key key, List<String> row);
+
+        /** @param reason quotes no value */
+        void onUnreadable(String key, String reason);
+
+        /** Returns true if the scan may end. */
+        boolean hasEnough();
     }
 
-    /**
-     * Returns the tables in the order of their names.
-     *
-     * @throws IOException if the server cannot be reached, refuses the login, or is too slow. The next call connects again
-     */
-    public List<Table> read() throws IOException {
-        gaps.clear();
-        leftOut.clear();
+    /** The keys cannot be listed, though the server works. The message quotes no value. */
+    public static final class UnlistedException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        UnlistedException(String reason) {
+            super(reason);
+        }
+    }
+
+    /** Creates a reader, which connects when it first reads. */
+    public RedisReader(InetSocketAddress server, RedisLogin login) {
+        this.server = server;
+        this.login = login;
+    }
+
+    /** Returns the number of keys; 0 if the server does not tell. */
+    public long size() throws IOException {
         try {
-            RedisConnection redis = connected();
-            return tables(redis, small(redis, typed(redis, names(redis))));
-        } catch (RedisConnection.TooLargeException e) {
-            close();
-            gaps.add("The keys of Redis were not compared, because their values are too large.");
-            return List.of();
+            Reply size = connected().call("DBSIZE");
+            return size instanceof Reply.Refusal ? 0 : size.number();
         } catch (IOException e) {
             close();
             throw e;
         }
     }
 
-    /** Returns a sentence for each thing that the last {@link #read} has left out. None quotes a value. */
-    public List<String> gaps() {
-        return List.copyOf(gaps);
+    /** Passes on each key that begins with the prefix once, in any order. The prefix has no wildcards. */
+    public void scan(String prefix, Receiver receiver) throws IOException, UnlistedException {
+        try {
+            SeenNames seen = new SeenNames();
+            String cursor = "0";
+            do {
+                Reply page = connected().call("SCAN", cursor, "MATCH", prefix + "*", "COUNT", "" + 5 * PAGE);
+                if (page instanceof Reply.Refusal refusal) {
+                    throw new UnlistedException("Redis refuses to list its keys with " + refusal.code());
+                }
+                cursor = page.element(0).text();
+                List<String> names = new ArrayList<>();
+                for (Reply name : page.element(1).elements()) {
+                    if (receiver.wants(name.text()) && seen.add(name.text())) {
+                        names.add(name.text());
+                    }
+                }
+                read(typed(names, receiver), receiver);
+            } while (!cursor.equals("0") && !receiver.hasEnough());
+        } catch (RedisConnection.TooLargeException e) {
+            close();
+            throw new UnlistedException("the keys of Redis are too large");
+        } catch (IOException e) {
+            close();
+            throw e;
+        }
     }
 
     private RedisConnection connected() throws IOException {
@@ -117,117 +136,125 @@ public final class RedisReader implements AutoCloseable {
         return redis;
     }
 
-    /** Returns all keys or none, because a part of them would be another one each time. */
-    private List<String> names(RedisConnection redis) throws IOException {
-        Set<String> names = new TreeSet<>();
-        String cursor = "0";
-        do {
-            Reply page = redis.call("SCAN", cursor, "COUNT", "1000");
-            if (page instanceof Reply.Refusal refusal) {
-                gaps.add("The keys of Redis were not compared, because it refuses to list them with " + refusal.code()
-                        + ".");
-                return List.of();
-            }
-            cursor = page.element(0).text();
-            for (Reply name : page.element(1).elements()) {
-                names.add(name.text());
-            }
-            if (names.size() > mostKeys) {
-                gaps.add("The keys of Redis were not compared, because there are more than " + mostKeys + ".");
-                return List.of();
-            }
-        } while (!cursor.equals("0"));
-        if (names.removeIf(name -> name.length() > LONGEST_KEY)) {
-            gaps.add("Keys of Redis with more than " + LONGEST_KEY + " bytes were not compared.");
-        }
-        return List.copyOf(names);
-    }
-
-    private List<Key> typed(RedisConnection redis, List<String> names) throws IOException {
-        List<Reply> types =
-                redis.call(names.stream().map(name -> List.of("TYPE", name)).toList());
-        List<Reply> lives =
-                redis.call(names.stream().map(name -> List.of("PTTL", name)).toList());
+    private List<Key> typed(List<String> all, Receiver receiver) throws IOException {
+        all.stream()
+                .filter(name -> name.length() > LONGEST_KEY)
+                .forEach(name -> receiver.onUnreadable(name, "one has a name of more than " + LONGEST_KEY + " bytes"));
+        List<String> names =
+                all.stream().filter(name -> name.length() <= LONGEST_KEY).toList();
+        List<Reply> types = connected()
+                .call(names.stream().map(name -> List.of("TYPE", name)).toList());
+        List<Reply> lives = connected()
+                .call(names.stream().map(name -> List.of("PTTL", name)).toList());
         List<Key> keys = new ArrayList<>();
         for (int index = 0; index < names.size(); index++) {
             String name = names.get(index);
-            String pattern = VARIABLE.matcher(KeyType.cell(name)).replaceAll("#");
-            if (isRefused(types.get(index), pattern) || isRefused(lives.get(index), pattern)) {
+            if (isRefused(types.get(index), name, receiver) || isRefused(lives.get(index), name, receiver)) {
                 continue;
             }
             String type = types.get(index).text();
             long lifeMs = lives.get(index).number();
             // These say that the key has been deleted since the scan.
             if (!type.equals("none") && lifeMs != -2) {
-                String table = lifeMs < 0 ? pattern : pattern + " (expiring)";
                 KeyType.named(type)
                         .ifPresentOrElse(
-                                known -> keys.add(new Key(name, known, table)),
-                                () -> leaveOut(table, "one has the type " + type));
+                                known -> keys.add(new Key(name, known, lifeMs >= 0)),
+                                () -> receiver.onUnreadable(name, "one has the type " + type));
             }
         }
         return keys;
     }
 
-    private List<Key> small(RedisConnection redis, List<Key> keys) throws IOException {
-        List<Reply> sizes = redis.call(keys.stream()
-                .map(key -> List.of(key.type().sizeCommand(), key.name()))
-                .toList());
-        for (int index = 0; index < keys.size(); index++) {
+    private void read(List<Key> keys, Receiver receiver) throws IOException {
+        List<Reply> sizes = connected()
+                .call(keys.stream()
+                        .map(key -> List.of(key.type().sizeCommand(), key.name()))
+                        .toList());
+        List<Key> batch = new ArrayList<>();
+        long bytes = 0;
+        for (int index = 0; index < keys.size() && !receiver.hasEnough(); index++) {
             Key key = keys.get(index);
-            if (!isRefused(sizes.get(index), key.table())
-                    && sizes.get(index).number() > key.type().mostSize()) {
-                leaveOut(key.table(), "one is too large");
+            if (isRefused(sizes.get(index), key.name(), receiver)) {
+                continue;
+            }
+            long size = sizes.get(index).number();
+            boolean isString = key.type() == KeyType.STRING;
+            if (isString && size > LONGEST_STRING) {
+                receiver.onUnreadable(key.name(), "one is too large");
+            } else if (!isString && size > PAGE) {
+                readInPages(key, receiver);
+            } else {
+                batch.add(key);
+                bytes += isString ? size : size * ELEMENT_BYTES;
+            }
+            if (bytes > BATCH_BYTES) {
+                readWhole(batch, receiver);
+                batch.clear();
+                bytes = 0;
             }
         }
-        return keys.stream().filter(key -> !leftOut.contains(key.table())).toList();
+        readWhole(batch, receiver);
     }
 
-    private List<Table> tables(RedisConnection redis, List<Key> keys) throws IOException {
-        List<Reply> replies = redis.call(
-                keys.stream().map(key -> key.type().contentCommand(key.name())).toList());
-        Map<String, Content> contents = new TreeMap<>();
+    private void readWhole(List<Key> keys, Receiver receiver) throws IOException {
+        List<Reply> replies;
+        try {
+            replies = connected()
+                    .call(keys.stream()
+                            .map(key -> key.type().contentCommand(key.name()))
+                            .toList());
+        } catch (RedisConnection.TooLargeException e) {
+            close();
+            for (Key key : keys) {
+                if (keys.size() == 1) {
+                    receiver.onUnreadable(key.name(), "one is too large");
+                } else if (receiver.wants(key.name())) {
+                    readWhole(List.of(key), receiver);
+                }
+            }
+            return;
+        }
         for (int index = 0; index < keys.size(); index++) {
             Key key = keys.get(index);
-            if (!isRefused(replies.get(index), key.table())) {
-                Content content = contents.computeIfAbsent(
-                        key.table(), unused -> new Content(EnumSet.noneOf(KeyType.class), new ArrayList<>()));
-                content.types().add(key.type());
-                content.rows().addAll(key.type().rows(key.name(), replies.get(index)));
+            if (!isRefused(replies.get(index), key.name(), receiver)) {
+                key.type().rows(key.name(), replies.get(index)).forEach(row -> receiver.onRow(key, row));
             }
         }
-        return contents.entrySet().stream()
-                .filter(table -> !leftOut.contains(table.getKey())
-                        && !table.getValue().rows().isEmpty())
-                .map(table -> table(table.getKey(), table.getValue()))
-                .toList();
     }
 
-    private static Table table(String name, Content content) {
-        boolean hasNumbers = content.rows().stream()
-                .allMatch(row -> NUMBER.matcher(row.get(2)).matches());
-        return new Table(
-                name,
-                List.of(
-                        new Column("key", false, false),
-                        new Column("field", false, content.types().equals(Set.of(KeyType.STREAM))),
-                        new Column("value", hasNumbers, false)),
-                content.types().contains(KeyType.LIST) ? List.of() : List.of("key", "field"),
-                content.rows());
+    private void readInPages(Key key, Receiver receiver) throws IOException {
+        boolean hasCursor = key.type() != KeyType.LIST && key.type() != KeyType.STREAM;
+        SeenNames seen = new SeenNames();
+        String from = "0";
+        do {
+            Reply page;
+            try {
+                page = connected()
+                        .call(List.of(key.type().pageCommand(key.name(), from, PAGE)))
+                        .get(0);
+            } catch (RedisConnection.TooLargeException e) {
+                close();
+                receiver.onUnreadable(key.name(), "one is too large");
+                return;
+            }
+            if (isRefused(page, key.name(), receiver)) {
+                return;
+            }
+            for (List<String> row : key.type().rows(key.name(), hasCursor ? page.element(1) : page)) {
+                if (!hasCursor || seen.add(row.get(1))) {
+                    receiver.onRow(key, row);
+                }
+            }
+            from = key.type().afterPage(from, page, PAGE);
+        } while (!from.equals("0") && receiver.wants(key.name()) && !receiver.hasEnough());
     }
 
-    private boolean isRefused(Reply reply, String table) {
+    private static boolean isRefused(Reply reply, String key, Receiver receiver) {
         if (reply instanceof Reply.Refusal refusal) {
-            leaveOut(table, "reading one has failed with " + refusal.code());
+            receiver.onUnreadable(key, "reading one has failed with " + refusal.code());
             return true;
         }
         return false;
-    }
-
-    private void leaveOut(String table, String reason) {
-        if (leftOut.add(table)) {
-            gaps.add("The keys " + table + " of Redis were not compared, because " + reason + ".");
-        }
     }
 
     @Override

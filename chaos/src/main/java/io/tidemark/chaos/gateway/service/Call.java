@@ -16,6 +16,9 @@ public interface Call {
      */
     void onAnswer() throws IOException;
 
+    /** Called before {@link #onAnswer} if the database says that the statement has changed no row. */
+    default void onNoRows() {}
+
     /** Called in place of {@link #onAnswer} for HTTP. Asking for the call may wait for the end of its body. */
     default void onHttpAnswer(Supplier<HttpCall> call) throws IOException {
         onAnswer();

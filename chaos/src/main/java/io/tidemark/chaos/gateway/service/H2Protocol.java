@@ -98,10 +98,9 @@ final class H2Protocol implements Protocol {
 
     private void execute() throws IOException {
         ServiceRequest request = prepared.get(field(1), ServiceRequest.UNKNOWN);
-        Call call = conversation.announce(
-                version >= VERSION_OF_H2_2 ? request : new ServiceRequest(request.name(), request.isChange(), false));
+        Call call = conversation.announce(version >= VERSION_OF_H2_2 ? request : request.thatCannotFail());
         if (!call.isFailed()) {
-            passUntilAnswer(call);
+            passUntilAnswer(field(0) == EXECUTE_UPDATE ? () -> onUpdateCount(call) : call);
             return;
         }
         dropExecution();
@@ -113,6 +112,18 @@ final class H2Protocol implements Protocol {
             requests.writeInts(EXECUTE_UPDATE, OWN_ID, 0, 0, CLOSE_COMMAND, OWN_ID);
         }
         requests.writeInts(HAS_PENDING_TRANSACTION);
+    }
+
+    /** The count follows the status. Waiting for it could block an answer of another form. */
+    private void onUpdateCount(Call call) throws IOException {
+        ByteBuffer answer = answers.arrived();
+        if (version >= VERSION_OF_H2_2
+                && answer.limit() >= Integer.BYTES + Long.BYTES
+                && answer.getInt(0) != STATUS_ERROR
+                && answer.getLong(Integer.BYTES) == 0) {
+            call.onNoRows();
+        }
+        call.onAnswer();
     }
 
     private void dropExecution() throws IOException {

@@ -70,7 +70,12 @@ final class HttpProtocol implements Protocol {
                 .collect(Collectors.joining("/", method + " ", ""));
         return PING.matcher(name).matches()
                 ? ServiceRequest.HOUSEKEEPING
-                : new ServiceRequest(name, !method.equals("HEAD") && !method.equals("OPTIONS"), true);
+                : new ServiceRequest(
+                        name,
+                        !method.equals("HEAD") && !method.equals("OPTIONS"),
+                        true,
+                        ServiceRequest.Language.HTTP,
+                        null);
     }
 
     private void fail(HttpHead head, boolean isLast) throws IOException {

@@ -79,8 +79,13 @@ final class MySqlAnswers {
 
     /** The work is done at the last packet of the last result. */
     void passResults(Call call, boolean isChange) throws IOException {
+        boolean hasNoRows = packets.type() == OK && packets.payload().get(1) == 0;
         while (!reachesLastPacket()) {
+            hasNoRows = false;
             packets.pass();
+        }
+        if (hasNoRows) {
+            call.onNoRows();
         }
         if (isChange && (lastStatus & IN_TRANSACTION) != 0) {
             hasChanges = true;

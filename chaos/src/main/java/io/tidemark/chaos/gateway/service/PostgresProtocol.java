@@ -8,10 +8,14 @@ import io.tidemark.chaos.gateway.sql.Statements;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
 
 /**
  * Version 3 of PostgreSQL's protocol. A failed statement is replaced by one that the server refuses. So the server itself
@@ -24,6 +28,7 @@ final class PostgresProtocol implements Protocol {
     private static final int LONGEST_LOGIN = 16_384;
     private static final int LONGEST_NAME = 63;
     private static final int MOST_CALLS = 1000;
+    private static final Pattern NO_ROWS = Pattern.compile("(INSERT 0|UPDATE|DELETE|MERGE) 0");
     private static final String MARK = "tidemark_fails_this_request";
     private static final String SERIALIZATION_FAILURE =
             "SERROR\0VERROR\0C40001\0M" + ServiceRequest.ERROR_TEXT + "\0\0";
@@ -39,7 +44,10 @@ final class PostgresProtocol implements Protocol {
 
     /** The messages that one ReadyForQuery answers. Only then is their work committed. */
     private static final class Round {
-        final Set<ServiceRequest> announced = new HashSet<>();
+        final Map<ServiceRequest, Call> announced = new ConcurrentHashMap<>();
+        /** The statements whose results are still to come, in their order. */
+        final Queue<ServiceRequest> running = new ConcurrentLinkedQueue<>();
+
         final List<Call> calls = new CopyOnWriteArrayList<>();
         volatile boolean isFailed;
         volatile boolean rollsBack;
@@ -135,10 +143,12 @@ final class PostgresProtocol implements Protocol {
 
     /** Announces each distinct statement of a batch once. */
     private boolean fails(ServiceRequest request, Round round) throws IOException {
-        if (round.isFailed || round.calls.size() == MOST_CALLS || !round.announced.add(request)) {
+        round.running.add(request);
+        if (round.isFailed || round.calls.size() == MOST_CALLS || round.announced.containsKey(request)) {
             return false;
         }
         Call call = conversation.announce(request);
+        round.announced.put(request, call);
         round.calls.add(call);
         round.isFailed = call.isFailed();
         round.rollsBack = call.isFailed() && Statements.startsWithCommit(request.name());
@@ -147,7 +157,20 @@ final class PostgresProtocol implements Protocol {
 
     private void forwardAnswer(Round round) throws IOException {
         boolean isReplaced = false;
+        Map<ServiceRequest, Boolean> hasNoRows = new HashMap<>();
+        boolean isCounted = true;
         while (answers.peekByte(0) != 'Z') { // ReadyForQuery
+            int type = answers.peekByte(0);
+            if ("CIsE".indexOf(type) >= 0) { // CommandComplete, EmptyQueryResponse, PortalSuspended, ErrorResponse
+                ServiceRequest done = round.running.poll();
+                isCounted &= done != null && type != 'E';
+                if (done != null) {
+                    hasNoRows.merge(
+                            done,
+                            type == 'C' && NO_ROWS.matcher(text(body(answers))).matches(),
+                            Boolean::logicalAnd);
+                }
+            }
             boolean isOwnError = round.isFailed
                     && answers.peekByte(0) == 'E'
                     && ISO_8859_1.decode(body(answers)).toString().contains(MARK);
@@ -164,6 +187,13 @@ final class PostgresProtocol implements Protocol {
             do { // The client still needs ParameterStatus and NotificationResponse.
                 answers.consume(size(answers), "SA".indexOf(answers.peekByte(0)) < 0);
             } while (answers.peekByte(0) != 'Z');
+        }
+        if (isCounted) {
+            round.announced.forEach((request, call) -> {
+                if (hasNoRows.getOrDefault(request, false)) {
+                    call.onNoRows();
+                }
+            });
         }
         if (!round.isFailed) {
             for (Call call : round.calls) {

@@ -2,6 +2,8 @@ package io.tidemark.chaos.gateway.service;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.tidemark.chaos.gateway.redis.RedisCommand;
+import io.tidemark.chaos.gateway.service.ServiceRequest.Language;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
@@ -60,7 +62,7 @@ final class RedisProtocol implements Protocol {
             return;
         }
         boolean isExec = command.equals("EXEC");
-        Call call = conversation.announce(describe(command, words > 1));
+        Call call = conversation.announce(describe(command, words));
         Runnable onRefusal = RedisLogins.COMMANDS.contains(command) && words <= RedisLogins.MOST_WORDS
                 ? logins.onCommand(command, arguments(words))
                 : () -> {};
@@ -71,19 +73,23 @@ final class RedisProtocol implements Protocol {
         }
     }
 
-    private static ServiceRequest describe(String command, boolean hasArguments) {
-        return switch (command) {
-            case "EXEC" -> new ServiceRequest("COMMIT", true, true);
-            case "DISCARD" -> new ServiceRequest("ROLLBACK", true, false);
-            default ->
-                HOUSEKEEPING.matcher(command).matches()
-                        ? ServiceRequest.HOUSEKEEPING
-                        : new ServiceRequest(
-                                hasArguments ? command + " ?" : command,
-                                !READING.matcher(command).matches(),
-                                // A server that is loading accepts WATCH, so clients need not look at its answer.
-                                !command.equals("WATCH"));
-        };
+    private ServiceRequest describe(String command, long words) throws IOException {
+        if (command.equals("EXEC") || command.equals("DISCARD")) {
+            boolean isExec = command.equals("EXEC");
+            return new ServiceRequest(isExec ? "COMMIT" : "ROLLBACK", true, isExec, Language.REDIS, null);
+        }
+        if (HOUSEKEEPING.matcher(command).matches()) {
+            return ServiceRequest.HOUSEKEEPING;
+        }
+        boolean isChange = !READING.matcher(command).matches();
+        List<String> arguments = arguments(isChange ? words : Math.min(words, 2));
+        return new ServiceRequest(
+                words > 1 ? command + " ?" : command,
+                isChange,
+                // A server that is loading accepts WATCH, so clients need not look at its answer.
+                !command.equals("WATCH"),
+                Language.REDIS,
+                RedisCommand.of(command, arguments, arguments.size() == words - 1, isChange));
     }
 
     /** Returns a word of the next command; empty if it is too long for a keyword. */
@@ -98,15 +104,15 @@ final class RedisProtocol implements Protocol {
                 : requests.peekLine(position + header.length()).strip().toUpperCase(Locale.ROOT);
     }
 
-    /** Returns the words of the next command but the first, with one character for each byte. */
+    /** Returns the words of the next command but the first, as far as they can be looked at, with one character for each byte. */
     private List<String> arguments(long words) throws IOException {
         List<String> all = new ArrayList<>();
         int position = requests.peekLine(0).length();
         while (all.size() < words) {
             String header = requests.peekLine(position);
             long length = length(header);
-            if (length < 0 || length > Wire.MOST_BYTES) {
-                return List.of();
+            if (length < 0 || position + length > Wire.MOST_BYTES - 2 * LONGEST_WORD) {
+                break;
             }
             position += header.length();
             all.add(ISO_8859_1
@@ -114,7 +120,7 @@ final class RedisProtocol implements Protocol {
                     .toString());
             position += (int) length + 2;
         }
-        return all.subList(1, all.size());
+        return all.subList(Math.min(1, all.size()), all.size());
     }
 
     private void forwardAnswer(Call call, boolean isExec, Runnable onRefusal) throws IOException {

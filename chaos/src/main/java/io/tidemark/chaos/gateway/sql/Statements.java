@@ -76,6 +76,11 @@ public final class Statements {
         return !WRITE.matcher(statement).find();
     }
 
+    /** Returns true for a keyword, a type, or a built-in function that writes nothing. */
+    static boolean isPure(String name) {
+        return PURE.matcher(name).matches();
+    }
+
     /** Returns false for a statement to which a database gives no transient error, such as a rollback. */
     public static boolean canFail(String statements) {
         return !NEVER_REFUSED.matcher(statements).lookingAt();

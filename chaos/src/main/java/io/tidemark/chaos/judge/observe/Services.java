@@ -1,28 +1,35 @@
 package io.tidemark.chaos.judge.observe;
 
 import io.tidemark.chaos.gateway.Exchange;
+import io.tidemark.chaos.gateway.redis.RedisCommand;
 import io.tidemark.chaos.gateway.redis.RedisLogin;
 import io.tidemark.chaos.gateway.service.HttpCall;
+import io.tidemark.chaos.gateway.service.ServiceRequest;
+import io.tidemark.chaos.gateway.service.ServiceRequest.Language;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** What the instances have done at other services than Kafka, in all their lives. Thread-safe. */
 public final class Services {
     private static final int MOST_BYTES = 32 << 20;
     private static final int BYTES_OF_A_CALL = 200;
+    private static final int MOST_KINDS = 5_000;
     private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
 
-    private final Set<String> changed = new TreeSet<>();
-    private final Set<String> withHttp = new HashSet<>();
-    private final Set<Redis> redis = new LinkedHashSet<>();
+    private final Starts starts;
+    private final Map<Kind, Tally> writes = new LinkedHashMap<>();
+    private final Set<Kind> queries = new LinkedHashSet<>();
+    private final Map<String, Long> changes = new HashMap<>();
     private final List<Call> calls = new ArrayList<>();
     private long bytes;
-    private long changes;
     private long exchanges;
     private boolean hasQueries;
 
@@ -32,32 +39,90 @@ public final class Services {
     /** @param name for example {@code POST /orders/?} */
     public record Call(String service, String name, HttpCall http) {}
 
-    synchronized void on(Exchange exchange) {
+    /**
+     * A kind of request.
+     *
+     * @param statement without values; empty if the language is unknown
+     * @param redis null unless the connection leads to Redis
+     * @param command null unless it is one of Redis; it has at most one key
+     */
+    public record Kind(
+            String service,
+            Language language,
+            String statement,
+            @Nullable Redis redis,
+            @Nullable RedisCommand command) {}
+
+    /**
+     * A kind of request that may change something.
+     *
+     * @param hasChangedNoRow true if it has answers, and each has had an update count of 0
+     */
+    public record Sent(Kind kind, boolean isOnlyAtStart, boolean hasChangedNoRow) {}
+
+    private static final class Tally {
+        final Set<Starts.Sender> senders = new HashSet<>();
+        boolean isAnswered;
+        boolean mayHaveChangedARow;
+    }
+
+    Services(Starts starts) {
+        this.starts = starts;
+    }
+
+    synchronized void on(Exchange exchange, Starts.Sender sender) {
         exchanges++;
         hasQueries |= !exchange.isChange() || exchange.statement().isEmpty();
         if (!exchange.isChange()) {
+            if (queries.size() < MOST_KINDS) {
+                queries.addAll(kindsOf(exchange));
+            }
             return;
         }
-        changes++;
-        changed.add(exchange.service());
-        RedisLogin login = exchange.redisLogin();
-        if (login != null) {
-            redis.add(new Redis(exchange.service(), exchange.serviceAddress(), login));
+        changes.merge(exchange.service(), 1L, Long::sum);
+        if (exchange.serviceRequest().language() == Language.HTTP
+                && READING.contains(exchange.statement().split(" ", 2)[0])) {
+            hasQueries = true;
+            return;
+        }
+        for (Kind kind : kindsOf(exchange)) {
+            Tally tally = writes.computeIfAbsent(bounded(kind), first -> new Tally());
+            if (exchange.isAnswered()) {
+                tally.isAnswered = true;
+                tally.mayHaveChangedARow |= !exchange.hasChangedNoRow();
+            } else {
+                tally.senders.add(sender);
+            }
         }
         HttpCall http = exchange.http();
-        if (http != null) {
-            withHttp.add(exchange.service());
-            hasQueries |= READING.contains(http.method());
-            if (!READING.contains(http.method()) && !isFull()) {
-                bytes += BYTES_OF_A_CALL + http.target().length() + http.body().length;
-                calls.add(new Call(exchange.service(), exchange.statement(), http));
-            }
+        if (http != null && !isFull()) {
+            bytes += BYTES_OF_A_CALL + http.target().length() + http.body().length;
+            calls.add(new Call(exchange.service(), exchange.statement(), http));
         }
     }
 
-    /** Returns a number that rises with each request that may change something, and with its answer. */
-    public synchronized long changes() {
-        return changes;
+    private static List<Kind> kindsOf(Exchange exchange) {
+        ServiceRequest request = exchange.serviceRequest();
+        RedisLogin login = exchange.redisLogin();
+        Redis redis = login == null ? null : new Redis(exchange.service(), exchange.serviceAddress(), login);
+        RedisCommand command = request.redis();
+        return command == null
+                ? List.of(new Kind(exchange.service(), request.language(), request.name(), redis, null))
+                : command.byKey().stream()
+                        .map(one -> new Kind(exchange.service(), request.language(), request.name(), redis, one))
+                        .toList();
+    }
+
+    /** A kind for which there is no room counts as unknown, so that the readers expect it anywhere. */
+    private Kind bounded(Kind kind) {
+        return writes.size() < MOST_KINDS || writes.containsKey(kind)
+                ? kind
+                : new Kind(kind.service(), Language.UNKNOWN, "", kind.redis(), null);
+    }
+
+    /** Returns a number that rises with each request that may change something in a service, and with its answer. */
+    public synchronized long changes(String service) {
+        return changes.getOrDefault(service, 0L);
     }
 
     /** Returns a number that rises with each request and each answer. */
@@ -70,16 +135,19 @@ public final class Services {
         return hasQueries;
     }
 
-    /** Returns the services that were changed with another protocol than that of HTTP or of Redis. */
-    public synchronized List<String> others() {
-        return changed.stream()
-                .filter(service -> !withHttp.contains(service)
-                        && redis.stream().noneMatch(one -> one.service().equals(service)))
+    /** Returns the kinds of requests that may change something, in the order in which they first came. */
+    public synchronized List<Sent> writes() {
+        return writes.entrySet().stream()
+                .map(one -> new Sent(
+                        one.getKey(),
+                        starts.areAllStarting(one.getValue().senders),
+                        one.getValue().isAnswered && !one.getValue().mayHaveChangedARow))
                 .toList();
     }
 
-    public synchronized List<Redis> redis() {
-        return List.copyOf(redis);
+    /** Returns the kinds of requests that only read. */
+    public synchronized List<Kind> queries() {
+        return List.copyOf(queries);
     }
 
     /** Returns the answered HTTP requests that may change something, from an index on. */

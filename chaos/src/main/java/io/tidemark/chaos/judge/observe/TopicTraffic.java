@@ -8,20 +8,33 @@ import io.tidemark.chaos.gateway.Gateways;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 
 /** The topics that the instances read and write through their gateways. Thread-safe. */
 public final class TopicTraffic {
+    /** What follows the id of a Streams application in the names of its own topics. The last two belong to foreign-key joins. */
+    private static final Pattern OF_STREAMS = Pattern.compile("-.+-(changelog|repartition"
+            + "|subscription-(registration|response)-topic|SUBSCRIPTION-(REGISTRATION|RESPONSE)-\\d+-topic)");
+
     private final Gateways gateways;
+    private final Starts starts;
+    private final Set<String> groups = ConcurrentHashMap.newKeySet();
+    private final Map<String, Set<Starts.Sender>> senders = new ConcurrentHashMap<>();
     private final Map<String, Long> written = new ConcurrentHashMap<>();
     private final Set<String> writtenPlainly = ConcurrentHashMap.newKeySet();
     private final Set<String> read = ConcurrentHashMap.newKeySet();
 
-    TopicTraffic(Gateways gateways) {
+    TopicTraffic(Gateways gateways, Starts starts) {
+        this.starts = starts;
         this.gateways = gateways;
     }
 
-    void onRequest(Exchange exchange) {
+    void onRequest(Exchange exchange, Starts.Sender sender) {
         if (exchange.request() instanceof ProduceRequest produce) {
+            groups.addAll(exchange.gateway().groups());
+            produce.topicData().forEach(topic -> senders.computeIfAbsent(
+                            gateways.topicName(topic.name(), topic.topicId()), first -> ConcurrentHashMap.newKeySet())
+                    .add(sender));
             if (produce.transactionalId() == null) {
                 produce.topicData()
                         .forEach(topic -> writtenPlainly.add(gateways.topicName(topic.name(), topic.topicId())));
@@ -46,6 +59,18 @@ public final class TopicTraffic {
     /** Returns true if the topic was written, and only in transactions. */
     public boolean isTransactional(String topic) {
         return written.containsKey(topic) && !writtenPlainly.contains(topic);
+    }
+
+    /** Returns true if only instances that had not got input yet have written the topic. */
+    public boolean isWrittenOnlyAtStart(String topic) {
+        return starts.areAllStarting(senders.getOrDefault(topic, Set.of()));
+    }
+
+    /** Returns true if Kafka Streams gives this name to a topic of a group that a producing instance has joined. */
+    public boolean isInternalToStreams(String topic) {
+        return groups.stream()
+                .anyMatch(group -> topic.startsWith(group)
+                        && OF_STREAMS.matcher(topic.substring(group.length())).matches());
     }
 
     public boolean isRead(String topic) {

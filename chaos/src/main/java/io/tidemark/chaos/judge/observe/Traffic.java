@@ -28,7 +28,8 @@ public final class Traffic implements Interceptor {
     private final Groups groups = new Groups();
     private final Journal journal = new Journal();
     private final Deliveries deliveries = new Deliveries();
-    private final Services services = new Services();
+    private final Starts starts = new Starts();
+    private final Services services = new Services(starts);
     private final Map<Step, Integer> answered = new HashMap<>();
     private final Map<Request.Kind, Integer> byKind = new HashMap<>();
     private final Map<String, Integer> byService = new HashMap<>();
@@ -41,7 +42,7 @@ public final class Traffic implements Interceptor {
     public Traffic(Gateways gateways, Focus focus) {
         this.gateways = gateways;
         this.focus = focus;
-        this.topics = new TopicTraffic(gateways);
+        this.topics = new TopicTraffic(gateways, starts);
     }
 
     /** Begins to follow an instance that starts. */
@@ -82,6 +83,10 @@ public final class Traffic implements Interceptor {
 
     public Services services() {
         return services;
+    }
+
+    public Starts starts() {
+        return starts;
     }
 
     public Gateways gateways() {
@@ -172,11 +177,14 @@ public final class Traffic implements Interceptor {
 
     @Override
     public synchronized void on(Exchange exchange) {
-        topics.onRequest(exchange);
-        if (exchange.apiKey() == null) {
-            services.on(exchange);
-        }
         Activity instance = instances.get(exchange.gateway().instance());
+        Starts.Sender sender = instance == null || instance.gateway != exchange.gateway()
+                ? starts.unknownSender()
+                : starts.senderOf(instance);
+        topics.onRequest(exchange, sender);
+        if (exchange.apiKey() == null) {
+            services.on(exchange, sender);
+        }
         if (instance == null || instance.gateway != exchange.gateway()) {
             return;
         }
@@ -249,6 +257,7 @@ public final class Traffic implements Interceptor {
         List<Journal.Delivery> fetched = instance.reader.fetched(exchange);
         if (!fetched.isEmpty()) {
             fetches++;
+            starts.onFetch(instance.stage);
             fetched.forEach(delivery -> journal.onDelivery(exchange.gateway().instance(), delivery));
             fetched.forEach(delivery -> deliveries.onDelivery(exchange, delivery));
             instance.onFetch(fetched.stream().map(Journal.Delivery::partition).toList());

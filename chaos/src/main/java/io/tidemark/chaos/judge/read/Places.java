@@ -1,196 +1,176 @@
 package io.tidemark.chaos.judge.read;
 
 import io.tidemark.Cluster;
+import io.tidemark.chaos.gateway.service.ServiceRequest.Language;
 import io.tidemark.chaos.judge.effects.Allowances;
 import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.judge.effects.Rounds;
 import io.tidemark.chaos.judge.effects.Write;
-import io.tidemark.chaos.judge.observe.Services;
-import io.tidemark.chaos.judge.observe.Timing;
 import io.tidemark.chaos.judge.observe.Traffic;
 import io.tidemark.chaos.judge.report.Coverage;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
-import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Reads all topics, tables and requests that the instances have written through their gateways. */
+/**
+ * Reads all topics, tables and requests that the instances have written through their gateways, and says of each kind of write
+ * where it goes. The first reading must come before the first input.
+ */
 public final class Places implements AutoCloseable {
-    private static final String EXPIRING = " (expiring)";
-
     private final Traffic traffic;
-    private final DatabaseLogins logins;
     private final Allowances allowances;
     private final List<String> inputs;
     private final TopicPlaces topics;
-    private final RequestPlaces requests = new RequestPlaces();
-    private final Map<String, TablePlaces> databases = new TreeMap<>();
-    private final Map<Services.Redis, TablePlaces> redis = new LinkedHashMap<>();
-    private final Map<String, String> gaps = new TreeMap<>();
-    private final Set<String> gapsOfReaders = new TreeSet<>();
-    /** The service of the first table that had each name. */
-    private final Map<String, String> owners = new HashMap<>();
-
-    private List<Place> tables = List.of();
-    private long changesAtRead = -1;
-    private long readNanos;
+    private final RequestPlaces requests;
+    private final Stores stores;
+    private final Map<Rounds, UsedNumbers> used = new HashMap<>();
 
     /** @param inputs the topics of the test, which have no effects */
     public Places(Cluster cluster, Traffic traffic, DatabaseLogins logins, Allowances allowances, List<String> inputs) {
         this.traffic = traffic;
-        this.logins = logins;
         this.allowances = allowances;
         this.inputs = inputs;
         this.topics = new TopicPlaces(cluster);
+        this.requests = new RequestPlaces(traffic.services());
+        this.stores = new Stores(traffic, logins, allowances);
     }
 
     /**
-     * Returns the places by their names.
+     * Returns the places by their names. A table that is slow to read may lack the latest writes.
      *
      * @throws IllegalStateException if a database that the application changes cannot be read
      */
     public Map<String, Place> read() {
-        Set<String> written = traffic.topics().written().keySet();
-        written.stream()
-                .filter(inputs::contains)
-                .forEach(topic -> gaps.put(
-                        "what it writes to " + topic,
-                        "the test sends its input to that topic, so its records do not count as effects"));
-        Map<String, Place> places = new TreeMap<>();
-        topics.read(topic -> written.contains(topic) && mayHaveEffects(topic), gaps)
-                .forEach(topic -> places.put(topic.name(), topic));
-        if (traffic.services().isFull()) {
-            gaps.put("its HTTP requests", "together they have more than 32 MB, which is more than the test keeps");
-        } else {
-            requests.read(traffic.services()).forEach(kind -> places.put(kind.name(), kind));
-        }
-        for (Place table : tables()) {
-            if (table.name().endsWith(EXPIRING)) {
-                gaps.put(table.name(), "keys with an expiry count as locks or cache entries, not as effects");
-            } else {
-                boolean isTaken = written.contains(table.name())
-                        || !owners.computeIfAbsent(table.name(), first -> table.service())
-                                .equals(table.service());
-                String name = isTaken ? table.service() + "." + table.name() : table.name();
-                places.put(name, new Place(name, table.service(), table.kind(), table.effects(), table.generated()));
-            }
-        }
+        Map<String, Place> places = readAll(false);
         places.values().removeIf(allowances::ignores);
         return places;
     }
 
-    /** Returns the places, with all writes that were answered before the call. */
+    /** Returns the places as {@link #read} does, but with all writes that were answered before the call. */
     public Map<String, Place> readFresh() {
-        changesAtRead = -1;
-        return read();
+        Map<String, Place> places = readAll(true);
+        places.values().removeIf(allowances::ignores);
+        return places;
     }
 
-    /** Returns each kind of write that the gateways have seen. */
-    public List<Write> writes() {
-        return traffic.topics().written().keySet().stream()
-                .sorted()
-                .map(topic -> new Write(
-                        "PRODUCE to " + topic, "", Set.of(topic), Set.of(), gaps.getOrDefault(topic, ""), Set.of()))
-                .toList();
+    private Map<String, Place> readAll(boolean isFresh) {
+        traffic.starts().onInput();
+        Set<String> written = traffic.topics().written().keySet();
+        Map<String, Place> places = new TreeMap<>();
+        topics.read(topic -> written.contains(topic) && mayHaveEffects(topic))
+                .forEach(topic -> places.put(topic.name(), Traits.add(topic, traitsOf(topic.name()))));
+        requests.read().forEach(kind -> places.put(kind.name(), kind));
+        stores.read(isFresh).forEach(table -> places.put(table.name(), table));
+        return places;
     }
 
-    /** Returns the first number of the round that follows all that an earlier run may have left. */
-    public long firstFreeNumber(Rounds rounds) {
-        return rounds.after(read().values());
+    private Set<Place.Trait> traitsOf(String topic) {
+        Set<Place.Trait> traits = EnumSet.noneOf(Place.Trait.class);
+        if (traffic.topics().isRead(topic)) {
+            traits.add(Place.Trait.READ_BACK);
+        }
+        if (isNamedAsInStreams(topic)) {
+            traits.add(Place.Trait.NEWLY_READ);
+        }
+        return traits;
     }
 
-    /** Kafka Streams keeps its state in the topics with these names. */
+    private static boolean isNamedAsInStreams(String topic) {
+        return topic.endsWith("-changelog") || topic.endsWith("-repartition");
+    }
+
     private boolean mayHaveEffects(String topic) {
-        return !inputs.contains(topic)
-                && !topic.startsWith("__")
-                && !topic.endsWith("-changelog")
-                && !topic.endsWith("-repartition")
-                && !allowances.ignores(topic);
+        return whyWithoutEffects(topic).isEmpty() && !allowances.ignores(topic);
+    }
+
+    private String whyWithoutEffects(String topic) {
+        if (inputs.contains(topic)) {
+            return "the test sends its input to " + topic + ", so the records there do not count as effects";
+        }
+        if (topic.startsWith("__")) {
+            return topic + " is an internal topic of Kafka";
+        }
+        return traffic.topics().isInternalToStreams(topic) ? topic + " is an internal topic of Kafka Streams" : "";
     }
 
     /** Returns the topics that have got records, but not through a gateway. */
     public List<Place> readOthers() {
         Set<String> others = topics.grown();
         others.removeAll(traffic.topics().written().keySet());
-        return topics.read(topic -> others.contains(topic) && mayHaveEffects(topic), new HashMap<>());
+        // Without a gateway, the groups of an application are unknown.
+        return topics.read(topic -> others.contains(topic) && mayHaveEffects(topic) && !isNamedAsInStreams(topic));
     }
 
-    private List<Place> tables() {
-        long changes = traffic.services().changes();
-        if (changes == changesAtRead && !Timing.hasPassed(Timing.MOMENT, readNanos)) {
-            return tables;
-        }
-        changesAtRead = changes;
-        List<Place> all = new ArrayList<>();
-        logins.all().forEach((name, login) -> {
-            if (!allowances.ignores(name)) {
-                all.addAll(read(
-                        name,
-                        databases.computeIfAbsent(name, first -> TablePlaces.of(name, login)),
-                        "Pass a data source with database(\"" + name + "\", dataSource), or leave"));
-            }
-        });
-        traffic.services().redis().stream()
-                .filter(one -> !allowances.ignores(one.service()))
-                .forEach(one -> all.addAll(read(one.service(), redis.computeIfAbsent(one, TablePlaces::of), "Leave")));
-        tables = all;
-        readNanos = System.nanoTime();
-        return all;
+    /**
+     * Returns each kind of write that the gateways have seen so far.
+     *
+     * @throws IllegalStateException if a database that the application changes cannot be read
+     */
+    public List<Write> writes() {
+        readAll(false);
+        List<Write> writes = new ArrayList<>();
+        new TreeSet<>(traffic.topics().written().keySet()).forEach(topic -> writes.add(writeTo(topic)));
+        traffic.services().writes().stream()
+                .filter(sent -> sent.kind().language() == Language.HTTP)
+                .forEach(sent -> writes.add(requests.describe(sent)));
+        writes.addAll(stores.writes());
+        return Writes.distinct(writes);
     }
 
-    private List<Place> read(String name, TablePlaces reader, String cure) {
-        List<Place> read = reader.read();
-        gapsOfReaders.addAll(reader.gaps());
-        Exception failure = reader.failure().orElse(null);
-        if (failure != null
-                && (redis.containsValue(reader) || traffic.services().others().contains(name))) {
-            // The message of a driver may quote the URL with its password.
-            String why = failure instanceof SQLException sql
-                    ? "SQL state " + sql.getSQLState()
-                    : failure.getClass().getSimpleName();
-            throw new IllegalStateException(
-                    "The test cannot read [" + name + "], so there is no verdict. Its own connection has failed with "
-                            + why + ". " + cure + " it out with ignoring(\"" + name + "\")");
+    private Write writeTo(String topic) {
+        Set<Write.Fact> facts = EnumSet.noneOf(Write.Fact.class);
+        if (traffic.topics().isWrittenOnlyAtStart(topic)) {
+            facts.add(Write.Fact.ONLY_AT_START);
         }
-        return read;
+        if (traffic.topics().isInternalToStreams(topic)) {
+            facts.add(Write.Fact.INTERNAL_TO_STREAMS);
+        }
+        String unread = whyWithoutEffects(topic);
+        return new Write(
+                "PRODUCE to " + topic,
+                "",
+                Set.of(topic),
+                Set.of(),
+                unread.isEmpty() ? topics.gapOf(topic) : unread,
+                facts);
+    }
+
+    /**
+     * Returns the first number of the round that follows all that an earlier run may have left: in the places, in their old rows,
+     * and in the tables that the application has queried so far. It looks only once at what is not among the places.
+     */
+    public long firstFreeNumber(Rounds rounds) {
+        long afterEffects = rounds.after(readAll(false).values());
+        UsedNumbers numbers = used.computeIfAbsent(rounds, UsedNumbers::new);
+        stores.findNumbers(numbers);
+        return Math.max(afterEffects, numbers.firstFree());
     }
 
     /** Returns true if it reads all that the application has written to services. */
     public boolean readsAllServices() {
-        return gapsOfReaders.isEmpty()
-                && gaps.isEmpty()
-                && allowances.ignored().isEmpty()
-                && databases.keySet().containsAll(traffic.services().others());
+        return allowances.ignored().isEmpty()
+                && stores.unproxied().findAny().isEmpty()
+                && writes().stream().allMatch(write -> write.unread().isEmpty());
     }
 
-    /** Reports what was written and could not be read. */
+    /** Reports what the test leaves out, and the limits that no write shows. */
     public void report(Coverage coverage) {
-        gaps.forEach(coverage::notChecked);
-        traffic.topics().written().keySet().stream()
-                .filter(topic -> topic.endsWith("-changelog"))
-                .sorted()
-                .forEach(topic -> coverage.notChecked(
-                        "the store of " + topic,
-                        "the state stores of Kafka Streams are not compared, only what the"
-                                + " application writes from them to other places"));
-        gapsOfReaders.forEach(gap -> coverage.notChecked("a part of a database", gap));
-        traffic.services().others().stream()
-                .filter(service -> !databases.containsKey(service) && !allowances.ignores(service))
+        stores.unproxied()
                 .forEach(service -> coverage.notChecked(
-                        "what it writes to " + service,
-                        "the test cannot read that service. If it has a JDBC driver, use database(name, dataSource)"));
+                        "the large and the unreadable tables of " + service,
+                        "no statement to that database has passed the proxy, so only its tables with up to "
+                                + Store.MOST_UNNAMED_ROWS + " rows are read"));
         allowances.ignored().stream().sorted().forEach(name -> coverage.notChecked(name, "left out by the test"));
     }
 
     @Override
     public void close() {
-        databases.values().forEach(TablePlaces::close);
-        redis.values().forEach(TablePlaces::close);
+        stores.close();
     }
 }

@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.chaos.gateway.service.HttpCall;
 import io.tidemark.chaos.judge.effects.Effect;
+import io.tidemark.chaos.judge.effects.OldRows;
 import io.tidemark.chaos.judge.effects.Place;
+import io.tidemark.chaos.judge.effects.Write;
 import io.tidemark.chaos.judge.observe.Services;
 import io.tidemark.effects.Fields;
 import java.net.HttpURLConnection;
@@ -20,43 +22,105 @@ import java.util.TreeMap;
 final class RequestPlaces {
     private static final Set<String> IDEMPOTENT = Set.of("PUT", "DELETE");
 
+    /** These send the client to the result of its request. Other redirections tell it to send the request elsewhere. */
+    private static final Set<Integer> TO_THE_RESULT =
+            Set.of(HttpURLConnection.HTTP_MOVED_TEMP, HttpURLConnection.HTTP_SEE_OTHER);
+
+    private final Services services;
+    private final Map<String, Requests> kinds = new HashMap<>();
     private final Map<String, Place> places = new TreeMap<>();
-    private final Set<Object> seen = new HashSet<>();
     private int known;
 
-    List<Place> read(Services services) {
-        Map<String, List<Effect>> added = new HashMap<>();
+    /** The answered requests of one kind. */
+    private static final class Requests {
+        final List<Effect> effects = new ArrayList<>();
+        final Set<String> idempotencyKeys = new HashSet<>();
+        final Repeats repeats = new Repeats();
+        boolean areAll200 = true;
+        boolean areAllSentOn = true;
+        String gap = "";
+    }
+
+    RequestPlaces(Services services) {
+        this.services = services;
+    }
+
+    List<Place> read() {
+        Map<String, String> grown = new HashMap<>();
         for (Services.Call call : services.callsFrom(known)) {
             known++;
             String name = call.service() + " " + call.name();
-            if (isEffect(name, call.http())) {
-                Place place = places.computeIfAbsent(
-                        name, first -> new Place(name, call.service(), Place.Kind.REQUESTS, List.of(), Set.of()));
-                List<Effect> effects = added.computeIfAbsent(name, first -> new ArrayList<>(place.effects()));
-                effects.add(new Effect(
+            Requests kind = kinds.computeIfAbsent(name, first -> new Requests());
+            HttpCall http = call.http();
+            kind.areAllSentOn &= isSentOn(http);
+            Map<String, List<String>> fields = fieldsOf(http);
+            if (isEffect(kind, http, fields)) {
+                kind.repeats.add(fields);
+                kind.areAll200 &= http.status() == HttpURLConnection.HTTP_OK;
+                kind.effects.add(new Effect(
                         "",
-                        fieldsOf(call.http()),
-                        "request " + (effects.size() + 1) + " of " + name + ", answered with "
-                                + call.http().status()));
+                        fields,
+                        "request " + (kind.effects.size() + 1) + " of " + name + ", answered with " + http.status()));
+                grown.put(name, call.service());
+                if (http.isCut()) {
+                    kind.gap = "the proxy has kept only the beginning of a body, at most 64 KB";
+                }
             }
         }
-        added.forEach((name, effects) -> places.computeIfPresent(
-                name, (same, old) -> new Place(name, old.service(), old.kind(), List.copyOf(effects), Set.of())));
-        return List.copyOf(places.values());
+        kinds.forEach((name, kind) -> {
+            String service = grown.get(name);
+            if (service != null) {
+                Set<Place.Trait> traits = kind.areAll200 ? Set.of(Place.Trait.ANSWERED_WITH_200) : Set.of();
+                List<Effect> effects = List.copyOf(kind.effects);
+                places.put(
+                        name, new Place(name, service, Place.Kind.REQUESTS, effects, Set.of(), traits, OldRows.NONE));
+            }
+        });
+        return services.isFull() ? List.of() : List.copyOf(places.values());
+    }
+
+    private static boolean isSentOn(HttpCall call) {
+        return call.status() / 100 == 3 && !TO_THE_RESULT.contains(call.status());
     }
 
     /** A conflict says that an earlier request has taken effect, whose answer the gateway may not have seen. */
-    private boolean isEffect(String name, HttpCall call) {
+    private static boolean isEffect(Requests kind, HttpCall call, Map<String, List<String>> fields) {
         boolean isConflict = call.status() == HttpURLConnection.HTTP_CONFLICT;
-        if (call.status() >= HttpURLConnection.HTTP_BAD_REQUEST && !isConflict) {
+        if (isSentOn(call) || (call.status() >= HttpURLConnection.HTTP_BAD_REQUEST && !isConflict)) {
             return false;
         }
-        if (!call.idempotencyKey().isEmpty()) {
-            return seen.add(List.of(name, call.idempotencyKey()));
+        boolean hasKey = !call.idempotencyKey().isEmpty();
+        if (hasKey && !kind.idempotencyKeys.add(call.idempotencyKey())) {
+            return false;
         }
-        Map<String, List<String>> timeless = fieldsOf(call);
-        timeless.values().removeIf(values -> values.stream().anyMatch(Fields::isTime));
-        return seen.add(List.of(name, timeless)) || !(isConflict || IDEMPOTENT.contains(call.method()));
+        if (isConflict) {
+            return !kind.repeats.hasSimilar(fields);
+        }
+        if (hasKey || IDEMPOTENT.contains(call.method())) {
+            return hasKey || !kind.repeats.hasEqual(fields);
+        }
+        if (TO_THE_RESULT.contains(call.status()) && kind.repeats.hasSimilar(fields)) {
+            kind.gap = "the service has answered a repeated request with " + call.status()
+                    + ", which does not say whether it has done the work again";
+            return false;
+        }
+        return true;
+    }
+
+    /** Says where a kind of request goes, as far as the last reading knows. */
+    Write describe(Services.Sent sent) {
+        String name = sent.kind().service() + " " + sent.kind().statement();
+        Requests kind = kinds.get(name);
+        String unread = services.isFull()
+                ? "together the HTTP requests have more than 32 MB, which is more than the test keeps"
+                : kind == null ? "" : kind.gap;
+        return new Write(
+                sent.kind().statement(),
+                sent.kind().service(),
+                Set.of(name),
+                Set.of(),
+                unread,
+                Writes.factsOf(sent, kind != null && kind.areAllSentOn));
     }
 
     static Map<String, List<String>> fieldsOf(HttpCall call) {

@@ -22,7 +22,7 @@ final class RowEffects {
         for (int index = 0; index < row.size(); index++) {
             String column = table.columns().get(index).name();
             String cell = row.get(index);
-            fields.putAll(Fields.of(column, cell.getBytes(UTF_8)));
+            Fields.of(column, cell.getBytes(UTF_8)).forEach((path, values) -> fields.put(path, List.copyOf(values)));
             if (table.keyColumns().contains(column) && !cell.isEmpty()) {
                 key.add(isSecret(table, column, row) ? aliasOf(cell) : cell);
             }

@@ -32,6 +32,7 @@ final class TopicPlaces {
     private final Map<String, Look> looks = new HashMap<>();
 
     private final Map<String, Place> places = new TreeMap<>();
+    private final Map<String, String> gaps = new HashMap<>();
 
     private record Look(long stableOffset, long nanos) {}
 
@@ -51,13 +52,19 @@ final class TopicPlaces {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** @param gaps gets the topics that are too large */
-    List<Place> read(Predicate<String> topics, Map<String, String> gaps) {
+    /** Returns why a topic is no longer read; empty if it is. */
+    String gapOf(String topic) {
+        return gaps.getOrDefault(topic, "");
+    }
+
+    List<Place> read(Predicate<String> topics) {
         for (PartitionState partition : cluster.partitionsNow()) {
             if (topics.test(partition.topic())
                     && partition.lastStableOffset().orElse(0) > positions.getOrDefault(partition.name(), 0L)) {
                 if (partition.lastStableOffset().getAsLong() > MOST_RECORDS) {
-                    gaps.put(partition.topic(), "a partition has more than " + MOST_RECORDS + " records");
+                    gaps.put(
+                            partition.topic(),
+                            "a partition of " + partition.topic() + " has more than " + MOST_RECORDS + " records");
                 } else if (!gaps.containsKey(partition.topic())) {
                     read(partition);
                 }

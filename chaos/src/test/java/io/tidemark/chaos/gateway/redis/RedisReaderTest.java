@@ -35,7 +35,7 @@ class RedisReaderTest {
     private static List<String> gapsAfter(String answer) throws IOException {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 RedisReader reader =
-                        new RedisReader((InetSocketAddress) server.getLocalSocketAddress(), RedisLogin.NONE, 9)) {
+                        new RedisReader((InetSocketAddress) server.getLocalSocketAddress(), RedisLogin.NONE)) {
             new Thread(new FutureTask<>(() -> {
                         try (Socket client = server.accept()) {
                             client.getOutputStream().write(answer.getBytes(ISO_8859_1));
@@ -44,8 +44,7 @@ class RedisReaderTest {
                         }
                     }))
                     .start();
-            reader.read();
-            return reader.gaps();
+            return ScannedKeys.by(reader).gaps;
         }
     }
 }

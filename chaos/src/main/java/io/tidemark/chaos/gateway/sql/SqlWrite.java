@@ -1,0 +1,35 @@
+package io.tidemark.chaos.gateway.sql;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What the text of a request says about its writes. The names of functions and columns are in lower case.
+ *
+ * @param functions those that it calls, unless they are known to write nothing; only the database knows which are built in
+ * @param isOpaque true if it may write more than its text shows, as the call of a procedure or a shortened statement does
+ * @param leavesTables true if it writes to something that is no table, such as a channel or a file
+ * @param isCounted true if it is one plain statement, so that its update count covers all that it does
+ * @param set the columns that such a statement sets, if it is an update
+ * @param compared those of them that its condition compares with a value
+ */
+public record SqlWrite(
+        List<Target> targets,
+        Set<String> functions,
+        boolean isOpaque,
+        boolean leavesTables,
+        boolean isCounted,
+        Set<String> set,
+        Set<String> compared) {
+    /** A table or a view, and whether the statement may update or delete rows that it has. */
+    public record Target(SqlName table, boolean updates, boolean deletes) {}
+
+    /**
+     * Reads statements whose values a {@link Dialect} has removed. Returns nothing if they only control a transaction or a
+     * session, or define the schema.
+     */
+    public static Optional<SqlWrite> of(String statements) {
+        return new SqlWriteParser().parse(statements);
+    }
+}

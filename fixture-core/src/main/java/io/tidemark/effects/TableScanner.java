@@ -1,0 +1,111 @@
+package io.tidemark.effects;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Passes the committed rows of single tables to a caller, one at a time, and keeps none. It only selects, and each call has a
+ * transaction of its own. Dates and times have the form of ISO 8601. Used by one thread at a time.
+ *
+ * <p>The message of an {@link SQLException} may quote a secret.
+ */
+public final class TableScanner implements AutoCloseable {
+    /** The longest time for one table. */
+    public static final int SCAN_SECONDS = 60;
+
+    private final Connection connection;
+    private final SqlProduct product;
+    private final ReadingSession session;
+    private final Map<TableId, TableQuery> queries = new HashMap<>();
+
+    /**
+     * The columns of a table.
+     *
+     * @param empty the table without its rows
+     * @param times the names of the columns of dates and times
+     * @param hasLegacyCharacterSet true if a column of MySQL is not in UTF-8
+     */
+    public record Shape(Table empty, Set<String> times, boolean hasLegacyCharacterSet) {}
+
+    /** Only this table cannot be read, while the connection works. The message quotes no value. */
+    public static final class UnreadableException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        UnreadableException(SQLException cause) {
+            super("reading it has failed with SQL state " + cause.getSQLState());
+        }
+    }
+
+    private interface Work<T> {
+        T on(TableQuery query) throws SQLException;
+    }
+
+    private TableScanner(Connection connection, SqlProduct product) throws SQLException {
+        this.connection = connection;
+        this.product = product;
+        this.session = new ReadingSession(connection);
+        session.begin(SCAN_SECONDS * 1_000);
+    }
+
+    /** Takes the connection until it is closed. Returns nothing if reading this kind of database could block its writers. */
+    public static Optional<TableScanner> on(Connection connection) throws SQLException {
+        SqlProduct product = SqlProduct.named(connection.getMetaData().getDatabaseProductName())
+                .orElse(null);
+        return product == null ? Optional.empty() : Optional.of(new TableScanner(connection, product));
+    }
+
+    public Catalog catalog() throws SQLException {
+        return new Catalog(connection, product);
+    }
+
+    /** Returns the columns as they are now. It fails soon if the table is locked. */
+    public Shape describe(TableId id, String name) throws SQLException, UnreadableException {
+        return run(id, query -> {
+            query.describe();
+            return query.shape(name);
+        });
+    }
+
+    /** Returns the number of rows, or any greater one than the most if there are more. */
+    public long count(TableId id, int most) throws SQLException, UnreadableException {
+        return run(id, query -> query.count(most, SCAN_SECONDS));
+    }
+
+    /**
+     * Passes on the rows of a table that was described, in any order, until the receiver returns false.
+     *
+     * @return why a column was not read in full, by its name
+     */
+    public Map<String, String> scan(TableId id, int mostRows, Predicate<List<String>> receiver)
+            throws SQLException, UnreadableException {
+        Map<String, String> gaps = new TreeMap<>();
+        boolean unused = run(id, query -> query.scan(mostRows, SCAN_SECONDS, receiver, gaps));
+        return gaps;
+    }
+
+    private <T> T run(TableId id, Work<T> work) throws SQLException, UnreadableException {
+        T result;
+        try {
+            result = work.on(queries.computeIfAbsent(id, first -> new TableQuery(connection, product, id, true)));
+        } catch (SQLException e) {
+            TableReader.requireValid(connection, e);
+            connection.rollback();
+            throw new UnreadableException(e);
+        }
+        connection.rollback();
+        return result;
+    }
+
+    /** Gives the connection its settings back. The connection stays open. */
+    @Override
+    public void close() throws SQLException {
+        session.end();
+    }
+}
