@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The tables of a database at one moment, and the ways in which a write to one of them can reach others. */
 public final class Catalog {
@@ -145,8 +146,9 @@ public final class Catalog {
         List<List<String>> rows = answers.get(query);
         return rows == null
                 || rows.stream()
-                        .map(all::get)
-                        .anyMatch(listed -> listed != null && topOf(listed).equals(id));
+                        .flatMap(row -> Stream.ofNullable(all.get(row)))
+                        .map(this::topOf)
+                        .anyMatch(id::equals);
     }
 
     /** Returns true if one of these names, in lower case, may be that of a stored function that writes. */

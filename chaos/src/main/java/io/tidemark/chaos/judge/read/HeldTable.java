@@ -10,13 +10,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Follows one table in bounded memory. A table that is small at its first reading is held whole. Of a larger one, the rows of that
- * reading are held as digests, and only those that differ from them as effects.
+ * reading are held as digests, and only those that differ from them as effects. The first reading comes after the first write,
+ * so a row with the number of an input is held as an effect from the start.
  */
 final class HeldTable {
     static final int MOST_ROWS = 1_000_000;
@@ -30,6 +32,7 @@ final class HeldTable {
     private static final int FIELD_BYTES = 120;
 
     private final String service;
+    private final Predicate<String> hasInputNumber;
     private final RowEffects converter = new RowEffects();
     private Map<List<String>, Effect> byRow = Map.of();
     private @Nullable Table shape;
@@ -45,7 +48,9 @@ final class HeldTable {
     /** Why it has been given up; empty if it has not. */
     private String excess = "";
 
-    HeldTable(String service) {
+    /** @param hasInputNumber tells whether a cell has a number that an input may have */
+    HeldTable(String service, Predicate<String> hasInputNumber) {
+        this.hasInputNumber = hasInputNumber;
         this.service = service;
     }
 
@@ -129,18 +134,23 @@ final class HeldTable {
             return bytes;
         }
 
-        private void hold(List<String> row) {
+        private void keep(List<String> row) {
             rows.add(row);
             for (String cell : row) {
                 bytes += 2L * cell.length()
                         + FIELD_BYTES
                                 * (1 + cell.chars().filter(sign -> sign == ',').count());
             }
+        }
+
+        private void hold(List<String> row) {
+            keep(row);
             if (known == null && (rows.size() > MOST_WHOLE_ROWS || bytes > wholeBytes)) {
                 LongStream.Builder all = LongStream.builder();
-                rows.forEach(one -> addOld(all, one));
+                List<List<String>> first = List.copyOf(rows);
                 rows.clear();
                 bytes = 0;
+                first.forEach(one -> addOld(all, one));
                 firstDigests = all;
             } else if (rows.size() > MOST_EFFECTS || bytes > MOST_EFFECT_BYTES) {
                 giveUp("more than " + MOST_EFFECTS + " rows or " + (MOST_EFFECT_BYTES >> 20)
@@ -149,8 +159,14 @@ final class HeldTable {
         }
 
         private void addOld(LongStream.Builder all, List<String> row) {
-            all.add(Table.digestOf(row));
-            sums.add(columns, row);
+            if (rows.size() < MOST_WHOLE_ROWS
+                    && bytes < wholeBytes
+                    && row.stream().anyMatch(hasInputNumber)) {
+                keep(row);
+            } else {
+                all.add(Table.digestOf(row));
+                sums.add(columns, row);
+            }
         }
 
         /**

@@ -38,7 +38,8 @@ public final class Places implements AutoCloseable {
         this.inputs = inputs;
         this.topics = new TopicPlaces(cluster);
         this.requests = new RequestPlaces(traffic.services());
-        this.stores = new Stores(traffic, logins, allowances);
+        this.stores = new Stores(
+                traffic, logins, allowances, cell -> used.values().stream().anyMatch(numbers -> numbers.mayBeIn(cell)));
     }
 
     /**
@@ -144,10 +145,12 @@ public final class Places implements AutoCloseable {
     /**
      * Returns the first number of the round that follows all that an earlier run may have left: in the places, in their old rows,
      * and in the tables that the application has queried so far. It looks only once at what is not among the places.
+     *
+     * <p>From the first call on, a row with a number of these rounds is an effect, also at the first reading of a large table.
      */
     public long firstFreeNumber(Rounds rounds) {
-        long afterEffects = rounds.after(readAll(false).values());
         UsedNumbers numbers = used.computeIfAbsent(rounds, UsedNumbers::new);
+        long afterEffects = rounds.after(readAll(false).values());
         stores.findNumbers(numbers);
         return Math.max(afterEffects, numbers.firstFree());
     }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The keys of one pattern. They make two tables: the name of the one whose keys have a time to live ends with {@code (expiring)}. */
@@ -23,10 +24,10 @@ final class RedisKeys {
     /** Why the current reading has failed; empty if it has not. */
     private String failure = "";
 
-    RedisKeys(String service, String pattern) {
+    RedisKeys(String pattern, Supplier<HeldTable> holders) {
         this.pattern = pattern;
-        this.lasting = new HeldTable(service);
-        this.expiring = new HeldTable(service);
+        this.lasting = holders.get();
+        this.expiring = holders.get();
     }
 
     String nameOf(boolean isExpiring) {

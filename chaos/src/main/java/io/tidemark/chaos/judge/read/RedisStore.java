@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
@@ -30,6 +31,7 @@ final class RedisStore implements Store {
 
     private final String service;
     private final RedisReader reader;
+    private final Supplier<HeldTable> holders;
     private final Pace pace = new Pace();
     private final Map<String, RedisKeys> patterns = new TreeMap<>();
     private final Set<String> withNewIds = new HashSet<>();
@@ -43,7 +45,8 @@ final class RedisStore implements Store {
     /** Why nothing is read; empty if something is. */
     private String unlisted = "the test has not been able to connect to Redis";
 
-    RedisStore(Services.Redis redis) {
+    RedisStore(Services.Redis redis, Supplier<HeldTable> holders) {
+        this.holders = holders;
         this.service = redis.service();
         this.reader = new RedisReader(redis.address(), redis.login());
     }
@@ -109,7 +112,7 @@ final class RedisStore implements Store {
     }
 
     private RedisKeys keysOf(String pattern) {
-        return patterns.computeIfAbsent(pattern, first -> new RedisKeys(service, pattern));
+        return patterns.computeIfAbsent(pattern, first -> new RedisKeys(pattern, holders));
     }
 
     /** Leaves out each prefix that begins with another, so that no key is read twice. Each costs the server a pass over all keys. */

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ final class SqlStore implements Store {
     private final DatabaseLogins.Login login;
     private final Predicate<String> isIgnored;
     private final BooleanSupplier isProxied;
+    private final Supplier<HeldTable> holders;
     private final TableNames names = new TableNames();
     private final Map<TableId, SqlTable> tables = new LinkedHashMap<>();
     private final Map<String, Optional<SqlWrite>> parsed = new HashMap<>();
@@ -58,7 +60,13 @@ final class SqlStore implements Store {
      * @param isIgnored tells whether the test leaves out a table, or a column as {@code table.column}
      * @param isProxied tells whether the application reaches it through a gateway; if not, no statement shows what it writes
      */
-    SqlStore(String service, DatabaseLogins.Login login, Predicate<String> isIgnored, BooleanSupplier isProxied) {
+    SqlStore(
+            String service,
+            DatabaseLogins.Login login,
+            Predicate<String> isIgnored,
+            BooleanSupplier isProxied,
+            Supplier<HeldTable> holders) {
+        this.holders = holders;
         this.service = service;
         this.login = login;
         this.isIgnored = isIgnored;
@@ -95,7 +103,7 @@ final class SqlStore implements Store {
                 - tables.values().stream().mapToLong(SqlTable::heldBytes).sum();
         for (TableId id : watched) {
             SqlTable table = tables.computeIfAbsent(
-                    id, first -> new SqlTable(service, id, names.of(id), !known.isAmongFirst(id)));
+                    id, first -> new SqlTable(holders, id, names.of(id), !known.isAmongFirst(id)));
             room += table.heldBytes();
             // Without a gateway, a write can have come at any time.
             table.read(open, isUnseen && isFresh ? System.nanoTime() : changes, isFresh, named.contains(id), room);

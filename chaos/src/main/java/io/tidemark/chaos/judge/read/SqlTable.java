@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One table of a database that is read again and again. */
@@ -25,7 +26,7 @@ final class SqlTable {
     /** A table that a statement names may take so much, however much the others have taken. */
     private static final long LEAST_ROOM = 1 << 20;
 
-    private final String service;
+    private final Supplier<HeldTable> holders;
     private final TableId id;
     private final String name;
     private Pace pace = new Pace();
@@ -39,12 +40,12 @@ final class SqlTable {
     /** Why the last reading has failed; empty if it has not. */
     private String failure = "";
 
-    SqlTable(String service, TableId id, String name, boolean isNewlyRead) {
-        this.service = service;
+    SqlTable(Supplier<HeldTable> holders, TableId id, String name, boolean isNewlyRead) {
+        this.holders = holders;
         this.id = id;
         this.name = name;
         this.isNewlyRead = isNewlyRead;
-        this.held = new HeldTable(service);
+        this.held = holders.get();
     }
 
     /**
@@ -53,7 +54,7 @@ final class SqlTable {
      */
     void read(TableScanner scanner, long changes, boolean isFresh, boolean isNamed, long room) throws SQLException {
         if (isNamed && !wasNamed && !held.excess().isEmpty()) {
-            held = new HeldTable(service);
+            held = holders.get();
             pace = new Pace();
         }
         wasNamed |= isNamed;

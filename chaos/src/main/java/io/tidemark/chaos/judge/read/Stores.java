@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,6 +26,7 @@ final class Stores implements AutoCloseable {
     private final Traffic traffic;
     private final DatabaseLogins logins;
     private final Allowances allowances;
+    private final Predicate<String> hasInputNumber;
     private final Map<Address, Store> stores = new LinkedHashMap<>();
     private final Map<Store, Integer> failures = new HashMap<>();
     /** The store of the first table that had each name. */
@@ -46,7 +48,8 @@ final class Stores implements AutoCloseable {
         void run() throws SQLException, IOException;
     }
 
-    Stores(Traffic traffic, DatabaseLogins logins, Allowances allowances) {
+    Stores(Traffic traffic, DatabaseLogins logins, Allowances allowances, Predicate<String> hasInputNumber) {
+        this.hasInputNumber = hasInputNumber;
         this.traffic = traffic;
         this.logins = logins;
         this.allowances = allowances;
@@ -92,13 +95,16 @@ final class Stores implements AutoCloseable {
                                 // Spring's login may replace the one of a URL.
                                 () -> logins.all().getOrDefault(service, login).connect(),
                                 name -> isIgnored(address, name),
-                                () -> traffic.gateways().leadTo(service)));
+                                () -> traffic.gateways().leadTo(service),
+                                () -> new HeldTable(service, hasInputNumber)));
             }
         });
         for (Services.Kind kind : requests) {
             Services.Redis redis = kind.redis();
             if (redis != null && !allowances.ignores(kind.service())) {
-                stores.computeIfAbsent(Address.of(kind), first -> new RedisStore(redis));
+                stores.computeIfAbsent(
+                        Address.of(kind),
+                        first -> new RedisStore(redis, () -> new HeldTable(redis.service(), hasInputNumber)));
             }
         }
     }

@@ -1,9 +1,9 @@
 package io.tidemark.chaos.judge.read;
 
-import io.tidemark.chaos.judge.check.OutputFormat;
 import io.tidemark.chaos.judge.effects.Effect;
 import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.judge.effects.Rounds;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +15,7 @@ final class UsedNumbers {
     static final int MOST_QUERIED_ROWS = 20_000;
 
     private static final int FEWEST_DIGITS = 6;
+    private static final int MOST_DIGITS = 18;
 
     private final Rounds rounds;
     private final Set<Object> scanned = new HashSet<>();
@@ -33,17 +34,37 @@ final class UsedNumbers {
     }
 
     void add(String cell) {
-        if (cell.length() < FEWEST_DIGITS) {
-            return;
-        }
-        for (long number : OutputFormat.allNumbers(cell)) {
-            if (number >= firstFree && rounds.from(number) == number) {
+        for (long number : numbersIn(cell)) {
+            if (number >= firstFree) {
                 Effect effect = new Effect("", Map.of("", List.of(Long.toString(number))), "");
                 firstFree = Math.max(
                         firstFree,
                         rounds.after(List.of(new Place("", "", Place.Kind.TABLE, List.of(effect), Set.of()))));
             }
         }
+    }
+
+    /** Returns true if a cell has a number that an input of any run may have. */
+    boolean mayBeIn(String cell) {
+        return !numbersIn(cell).isEmpty();
+    }
+
+    /** It looks at each cell of a large table, for which a regular expression is too slow. */
+    private List<Long> numbersIn(String cell) {
+        List<Long> numbers = new ArrayList<>();
+        int start = 0;
+        for (int end = 0; end <= cell.length(); end++) {
+            if (end == cell.length() || cell.charAt(end) < '0' || cell.charAt(end) > '9') {
+                if (end - start >= FEWEST_DIGITS && end - start <= MOST_DIGITS) {
+                    long number = Long.parseLong(cell, start, end, 10);
+                    if (number <= Integer.MAX_VALUE && rounds.from(number) == number) {
+                        numbers.add(number);
+                    }
+                }
+                start = end + 1;
+            }
+        }
+        return numbers;
     }
 
     long firstFree() {

@@ -121,12 +121,24 @@ abstract class DatabaseWrites {
         prepare("insert into payment select n + 189000 from " + numbers(3_000), "create table seen(id varchar(20))");
         prepare("insert into seen values ('order-315011')", "insert into untouched values (630000)");
         send("insert into payment values (1)");
+        assertThat(instance.place("payment").effects()).isEmpty();
         assertThat(instance.places.firstFreeNumber(rounds)).isEqualTo(252_000);
 
         send("select 1 from seen where id = 'order-1'");
 
         assertThat(instance.places.firstFreeNumber(rounds)).isEqualTo(378_000);
         assertThat(instance.places.readFresh()).containsOnlyKeys("payment");
+    }
+
+    @Test
+    void firstWriteToALargeTableIsAnEffectIfItHasTheNumberOfAnInput() throws SQLException {
+        prepare("insert into payment select n from " + numbers(3_000));
+        assertThat(instance.places.firstFreeNumber(Rounds.ofSeed(0))).isZero();
+
+        send("insert into payment values (126000)");
+
+        assertThat(instance.place("payment").effects()).hasSize(1);
+        assertThat(instance.place("payment").old().count()).isEqualTo(3_000);
     }
 
     @Test

@@ -20,7 +20,7 @@ class HeldTableTest {
     private static final Table EMPTY =
             new Table("t", List.of(new Table.Column("doc", false, false)), List.of(), List.of());
 
-    private final HeldTable table = new HeldTable("db");
+    private final HeldTable table = new HeldTable("db", cell -> false);
 
     @Test
     void smallTableIsHeldWhole() {
