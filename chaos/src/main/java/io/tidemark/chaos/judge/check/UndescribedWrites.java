@@ -1,30 +1,27 @@
 package io.tidemark.chaos.judge.check;
 
-import io.tidemark.chaos.judge.observe.Step;
+import io.tidemark.chaos.gateway.redis.RedisCommand;
+import io.tidemark.chaos.gateway.sql.SqlWrite;
+import io.tidemark.chaos.judge.observe.Services;
 import io.tidemark.chaos.judge.report.Question;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Asks about the writes that the description of the output does not cover. */
 public final class UndescribedWrites {
     private static final String HARMLESS = "Is it harmless if a fault loses or repeats ";
 
-    /** The name of a step whose protocol the proxy knows. */
-    private static final Pattern READABLE = Pattern.compile("request to .*? \\((.*)\\)", Pattern.DOTALL);
+    /** Stands for the requests that the proxy cannot read, which may write anything. */
+    private static final String UNKNOWN = "unknown data";
 
-    private static final Pattern TABLE = Pattern.compile(
-            "(?i)(?:(?:insert|merge|replace|upsert)(?: ignore)? into|update|delete from) ([\\w$.\"`]+)");
-
-    private static final Pattern CONTROL = Pattern.compile("(?i)(savepoint|release|rollback|xa|multi|exec|watch)\\b");
+    private static final Set<String> REDIS_TRANSACTION = Set.of("MULTI", "EXEC", "DISCARD", "WATCH", "UNWATCH");
 
     private UndescribedWrites() {}
 
@@ -42,12 +39,13 @@ public final class UndescribedWrites {
      *
      * @param sinks the service of each sink; empty if it is unknown, so that it may be any
      */
-    public static List<Question> ofServices(Collection<Step> steps, List<Optional<String>> sinks) {
+    public static List<Question> ofServices(Collection<Services.Sent> writes, List<Optional<String>> sinks) {
         Map<String, Set<String>> targets = new TreeMap<>();
-        steps.stream()
-                .filter(step -> step.role() == Step.Role.SERVICE && !step.isCommitOfService())
-                .forEach(step -> targetOf(step)
-                        .ifPresent(target -> targets.computeIfAbsent(step.target(), first -> new TreeSet<>())
+        writes.stream()
+                .filter(sent -> !sent.isOnlyAtStart())
+                .map(Services.Sent::kind)
+                .forEach(kind -> targetsOf(kind)
+                        .forEach(target -> targets.computeIfAbsent(kind.service(), first -> new TreeSet<>())
                                 .add(target)));
         List<Question> questions = new ArrayList<>();
         targets.forEach((service, written) -> {
@@ -55,33 +53,42 @@ public final class UndescribedWrites {
             long covered = sinks.stream()
                     .filter(sink -> sink.map(service::equals).orElse(targets.size() == 1))
                     .count();
-            if (written.size() > covered) {
+            if (written.size() > covered || written.contains(UNKNOWN)) {
                 questions.add(ofService(service, written, covered > 0));
             }
         });
         return questions;
     }
 
-    /** Returns the table that a step writes, or else its kind of request; nothing if it only controls a transaction. */
-    private static Optional<String> targetOf(Step step) {
-        Matcher readable = READABLE.matcher(step.name());
-        if (!readable.matches()) {
-            return Optional.of(step.name());
-        }
-        String statement = readable.group(1);
-        Matcher table = TABLE.matcher(statement);
-        if (table.lookingAt()) {
-            return Optional.of(table.group(1).replaceAll("[\"`]", "").toLowerCase(Locale.ROOT));
-        }
-        return CONTROL.matcher(statement).lookingAt() ? Optional.empty() : Optional.of(statement);
+    /** Returns the tables that a request writes, or else its kind; nothing if it changes no data. */
+    private static List<String> targetsOf(Services.Kind kind) {
+        RedisCommand command = kind.command();
+        return switch (kind.language()) {
+            case SQL ->
+                SqlWrite.of(kind.statement()).map(UndescribedWrites::targetsOf).orElse(List.of());
+            case REDIS ->
+                command != null
+                                && (command.reach() == RedisCommand.Reach.NO_DATA
+                                        || REDIS_TRANSACTION.contains(command.name()))
+                        ? List.of()
+                        : List.of(kind.statement());
+            case HTTP -> List.of(kind.statement());
+            case UNKNOWN -> List.of(UNKNOWN);
+        };
+    }
+
+    private static List<String> targetsOf(SqlWrite sql) {
+        Stream<String> tables =
+                sql.targets().stream().map(target -> target.table().inLowerCase());
+        boolean mayWriteMore = sql.isOpaque()
+                || sql.leavesTables()
+                || (sql.targets().isEmpty() && !sql.functions().isEmpty());
+        return Stream.concat(tables, mayWriteMore ? Stream.of(UNKNOWN) : Stream.empty())
+                .toList();
     }
 
     private static Question ofService(String service, Set<String> written, boolean hasSink) {
-        // The number of an encrypted request differs from run to run.
-        List<String> named = written.stream()
-                .filter(target -> !target.endsWith(" request to " + service))
-                .toList();
-        String what = (named.isEmpty() ? "" : String.join(", ", named) + " at ") + service;
+        String what = String.join(", ", written) + " at " + service;
         return new Question(
                 "writes to " + what,
                 "The application writes to " + what + ". "

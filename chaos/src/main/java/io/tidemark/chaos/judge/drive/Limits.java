@@ -2,13 +2,10 @@ package io.tidemark.chaos.judge.drive;
 
 import io.tidemark.chaos.judge.check.UndescribedWrites;
 import io.tidemark.chaos.judge.observe.Cycle;
-import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.chaos.judge.observe.TopicTraffic;
 import io.tidemark.chaos.judge.report.Coverage;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Reports the limits of a verdict that apply to its application. */
@@ -33,7 +30,7 @@ final class Limits {
         }
         if (!described.isEmpty()) {
             askAboutTopics(harness, backlog, described);
-            askAboutServices(harness, cycles, described);
+            askAboutServices(harness, described);
         }
         if (harness.instances().kills() > 0 && !harness.instances().isProcess(0)) {
             coverage.notChecked(
@@ -68,28 +65,19 @@ final class Limits {
                 .filter(topic -> described.stream().noneMatch(output -> output.covers(topic))
                         && !harness.test().chain().contains(topic)
                         && !backlog.isForDeadLetters(topic)
-                        && !isOfStreams(harness, topic))
+                        && !topics.isInternalToStreams(topic)
+                        && !topics.isWrittenOnlyAtStart(topic))
                 .sorted()
                 .forEach(topic -> harness.coverage().ask(UndescribedWrites.ofTopic(topic, topics.isRead(topic))));
     }
 
-    /** Kafka Streams names its internal topics after its group. */
-    private static boolean isOfStreams(Harness harness, String topic) {
-        return harness.traffic().groups().working().stream()
-                .anyMatch(group ->
-                        topic.matches(Pattern.quote(group) + "-.+-(changelog|repartition|subscription-\\w+-.*topic)"));
-    }
-
-    private static void askAboutServices(Harness harness, List<Cycle> cycles, List<DescribedOutput> described) {
-        // Without trials no steps are learned, so the requests of a start count too.
-        Collection<Step> writes = harness.test().hasTrials()
-                ? cycles.stream().flatMap(Cycle::outputs).toList()
-                : harness.traffic().answeredOutputs().keySet();
+    private static void askAboutServices(Harness harness, List<DescribedOutput> described) {
         List<Optional<String>> sinks = described.stream()
                 .map(DescribedOutput::evidence)
                 .filter(OutputEvidence::comesFromService)
                 .map(OutputEvidence::service)
                 .toList();
-        UndescribedWrites.ofServices(writes, sinks).forEach(harness.coverage()::ask);
+        UndescribedWrites.ofServices(harness.traffic().services().writes(), sinks)
+                .forEach(harness.coverage()::ask);
     }
 }

@@ -10,6 +10,7 @@ import io.tidemark.chaos.judge.drive.InputProducer.Numbered;
 import io.tidemark.chaos.judge.drive.InputProducer.Place;
 import io.tidemark.chaos.judge.drive.InputProducer.SendOutcome;
 import io.tidemark.chaos.judge.effects.Rounds;
+import io.tidemark.chaos.judge.observe.Starts;
 import io.tidemark.chaos.judge.run.Program;
 import io.tidemark.chaos.judge.run.SourceCalls;
 import io.tidemark.state.RecordText;
@@ -51,6 +52,7 @@ final class SeededInput implements AutoCloseable {
 
     private final Description test;
     private final Supplier<Program> running;
+    private final Starts instanceStarts;
     private final InputProducer producer;
     private final Optional<SourceCalls> source;
     private final Map<Long, Sent> sent = new LinkedHashMap<>();
@@ -72,6 +74,7 @@ final class SeededInput implements AutoCloseable {
     SeededInput(Description test, Session session) {
         this.test = test;
         this.running = session.instances::nextRunning;
+        this.instanceStarts = session.traffic.starts();
         this.producer = new InputProducer(test.cluster());
         this.random = new SplittableRandom(test.seed());
         this.abortsSome = test.hasAbortedInput();
@@ -269,6 +272,7 @@ final class SeededInput implements AutoCloseable {
      * @param change may change the records, and add some with the number {@link InputProducer#EXTRA}
      */
     void send(List<String> wanted, boolean isAborted, UnaryOperator<List<Numbered>> change) {
+        instanceStarts.onInput();
         List<String> keys = rounds.isPresent() ? inRounds(wanted.size()) : wanted;
         long number = nextNumber();
         if (source.isPresent()) {

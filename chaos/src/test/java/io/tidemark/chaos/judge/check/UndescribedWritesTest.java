@@ -2,16 +2,18 @@ package io.tidemark.chaos.judge.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.chaos.judge.observe.Step;
+import io.tidemark.chaos.gateway.service.ServiceRequest.Language;
+import io.tidemark.chaos.judge.observe.Services.Kind;
+import io.tidemark.chaos.judge.observe.Services.Sent;
 import io.tidemark.chaos.judge.report.Question;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class UndescribedWritesTest {
-    private static final Step BOOK = step("db", "insert into ledger(id) values (?)");
-    private static final Step MARK = step("db", "insert into seen(id) values (?)");
-    private static final Step MAIL = step("mail", "POST /messages");
+    private static final Sent BOOK = sql("insert into ledger(id) values (?)");
+    private static final Sent MARK = sql("insert into seen(id) values (?)");
+    private static final Sent MAIL = sent("mail", Language.HTTP, "POST /messages");
     private static final Optional<String> DB = Optional.of("db");
 
     @Test
@@ -21,10 +23,9 @@ class UndescribedWritesTest {
 
     @Test
     void sinkCoversAllStatementsOnOneTable() {
-        Step commit = new Step(0, Step.Role.SERVICE, "request to db (COMMIT of x)", "db", false, true);
-        List<Step> steps = List.of(BOOK, step("db", "UPDATE \"LEDGER\" set a = ?"), step("db", "SAVEPOINT s"), commit);
+        List<Sent> writes = List.of(BOOK, sql("UPDATE \"LEDGER\" set a = ?"), sql("SAVEPOINT s"), sql("COMMIT"));
 
-        assertThat(differences(steps, List.of(DB))).isEmpty();
+        assertThat(differences(writes, List.of(DB))).isEmpty();
     }
 
     @Test
@@ -45,20 +46,29 @@ class UndescribedWritesTest {
     }
 
     @Test
-    void encryptedRequestsAreNotNamedByTheirNumbers() {
-        List<Step> steps = List.of(
-                new Step(0, Step.Role.SERVICE, "the 1st request to db", "db", false),
-                new Step(0, Step.Role.SERVICE, "the 2nd request to db", "db", false));
-
-        assertThat(differences(steps, List.of(DB))).containsExactly("writes to db");
+    void sinkCoversNoRequestThatMayWriteAnything() {
+        assertThat(differences(List.of(sent("db", Language.UNKNOWN, "")), List.of(DB)))
+                .containsExactly("writes to unknown data at db");
+        assertThat(differences(List.of(sql("call book(?)")), List.of(DB)))
+                .containsExactly("writes to unknown data at db");
     }
 
-    private static Step step(String service, String statement) {
-        return new Step(0, Step.Role.SERVICE, "request to " + service + " (" + statement + ")", service, false);
+    @Test
+    void writeOfAStartIsNoQuestion() {
+        assertThat(differences(List.of(BOOK, new Sent(MARK.kind(), true, false)), List.of(DB)))
+                .isEmpty();
     }
 
-    private static List<String> differences(List<Step> steps, List<Optional<String>> sinks) {
-        return UndescribedWrites.ofServices(steps, sinks).stream()
+    private static Sent sql(String statement) {
+        return sent("db", Language.SQL, statement);
+    }
+
+    private static Sent sent(String service, Language language, String statement) {
+        return new Sent(new Kind(service, language, statement, null, null), false, false);
+    }
+
+    private static List<String> differences(List<Sent> writes, List<Optional<String>> sinks) {
+        return UndescribedWrites.ofServices(writes, sinks).stream()
                 .map(Question::difference)
                 .toList();
     }
