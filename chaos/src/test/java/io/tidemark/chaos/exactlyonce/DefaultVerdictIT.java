@@ -167,11 +167,12 @@ class DefaultVerdictIT {
 
     /**
      * A race in kafka-clients 4.4.0 can make the producer repeat TxnOffsetCommit for ever after the abort. The application
-     * then never commits past the dropped records, and only a restart brings it on.
+     * then times out, and gets the dropped records back with its next clients.
      */
     @Test
     void abortWithoutSeekingBackLoses() throws Exception {
-        test.patience(Duration.ofSeconds(30));
+        // Longer than the test's timeout: later records of the same keys show the loss.
+        test.patience(Duration.ofHours(1));
 
         ExactlyOnceVerdict verdict = verdict(1, life -> {
             Consumer<String, String> consumer = life.consumer(Map.of());
@@ -190,7 +191,7 @@ class DefaultVerdictIT {
         } else {
             assertThat(verdict.questions())
                     .extracting(OpenQuestion::difference)
-                    .contains("a restart after an aborted transaction at PRODUCE to bills");
+                    .contains("a stuck producer after an aborted transaction at PRODUCE to bills");
         }
     }
 

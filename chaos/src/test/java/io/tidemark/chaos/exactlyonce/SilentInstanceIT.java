@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.exactlyonce.Application.Life;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -96,6 +100,57 @@ class SilentInstanceIT extends Bookshop {
 
         assertThat(verdict.conclusion()).as(verdict.report()).isEqualTo(Conclusion.SHOWN_NOTHING);
         assertThat(verdict.report()).contains("has not asked for its input");
+    }
+
+    /**
+     * If a send fails just as offsets are added, kafka-clients 4.4.0 keeps these offsets after the abort. A later transaction
+     * without their partition then repeats TxnOffsetCommit for ever, until the application times out and replaces its clients.
+     */
+    @Test
+    void producerThatRetriesForEverHidesNoLoss() throws Exception {
+        test.to("bills").onlyTrial("an aborted transaction at PRODUCE to bills");
+
+        ExactlyOnceVerdict verdict = test.pipeline(
+                        1, instance -> new Application(instance, SilentInstanceIT::abortWithoutSeeking))
+                .verdict();
+
+        // A client without the race loses the record.
+        if (verdict.conclusion() != Conclusion.BROKEN) {
+            assertThat(verdict.questions())
+                    .as(verdict.report())
+                    .extracting(OpenQuestion::difference)
+                    .containsExactly("a stuck producer after an aborted transaction at PRODUCE to bills");
+        }
+    }
+
+    private static void abortWithoutSeeking(Life life) throws Exception {
+        var consumer = life.consumer(Map.of("session.timeout.ms", "60000"));
+        var producer = life.producer(Map.of("transactional.id", "billing", "max.block.ms", "3000"));
+        producer.initTransactions();
+        Thread loop = Thread.currentThread();
+        while (!life.isOver()) {
+            for (var order : life.poll(consumer)) {
+                var offsets = life.after(List.of(order));
+                CompletableFuture<Boolean> hasFailed = new CompletableFuture<>();
+                producer.beginTransaction();
+                producer.send(life.processed(order), (written, error) -> {
+                    hasFailed.complete(error != null);
+                    if (error != null) {
+                        // The producer notes the error only after this callback, so the offsets come first.
+                        WrongPipelines.awaitTrue(() -> loop.getState() == Thread.State.TIMED_WAITING);
+                    }
+                });
+                if (hasFailed.get()) {
+                    offsets.put(new TopicPartition("bills", 0), new OffsetAndMetadata(0));
+                }
+                try {
+                    producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata());
+                    producer.commitTransaction();
+                } catch (KafkaException e) {
+                    producer.abortTransaction();
+                }
+            }
+        }
     }
 
     private ExactlyOnceVerdict judge(OnError onError) throws Exception {

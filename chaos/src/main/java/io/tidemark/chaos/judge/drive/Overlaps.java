@@ -15,7 +15,9 @@ final class Overlaps {
     /** What can overlap a trial. */
     enum Overlap {
         EARLIER_REBALANCE("a rebalance that had begun before it"),
-        OTHER_REBALANCE("a rebalance that another instance began");
+        OTHER_REBALANCE("a rebalance that another instance began"),
+        /** The application can only get on with new clients, which read the uncommitted records again. */
+        STUCK_PRODUCER("a producer that kept repeating TXN_OFFSET_COMMIT");
 
         final String words;
 
@@ -31,12 +33,14 @@ final class Overlaps {
     private volatile boolean wasStable;
     private volatile int rebalances;
     private int starts;
+    private int stuckProducers;
 
     Overlaps(Harness harness) {
         this.harness = harness;
     }
 
     void beginTrial() {
+        stuckProducers = harness.traffic().stuckProducers().count();
         starts = harness.instances().plannedStarts();
     }
 
@@ -47,6 +51,10 @@ final class Overlaps {
     }
 
     Optional<Overlap> of(Trial trial, Hit hit, boolean isRepetition) {
+        if (harness.traffic().stuckProducers().count() > stuckProducers) {
+            // It never becomes usual, because it belongs to the client and not to the application.
+            return Optional.of(Overlap.STUCK_PRODUCER);
+        }
         // Whether a restart may have hidden a loss is decided when it is made.
         Optional<Integer> first = harness.traffic().groups().rebalances().stream()
                 .skip(rebalances)

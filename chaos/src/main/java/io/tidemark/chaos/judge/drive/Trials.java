@@ -12,6 +12,7 @@ import io.tidemark.chaos.judge.observe.Trigger;
 import io.tidemark.chaos.judge.plan.Plan;
 import io.tidemark.chaos.judge.report.Cause;
 import io.tidemark.chaos.judge.report.Damage;
+import io.tidemark.chaos.judge.report.Question;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.TrialResult.Outcome;
 import io.tidemark.chaos.judge.run.Life;
@@ -178,6 +179,16 @@ final class Trials {
         }
         Optional<Overlaps.Overlap> overlap =
                 isHarmed || !isComplete ? Optional.empty() : overlaps.of(trial, hit, isRepetition);
+        if (isRepetition && overlap.equals(Optional.of(Overlaps.Overlap.STUCK_PRODUCER))) {
+            harness.coverage()
+                    .ask(new Question(
+                            "a stuck producer after " + trial.name(),
+                            "After " + trial.name()
+                                    + ", a producer kept repeating TXN_OFFSET_COMMIT, as a race in kafka-clients 4.4.0 makes it do. The output came from new clients, which also get back records that the application has dropped. To avoid the race, check the results of the sends before sendOffsetsToTransaction()",
+                            "Does the application seek back to the committed offsets after each abort?"));
+            harness.coverage().add(result.with(Outcome.RESTARTED, result.story()));
+            return true;
+        }
         if (overlap.isPresent()) {
             harness.coverage()
                     .add(result.with(

@@ -28,6 +28,7 @@ public final class Traffic implements Interceptor {
     private final Groups groups = new Groups();
     private final Journal journal = new Journal();
     private final Deliveries deliveries = new Deliveries();
+    private final StuckProducers stuckProducers = new StuckProducers();
     private final Starts starts = new Starts();
     private final Services services = new Services(starts);
     private final Map<Step, Integer> answered = new HashMap<>();
@@ -138,6 +139,10 @@ public final class Traffic implements Interceptor {
         return deliveries;
     }
 
+    public StuckProducers stuckProducers() {
+        return stuckProducers;
+    }
+
     public Journal journal() {
         return journal;
     }
@@ -235,6 +240,7 @@ public final class Traffic implements Interceptor {
             stage(instance.stage).usesServices = true;
         } else {
             groups.on(instance.group(), api, exchange, isProgress);
+            stuckProducers.on(exchange);
             stage(instance.stage).onKafka(exchange.request());
         }
     }

@@ -66,7 +66,7 @@ final class TrialTable {
         return switch (trial.outcome()) {
             case SURVIVED -> Html.element("div", "survived", "survived" + time);
             case HARMED -> Html.element("div", "harmed", "harmed" + time);
-            case OVERLAPPED -> Html.element("div", "untried", "repeated because of a rebalance" + time);
+            case OVERLAPPED -> Html.element("div", "untried", "repeated because records were delivered again" + time);
             case RESTARTED -> Html.element("div", "untried", "open: the output came only after a restart" + time);
             case UNDECIDED -> Html.element("div", "untried", "open: the application did not answer" + time);
             case NOT_REACHED, COULD_NOT_RUN, NOT_NEEDED ->
