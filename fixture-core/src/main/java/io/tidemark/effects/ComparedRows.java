@@ -7,15 +7,17 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * A table without the columns that an idempotent listener may change.
+ * A table without the columns that its database generates.
  *
  * @param rows by primary key, or by their order if there is none
  */
 record ComparedRows(String name, List<Column> columns, Map<List<String>, List<String>> rows) {
+    private static final long LONGEST_DELIVERY_MS = 60_000;
+
     static ComparedRows of(Table table) {
         List<Column> all = table.columns();
         List<Integer> keys = IntStream.range(0, all.size())
@@ -23,11 +25,11 @@ record ComparedRows(String name, List<Column> columns, Map<List<String>, List<St
                 .boxed()
                 .toList();
         List<Integer> compared = IntStream.range(0, all.size())
-                .filter(index -> !all.get(index).isGenerated()
-                        && !Names.isBookkeeping(all.get(index).name()))
+                .filter(index -> !all.get(index).isGenerated())
                 .boxed()
-                // Bytes may be new each time, so they decide the order of rows last.
-                .sorted(Comparator.comparing(index -> all.get(index).isEncoded()))
+                // Bytes, times and counters may be new each time, so they decide the order of rows last.
+                .sorted(Comparator.comparing(index -> all.get(index).isEncoded()
+                        || Names.isBookkeeping(all.get(index).name())))
                 .toList();
         Map<List<String>, List<String>> byKey = new LinkedHashMap<>();
         if (keys.isEmpty()) {
@@ -57,30 +59,44 @@ record ComparedRows(String name, List<Column> columns, Map<List<String>, List<St
                     added > 0 ? "added " + count + " to " + name : "deleted " + count + " from " + name,
                     Names.doubtAbout(name)));
         }
-        return IntStream.range(0, columns.equals(before.columns) ? columns.size() : 0)
-                .mapToObj(index -> changeOf(index, before))
-                .flatMap(Optional::stream)
+        if (!columns.equals(before.columns)) {
+            return List.of();
+        }
+        Times times = new Times(System.currentTimeMillis(), LONGEST_DELIVERY_MS);
+        List<FieldChange<List<String>>> changes =
+                FieldChange.between(before.byColumn(rows.keySet()), byColumn(before.rows.keySet()), times);
+        return columns.stream()
+                .flatMap(column -> changes.stream()
+                        .filter(change -> change.field().equals(column.name()))
+                        .limit(1)
+                        .map(change -> change(column, change)))
                 .toList();
     }
 
-    private Optional<Change> changeOf(int index, ComparedRows before) {
-        for (Map.Entry<List<String>, List<String>> row : rows.entrySet()) {
-            String now = row.getValue().get(index);
-            String old = before.rows.getOrDefault(row.getKey(), row.getValue()).get(index);
-            if (!now.equals(old) && !Fields.isTime(now)) {
-                return Optional.of(change(columns.get(index), beginningOf(old), beginningOf(now)));
+    /** Returns those of its rows that have one of these keys. */
+    private Map<List<String>, Map<String, String>> byColumn(Set<List<String>> keys) {
+        Map<List<String>, Map<String, String>> values = new LinkedHashMap<>();
+        rows.forEach((key, row) -> {
+            if (keys.contains(key)) {
+                Map<String, String> cells = new LinkedHashMap<>();
+                IntStream.range(0, row.size())
+                        .forEach(index -> cells.put(columns.get(index).name(), row.get(index)));
+                values.put(key, cells);
             }
-        }
-        return Optional.empty();
+        });
+        return values;
     }
 
     /** Text is never shown: any column may hold a secret. Nothing is concluded from bytes, or from the end of a long text. */
-    private Change change(Column column, String old, String now) {
+    private Change change(Column column, FieldChange<?> change) {
         String place = name + "." + column.name();
+        String old = beginningOf(change.before());
+        String now = beginningOf(change.after());
         boolean isShown = column.isNumber() && !SecretRule.hidesField(place) && !old.isEmpty() && !now.isEmpty();
         boolean mayBeGenerated = Names.mayBeGenerated(column.name())
                 || column.isEncoded()
                 || now.equals(old)
+                || Fields.isTime(now)
                 || (column.isNumber()
                         ? column.name().endsWith("_id")
                         : !now.startsWith(old) && now.chars().anyMatch(Character::isDigit));
@@ -88,7 +104,9 @@ record ComparedRows(String name, List<Column> columns, Map<List<String>, List<St
                 Kind.DAMAGE,
                 "column " + place,
                 "changed " + place + (isShown ? " from " + old + " to " + now : ""),
-                mayBeGenerated ? "the value may be generated anew each time" : "");
+                Names.isBookkeeping(column.name())
+                        ? change.doubt()
+                        : mayBeGenerated ? "the value may be generated anew each time" : "");
     }
 
     private static String beginningOf(String value) {

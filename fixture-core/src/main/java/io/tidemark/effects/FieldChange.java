@@ -21,7 +21,7 @@ public record FieldChange<K>(K row, String field, String before, String after) {
         List<FieldChange<K>> changes = new ArrayList<>();
         after.forEach((row, values) -> values.forEach((field, value) -> {
             String old = before.getOrDefault(row, Map.of()).getOrDefault(field, "");
-            if (!times.areSame(old, value)) {
+            if (!times.areSame(old, value) && !times.isNow(value)) {
                 changes.add(new FieldChange<>(row, field, old, value));
             }
         }));

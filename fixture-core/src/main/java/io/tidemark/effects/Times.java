@@ -1,8 +1,10 @@
 package io.tidemark.effects;
 
 import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.OptionalDouble;
 import java.util.regex.Matcher;
@@ -61,6 +63,17 @@ public record Times(long nowMs, long elapsedMs) {
 
     public boolean isTime(String value) {
         return read(value).isPresent();
+    }
+
+    /** Returns true for the current time, in UTC or in the zone of this JVM. */
+    public boolean isNow(String value) {
+        double localSeconds = ZoneId.systemDefault()
+                .getRules()
+                .getOffset(Instant.ofEpochMilli(nowMs))
+                .getTotalSeconds();
+        return read(value).stream()
+                .flatMap(seconds -> DoubleStream.of(seconds, seconds - localSeconds))
+                .anyMatch(seconds -> Math.abs(seconds - nowMs / 1e3) <= elapsedMs / 1e3 + SLACK_SECONDS);
     }
 
     /** Returns true if two values are equal, or are times between which only the clock has moved. */

@@ -54,6 +54,8 @@ class DatabasesTest {
             update line set amount = 6               | changed line.amount from 5 to 6     | true
             insert into line values (5)              | added a row to line                 | true
             delete from line                         | deleted a row from line             | true
+            update shop."order" set version = 1      | changed order.version from 0 to 1   | false
+            update shop."order" set stamp = 5        | changed order.stamp from 0 to 5     | true
             insert into audit_log values ('again')   | added a row to audit_log            | false
             """)
     void describesAChangeWithoutTextOrSecrets(String statement, String text, boolean isCertain) {
@@ -66,9 +68,8 @@ class DatabasesTest {
     }
 
     @Test
-    void timesVersionsAndReplacedRowsAreNoChange() {
-        sql.update(
-                "update shop.\"order\" set version = 1, touched = '2001-01-01', stamp = ?", System.currentTimeMillis());
+    void currentTimeAndReplacedRowsAreNoChange() {
+        sql.update("update shop.\"order\" set touched = now(), stamp = ?", System.currentTimeMillis());
         assertThat(databases.changes()).isEmpty();
         sql.execute("update shop.\"order\" set id = 2");
         assertThat(databases.changes()).isEmpty();

@@ -113,9 +113,15 @@ class EffectsIT {
     }
 
     @Test
-    void idempotentListenerGetsItsRecordAgainAndNoFinding(Cluster cluster) {
-        assertThat(afterARecord(cluster, "balances").end())
-                .isEqualTo(new Judgement(Map.of(), Set.of(Habit.REDELIVERY)));
+    void idempotentListenerDoesNoHarmAndItsCounterIsListed(Cluster cluster) {
+        Judgement judgement = afterARecord(cluster, "balances").end();
+
+        assertThat(judgement.met()).containsExactly(Habit.REDELIVERY);
+        assertThat(judgement.harms()).isEmpty();
+        assertThat(judgement.of(Kind.GAP))
+                .singleElement()
+                .asString()
+                .contains("changed customer.version", "by its name");
         assertThat(sql.queryForObject("select version from customer", Integer.class))
                 .isEqualTo(3);
     }
@@ -128,7 +134,11 @@ class EffectsIT {
         Judgement judgement = habits.end();
 
         assertThat(judgement.harms()).isEmpty();
-        assertThat(judgement.of(Kind.GAP)).singleElement().asString().contains("one more delivery did not");
+        assertThat(judgement.of(Kind.GAP))
+                .filteredOn(gap -> gap.contains("customer.balance"))
+                .singleElement()
+                .asString()
+                .contains("one more delivery did not");
     }
 
     @Test
