@@ -1,9 +1,12 @@
 package io.tidemark.chaos.judge.drive;
 
 import io.tidemark.chaos.judge.check.Observation;
+import io.tidemark.chaos.judge.check.Observation.Content;
 import io.tidemark.chaos.judge.check.Observation.Input;
 import io.tidemark.chaos.judge.check.Observation.InputFate;
+import io.tidemark.chaos.judge.check.Observation.Output;
 import io.tidemark.chaos.judge.check.OutputFormat;
+import io.tidemark.chaos.judge.check.TopicReader;
 import io.tidemark.chaos.judge.effects.Accounting;
 import io.tidemark.chaos.judge.effects.Assessment;
 import io.tidemark.chaos.judge.effects.Deviation;
@@ -39,6 +42,8 @@ final class EffectsCheck implements OutputCheck {
     private final Recorder recorder;
     private final Confirmation confirmation;
 
+    private final long firstFreeInInput;
+
     private Assessment assessment = Assessment.NONE;
 
     /** True if the trials could show nothing. */
@@ -54,6 +59,19 @@ final class EffectsCheck implements OutputCheck {
         this.subject = new LiveSubject(harness, backlog, reader);
         this.recorder = new Recorder(subject, settings.allowances(), test.policy(), test.patience());
         this.confirmation = new Confirmation(recorder, this::learnAgain);
+        this.firstFreeInInput = harness.input().wasUsed(test.inputs()) ? afterEarlierInput() : 0;
+    }
+
+    /** An earlier verdict on the same cluster has left its input. */
+    private long afterEarlierInput() {
+        Description test = harness.test();
+        try (TopicReader earlier =
+                new TopicReader(test.cluster(), test.inputs(), "read_uncommitted", record -> numbersIn(record)
+                        .map(number -> new Content(number, record.topic(), "", ""))
+                        .toList())) {
+            return settings.rounds()
+                    .after(earlier.readToEnd(test.patience()).stream().mapToLong(Output::number));
+        }
     }
 
     /** Records the baseline, before the script and the trials. */
@@ -151,7 +169,7 @@ final class EffectsCheck implements OutputCheck {
 
     @Override
     public long firstFreeNumber() {
-        return reader.firstFreeNumber(settings.rounds());
+        return Math.max(firstFreeInInput, reader.firstFreeNumber(settings.rounds()));
     }
 
     @Override
@@ -205,6 +223,10 @@ final class EffectsCheck implements OutputCheck {
                 backlog.awaitEmpty();
             });
             backlog.compare();
+            assessment.doubted().stream()
+                    .filter(one -> harness.phase().hasFaults())
+                    .flatMap(one -> Stream.ofNullable(one.doubt()))
+                    .forEach(doubt -> harness.coverage().notice(doubt.difference()));
             if (!assessment.end().isEmpty()) {
                 giveUp(assessment.end());
             }

@@ -12,12 +12,14 @@ import io.tidemark.chaos.judge.plan.Selection;
 import io.tidemark.chaos.judge.read.Places;
 import io.tidemark.chaos.judge.read.RecordFields;
 import io.tidemark.chaos.judge.record.Subject;
+import io.tidemark.effects.Times;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -43,10 +45,20 @@ final class LiveSubject implements Subject {
     boolean read() {
         Map<String, Place> before = places;
         Map<Long, Snapshot.Letter> earlier = letters;
-        places = mustReadClosely ? reader.readFresh() : reader.read();
+        places = mustReadClosely ? reader.readFresh() : withoutTicks(reader.read());
         mustReadClosely = false;
         letters = backlog.letters();
         return !places.equals(before) || !letters.equals(earlier);
+    }
+
+    /** A row in which only the clock has moved is no work of the application, so no wait may last for it. */
+    private Map<String, Place> withoutTicks(Map<String, Place> read) {
+        Times times = new Times(System.currentTimeMillis(), 0);
+        Map<String, Place> now = new TreeMap<>(read);
+        now.replaceAll((name, place) -> Optional.ofNullable(places.get(name))
+                .filter(old -> old.traits().equals(place.traits()) && !place.hasChangedSince(old, times))
+                .orElse(place));
+        return now;
     }
 
     void readClosely() {

@@ -65,8 +65,13 @@ public record Baseline(long startMs, List<Snapshot> snapshots, List<Write> write
                         !write.is(Write.Fact.ONLY_AT_START) && write.places().contains(place.name()));
     }
 
-    /** Returns true if a statement uses a column as an optimistic lock. */
+    /** Returns true for an optimistic lock. A statement may also compare and set an amount, so its name has to agree. */
     boolean isLock(Place place, String path) {
+        return mayBeLock(place, path) && Doubts.isBookkeeping(path);
+    }
+
+    /** Returns true if a statement sets a column and compares it with its old value. */
+    boolean mayBeLock(Place place, String path) {
         return writes.stream()
                 .anyMatch(write -> write.places().contains(place.name())
                         && write.lockColumns().contains(path));

@@ -48,6 +48,7 @@ final class Contents {
 
     private final Place place;
     private final Ids ids;
+    private final Baseline baseline;
     private final Allowances allowances;
     private final Map<String, Role> roles = new TreeMap<>();
 
@@ -73,6 +74,7 @@ final class Contents {
             Allowances allowances) {
         this.place = place;
         this.ids = ids;
+        this.baseline = baseline;
         this.allowances = allowances;
         Times times = baseline.times();
         Collection<List<Sample>> twins = effects.keySet().stream()
@@ -118,7 +120,7 @@ final class Contents {
         return twins.stream().allMatch(twin -> areSame(values.getOrDefault(twin, List.of()), first, times));
     }
 
-    private static boolean areSame(List<String> one, List<String> other, Times times) {
+    static boolean areSame(List<String> one, List<String> other, Times times) {
         return one.size() == other.size()
                 && IntStream.range(0, one.size()).allMatch(i -> times.areSame(one.get(i), other.get(i)));
     }
@@ -178,6 +180,10 @@ final class Contents {
 
     Map<String, String> drifting() {
         return Collections.unmodifiableMap(drifting);
+    }
+
+    boolean mayBeLock(String path) {
+        return baseline.mayBeLock(place, path);
     }
 
     boolean isDecision(String path) {

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.judge.effects;
 
+import io.tidemark.effects.Times;
 import io.tidemark.secrets.SecretRule;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,15 @@ public record Effect(String key, Map<String, List<String>> fields, String where)
     /** Returns true if its key is the name of a secret, as the field {@code password} of a hash in Redis is. */
     boolean isSecret() {
         return SecretRule.hidesUnder(key);
+    }
+
+    /** Returns true if it differs from another effect only in times that have followed the clock. */
+    boolean isSameAs(Effect other, Times times) {
+        return equals(other)
+                || (key.equals(other.key)
+                        && fields.keySet().equals(other.fields.keySet())
+                        && fields.keySet().stream()
+                                .allMatch(path -> Contents.areSame(valuesAt(path), other.valuesAt(path), times)));
     }
 
     List<String> valuesAt(String path) {

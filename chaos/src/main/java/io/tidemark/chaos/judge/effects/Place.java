@@ -1,11 +1,13 @@
 package io.tidemark.chaos.judge.effects;
 
+import io.tidemark.effects.Times;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A topic, a table or the requests of one kind, at one moment.
@@ -83,6 +85,14 @@ public record Place(
 
     public boolean hasContentOf(Place other) {
         return effects.equals(other.effects) && old.equals(other.old);
+    }
+
+    /** Returns true if more has changed than the current time in some rows, as a scheduler's table of locks has it. */
+    public boolean hasChangedSince(Place before, Times times) {
+        return !old.equals(before.old)
+                || effects.size() != before.effects.size()
+                || IntStream.range(0, effects.size())
+                        .anyMatch(i -> !effects.get(i).isSameAs(before.effects.get(i), times));
     }
 
     /** Returns a topic as the table of the last record of each key, and any other place as it is. */

@@ -3,6 +3,7 @@ package io.tidemark.chaos.judge.effects;
 import io.tidemark.chaos.judge.check.OutputFormat;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /**
  * The numbers of the input. Twins leave the same remainder for all divisors up to 10 and for 1,000, so a test that computes a key
@@ -35,12 +36,17 @@ public record Rounds(long offset) {
 
     /** Returns the first number of the round that follows all that an earlier run may have left in these places. */
     public long after(Collection<Place> places) {
-        return places.stream()
+        return after(places.stream()
                 .flatMap(place -> place.effects().stream())
                 .flatMap(effect -> effect.fields().values().stream().flatMap(List::stream))
                 .flatMap(value -> OutputFormat.allNumbers(value).stream())
-                .filter(number -> number < FAR && from(number) == number)
-                .mapToLong(number -> from(number - positionOf(number) + SIZE))
+                .mapToLong(Long::longValue));
+    }
+
+    /** Returns the first number of the round that follows all of these that may be inputs. */
+    public long after(LongStream numbers) {
+        return numbers.filter(number -> number < FAR && from(number) == number)
+                .map(number -> from(number - positionOf(number) + SIZE))
                 .max()
                 .orElse(0);
     }

@@ -171,6 +171,10 @@ final class Totals {
         return doubted.contains(field);
     }
 
+    boolean mayBeLock(String field) {
+        return baseline.mayBeLock(place, field);
+    }
+
     boolean isDate(String field) {
         return dates.contains(field);
     }

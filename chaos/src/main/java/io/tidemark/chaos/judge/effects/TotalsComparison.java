@@ -152,9 +152,14 @@ record TotalsComparison(Totals totals, Place before, Place now, Span span, boole
                 gauge,
                 what,
                 hasSameSign && Math.abs(change) > Math.abs(expected),
-                totals.isDoubted(gauge.field())
-                        ? new Doubts(now).ofValue(gauge.field(), hasSign(gauge.field()), true)
-                        : null);
+                doubtAbout(gauge.field()));
+    }
+
+    private @Nullable Doubt doubtAbout(String field) {
+        boolean mayBeLock = totals.mayBeLock(field);
+        return totals.isDoubted(field) || mayBeLock
+                ? new Doubts(now).ofValue(field, mayBeLock || hasSign(field), totals.isDoubted(field))
+                : null;
     }
 
     /** The name of any date looks like bookkeeping, but the clock has not moved this one. */

@@ -100,6 +100,7 @@ final class TwinComparison {
             missing.remove(usual);
             for (String path : differences(effect, usual)) {
                 boolean hasSign = Names.isErrorText(path)
+                        || contents.mayBeLock(path)
                         || doubts.mayBeLog()
                         || (place.kind() == Place.Kind.TABLE && Contents.isEmpty(path, usual));
                 add(

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Collects what a run has tried, what it has not, and after which trial each finding appeared. */
 public final class Coverage {
@@ -19,6 +20,9 @@ public final class Coverage {
     private final List<String> compared = new ArrayList<>();
     private final Map<List<Object>, Cause> causes = new HashMap<>();
     private final Map<String, Question> questions = new LinkedHashMap<>();
+    /** The index of the trial in which each difference was first seen. */
+    private final Map<String, Integer> firstSeen = new HashMap<>();
+
     private final Policy policy;
 
     public Coverage() {
@@ -29,12 +33,25 @@ public final class Coverage {
         this.policy = policy;
     }
 
+    /** Says that the trial which is added next has shown a difference, unless an earlier one has. */
+    public void notice(String difference) {
+        firstSeen.putIfAbsent(difference, trials.size());
+    }
+
     /** Records an open question, unless the test has answered it. */
     public void ask(Question question) {
         if (policy.allows(question.difference())) {
             notChecked(question.difference(), "allowed by the test");
         } else {
-            questions.putIfAbsent(question.difference(), question);
+            String when = trials.stream()
+                    .skip(firstSeen.getOrDefault(question.difference(), trials.size()))
+                    .limit(1)
+                    .filter(TrialResult::wasInjected)
+                    .map(trial -> "; it appeared after: " + trial.story())
+                    .collect(Collectors.joining());
+            questions.putIfAbsent(
+                    question.difference(),
+                    new Question(question.difference(), question.seen() + when, question.text()));
         }
     }
 

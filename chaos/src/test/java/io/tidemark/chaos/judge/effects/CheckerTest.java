@@ -3,6 +3,7 @@ package io.tidemark.chaos.judge.effects;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.effects.Times;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -191,6 +192,19 @@ class CheckerTest extends Scripted {
         learn(n -> put("average", "shop", "" + (30 + 10.0 / ++sequence)));
         assertThat(questions()).singleElement().satisfies(question -> assertThat(question.difference())
                 .isEqualTo("changes of average.v that follow no rule"));
+    }
+
+    @Test
+    void rowInWhichOnlyTheClockMovesIsNoWork() {
+        put("shedlock", "job", "{\"until\": \"" + Instant.ofEpochMilli(nowMs) + "\", \"by\": \"a\"}");
+        Place before = snapshot().places().get("shedlock");
+        Times times = new Times(nowMs, 0);
+        put("shedlock", "job", "{\"until\": \"" + Instant.ofEpochMilli(nowMs + 5_000) + "\", \"by\": \"a\"}");
+        assertThat(snapshot().places().get("shedlock").hasChangedSince(before, times))
+                .isFalse();
+        put("shedlock", "job", "{\"until\": \"" + Instant.ofEpochMilli(nowMs + 5_000) + "\", \"by\": \"b\"}");
+        assertThat(snapshot().places().get("shedlock").hasChangedSince(before, times))
+                .isTrue();
     }
 
     @Test

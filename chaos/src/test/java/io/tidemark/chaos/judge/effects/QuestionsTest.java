@@ -144,6 +144,14 @@ class QuestionsTest extends Scripted {
         assertThat(differences()).hasSize(isLock ? 0 : 1);
     }
 
+    @Test
+    void amountThatAStatementComparesAndSetsIsNoLock() {
+        writes.add(new Write("update account", "db", Set.of("account"), Set.of("v"), "", Set.of()));
+        learn(pay.andThen(n -> add("account", "shop", 30)));
+        trial(0, -1);
+        assertIsQuestion("another value in account.v", false);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void runningBalanceIsComparedAcrossASecondDelivery(boolean isAfterCommitToo) {
