@@ -352,8 +352,7 @@ class DocsFeaturesIT {
                     chaos.kill(cluster.partition("bills", 0).leader());
                     run.kill(0).start(0);
                 })
-                .verdict()
-                .assertHolds();
+                .verify();
         // docs: end
     }
 
@@ -378,8 +377,7 @@ class DocsFeaturesIT {
                         new StringDeserializer(),
                         new StringDeserializer())
                 .pipeline(2, instance -> Pipeline.of(() -> new Billing(instance)))
-                .verdict()
-                .assertHolds();
+                .verify();
         // docs: end
     }
 

@@ -39,8 +39,7 @@ class ExactlyOnceSourceIT {
                 .to("orders")
                 .kills(2)
                 .pipeline(1, worker.pipeline(cluster, "orders", config))
-                .verdict()
-                .assertHolds();
+                .verify();
         // docs: end
 
         assertThat(verdict.killsAtWork()).isEqualTo(2);

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
+import io.tidemark.chaos.exactlyonce.OpenQuestion;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +26,18 @@ class EffectsIT {
             Pair.OUTBOX_OVERTAKING,
             Pair.READ_UNCOMMITTED,
             Pair.IGNORED_TOMBSTONE);
+
+    private static final List<String> OUTBOX = List.of("writes to outbox that leave nothing to compare");
+
+    /** The correct forms that {@code verify()} has questions about. All others pass it without a waiver. */
+    private static final Map<Pair, List<String>> ASKED = Map.of(
+            Pair.OUTBOX, OUTBOX,
+            Pair.OUTBOX_CURSOR, OUTBOX,
+            Pair.OUTBOX_OVERTAKING, OUTBOX,
+            Pair.SPRING_RETRY_TOPIC, List.of("differences in the intermediate topic orders-retry"),
+            Pair.DEAD_LETTER, List.of("an input that is done and also in orders-dlt"));
+
+    private static final boolean IS_STRICT = Boolean.getBoolean("tidemark.verdict.strict");
 
     static Stream<Arguments> cases() {
         return VerdictsIT.seeds().flatMap(seed -> Pair.chosen()
@@ -44,7 +59,14 @@ class EffectsIT {
                         VerdictsIT.IS_SHORT ? pair.undescribed(cluster).only(pair.fault) : pair.undescribed(cluster));
 
         if (form.equals("correct")) {
-            assertThat(verdict.conclusion()).as("%s", verdict).isEqualTo(Conclusion.HOLDS);
+            assertThat(verdict.questions())
+                    .as("%s", verdict)
+                    .map(OpenQuestion::difference)
+                    .isSubsetOf(ASKED.getOrDefault(pair, List.of()));
+            assertThat(verdict.conclusion())
+                    .as("%s", verdict)
+                    .isEqualTo(
+                            IS_STRICT && !verdict.questions().isEmpty() ? Conclusion.SHOWN_NOTHING : Conclusion.HOLDS);
         } else if (pair == Pair.OUTBOX_CURSOR) {
             // With two instances it may lose a record without a fault, and undisturbed work then disagrees.
             assertThat(verdict.conclusion()).as("%s", verdict).isIn(Conclusion.BROKEN, Conclusion.SHOWN_NOTHING);

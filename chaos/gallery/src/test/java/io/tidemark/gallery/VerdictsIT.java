@@ -7,6 +7,7 @@ import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.exactlyonce.ExactlyOnce;
 import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
 import io.tidemark.chaos.exactlyonce.Finding;
+import io.tidemark.chaos.exactlyonce.OpenQuestion;
 import io.tidemark.requests.ClientFault;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -144,7 +145,14 @@ class VerdictsIT {
             long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
             // One call, because printf would mix the lines of concurrent tests.
             System.out.println(pair + ", " + form + ", " + mode + ", seed " + seed + ": " + verdict.conclusion() + " "
-                    + verdict.kinds() + " after " + seconds + " s");
+                    + verdict.kinds()
+                    + (verdict.questions().isEmpty()
+                            ? ""
+                            : " asks "
+                                    + verdict.questions().stream()
+                                            .map(OpenQuestion::difference)
+                                            .toList())
+                    + " after " + seconds + " s");
             return verdict;
         }
     }

@@ -43,8 +43,7 @@ class GuideVerdictIT {
                 .group("billing")
                 .atLeastOnce()
                 .pipeline(1, instance -> Pipeline.of(() -> new Billing(instance)))
-                .verdict()
-                .assertHolds();
+                .verify();
     }
 
     private static String withoutNumbers(String text) {

@@ -56,8 +56,7 @@ class ReadmeIT {
                 .from("orders")
                 .inputExample("{\"id\": \"order-${n}\", \"amount\": 30}")
                 .pipeline(2, SpringBootPipeline.of(ShopApplication.class, "spring.datasource.url=" + url))
-                .verdict()
-                .assertHolds();
+                .verify();
     }
     // docs: end
 
