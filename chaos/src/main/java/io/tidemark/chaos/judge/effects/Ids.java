@@ -28,12 +28,19 @@ final class Ids {
     private static final Pattern DIGITS = Pattern.compile("(?<![0-9])0*([0-9]{6,18})(?![0-9])");
     private static final Pattern WORD = Pattern.compile("[\\w-]{" + SHORTEST_ID + ",}");
 
+    private static final int SHORTEST_NUMBER = 6;
+    private static final int MOST_REMEMBERED = 20_000;
+
     private final List<String> paths;
     private final Map<String, Long> numbers = new HashMap<>();
     private final Map<Effect, Found> found = new IdentityHashMap<>();
+    /** The parts of each value that may be ids. Each look at the application goes through all values. */
+    private final Map<String, List<String>> candidates = new HashMap<>();
+
     private int known;
 
-    private record Found(List<String> links, Set<Long> numbers) {}
+    /** @param isFinal true if no later input can change it */
+    private record Found(List<String> links, Set<Long> numbers, boolean isFinal) {}
 
     /** @param undisturbed shows at which paths each input has a value of its own */
     Ids(List<Sample> undisturbed, Times times) {
@@ -63,7 +70,7 @@ final class Ids {
     void add(List<Sample> all) {
         if (all.size() > known) {
             // An effect can be read before its input is known.
-            found.clear();
+            found.values().removeIf(one -> !one.isFinal());
         }
         for (Sample sample : all.subList(Math.min(known, all.size()), all.size())) {
             numbers.put(Long.toString(sample.number()), sample.number());
@@ -75,7 +82,17 @@ final class Ids {
         known = Math.max(known, all.size());
     }
 
-    private Stream<String> idsIn(String value) {
+    private List<String> candidatesIn(String value) {
+        if (value.length() < SHORTEST_NUMBER) {
+            return List.of(value);
+        }
+        if (candidates.size() >= MOST_REMEMBERED) {
+            candidates.clear();
+        }
+        return candidates.computeIfAbsent(value, Ids::split);
+    }
+
+    private static List<String> split(String value) {
         String text = ESCAPE.matcher(value).replaceAll(" ");
         return Stream.of(
                         Stream.of(value),
@@ -83,27 +100,29 @@ final class Ids {
                         WORD.matcher(text).results().map(MatchResult::group),
                         DIGITS.matcher(text).results().map(digits -> digits.group(1)))
                 .flatMap(pieces -> pieces)
-                .filter(numbers::containsKey);
+                .distinct().toList();
     }
 
     private Set<Long> numbersAt(Effect effect, String path) {
-        return effect.valuesAt(path).stream()
-                .flatMap(this::idsIn)
-                .flatMap(id -> Stream.ofNullable(numbers.get(id)))
-                .collect(Collectors.toSet());
+        Set<Long> named = new HashSet<>();
+        for (String value : effect.valuesAt(path)) {
+            for (String id : candidatesIn(value)) {
+                Long number = numbers.get(id);
+                if (number != null) {
+                    named.add(number);
+                }
+            }
+        }
+        return named;
     }
 
     /** Returns the inputs that an effect names at the first of these paths that has any. */
     Set<Long> numbersIn(Effect effect, List<String> links) {
         Found last = found.get(effect);
         if (last == null || !last.links().equals(links)) {
-            last = new Found(
-                    links,
-                    links.stream()
-                            .map(path -> numbersAt(effect, path))
-                            .filter(some -> !some.isEmpty())
-                            .findFirst()
-                            .orElse(Set.of()));
+            List<String> likeliest = links.isEmpty() ? List.of() : effect.valuesAt(links.get(0));
+            last = new Found( links, links.stream() .map(path -> numbersAt(effect, path)) .filter(some -> !some.isEmpty()) .findFirst() .orElse(Set.of()),
+                    !likeliest.isEmpty() && likeliest.stream().allMatch(value -> numbers.keySet().containsAll(candidatesIn(value))));
             found.put(effect, last);
         }
         return last.numbers();
@@ -138,11 +157,11 @@ final class Ids {
     private String masked(String value, long number) {
         String digits = Long.toString(number);
         String text = value;
-        for (String id : idsIn(value)
-                .filter(one -> !one.contains(digits) && Objects.equals(numbers.get(one), number))
-                .toList()) {
-            text = text.replace(id, "<id>");
+        for (String id : candidatesIn(value)) {
+            if (!id.contains(digits) && Objects.equals(numbers.get(id), number)) {
+                text = text.replace(id, "<id>");
+            }
         }
-        return text.replaceAll("0*" + digits, "<n>");
+        return text.contains("0" + digits) ? text.replaceAll("0*" + digits, "<n>") : text.replace(digits, "<n>");
     }
 }

@@ -74,6 +74,7 @@ public record Preconditions(Model model) {
                 .filter(twin -> !twin.effects().isEmpty())
                 .isPresent()));
         Optional<String> word = inputs.flatMap(own -> own.contents().with(Contents.Role.CONTENT).stream()
+.filter(path -> own.twinOf(samples.get(0)).stream().flatMap(twin -> twin.effects().get(0).valuesAt(path).stream()).anyMatch(Names::isAboutFailure))
                 .flatMap(path -> {
                     List<String> values = samples.stream()
                             .flatMap(sample -> own.twinOf(sample).stream())
