@@ -153,11 +153,11 @@ record Detour(
                 !isAnswer);
     }
 
-    Doubt besidePart(Set<String> reached) {
+    /** @param mayBeOfAttempts true if there is a sign that a failed attempt leaves all of these effects */
+    Doubt besidePart(Set<String> reached, boolean mayBeOfAttempts) {
         return new Doubt(
                 "an input " + where() + " that has effects only in " + String.join(", ", reached),
-                "Is it harmless that an input " + where() + " leaves these effects, but not the usual ones?",
-                hasSign(),
+                "Is it harmless that an input " + where() + " leaves these effects, but not the usual ones?", hasSign() || mayBeOfAttempts,
                 !isAnswer);
     }
 

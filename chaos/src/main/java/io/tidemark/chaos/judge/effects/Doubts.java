@@ -22,6 +22,11 @@ record Doubts(Place place) {
         return !Names.doubtAbout(place.name()).isEmpty();
     }
 
+    /** Returns true if there is a sign that an attempt which fails writes here too: it may be a log, or a request that only reads. */
+    boolean mayBeOfAttempts() {
+        return mayBeLog() || place.has(Trait.ANSWERED_WITH_200);
+    }
+
     private Doubt ofLog() {
         return new Doubt(
                 "further entries " + where(), "Is " + place.name() + " meant to record each attempt?", true, true);

@@ -108,13 +108,17 @@ final class Outcomes {
                     .forEach(deviations::add);
         } else {
             Doubt doubt =
-                    reached.isEmpty() ? exit.get().withoutInput() : exit.get().besidePart(reached);
+                    reached.isEmpty() ? exit.get().withoutInput() : exit.get().besidePart(reached, mayBeOfAttempts(reached));
             deviations.add(exit.get().deviation(sample, doubt));
             excuse(sample, own, doubt.assuming(exit.get().excusesLoss()));
             if (undone.contains(sample.number())) {
                 setAside.put(sample.number(), exit.get().place().name());
             }
         }
+    }
+
+    private boolean mayBeOfAttempts(Set<String> places) {
+        return places.stream().flatMap(name -> model.ruleOf(name).stream()).allMatch(rule -> new Doubts(rule.place()).mayBeOfAttempts());
     }
 
     /** A repeat is wrong with any outcome. */
@@ -126,7 +130,7 @@ final class Outcomes {
         }
     }
 
-    /** An input may be rejected with another content of its usual reply, if it has left nothing else. */
+    /** An input may be rejected with another content of its usual reply, if it has left nothing else or only a part. */
     private void judgeReply(Sample sample, List<Deviation> own, Set<String> expected, Set<String> reached) {
         List<Deviation> replies = own.stream()
                 .filter(one -> one.damage() == Damage.UNEXPECTED && !one.isAssumedHarmless())
@@ -151,15 +155,21 @@ final class Outcomes {
                         .distinct()
                         .count()
                 == 1;
-        if (!hasOneAnswer || !Set.of(place).containsAll(reached) || (failure.isEmpty() && !lacksOthers)) {
+        Set<String> part = new TreeSet<>(reached);
+        part.remove(place);
+        // Effects that name no input are missing from the totals.
+        boolean mayBeRejected = part.isEmpty()
+                ? failure.isPresent() || lacksOthers
+                : failure.isPresent() && (!reached.containsAll(expected) || model.hasTotals());
+        if (!hasOneAnswer || !mayBeRejected) {
             deviations.addAll(own);
             return;
         }
-        Doubt doubt = new Doubt(
-                "an input that is rejected in " + place + failure.orElse(""),
-                "May the application reject an input after a fault, so that it has this answer and no other effect?",
-                true,
-                false);
+        String rejected = "an input that is rejected in " + place + failure.orElse("");
+        Doubt doubt = part.isEmpty()
+                ? new Doubt(rejected, "May the application reject an input after a fault, so that it has this answer and no other effect?", true, false)
+                : new Doubt(rejected + " and has effects only in " + String.join(", ", part),
+                        "May the application reject an input after a fault, and leave these effects of it?", mayBeOfAttempts(part), false);
         excuse(sample, own.stream().filter(one -> !replies.contains(one)).toList(), doubt);
         replies.forEach(one -> deviations.add(one.place().name().equals(place) ? one.with(doubt) : one));
     }

@@ -236,6 +236,26 @@ class QuestionsTest extends Scripted {
     }
 
     @Test
+    void deadLetterBesideALogOfItsAttemptIsAQuestion() {
+        LongConsumer log = n -> append("attempts", "" + n);
+        learn(log.andThen(pay));
+        trial(log.andThen(n -> append("parked topic", input.apply(n))));
+        assertIsQuestion("an input in parked topic that has effects only in attempts", true);
+    }
+
+    @Test
+    void failedReplyBesideARequestThatMayOnlyReadIsAQuestion() {
+        traits.put("api POST /prices", Set.of(Place.Trait.ANSWERED_WITH_200));
+        LongConsumer ask = n -> append("api POST /prices", "" + n);
+        LongConsumer fail = n -> append("replies topic", "{\"order\": " + n + ", \"state\": \"FAILED\"}");
+        learn(ask.andThen(pay).andThen(n -> append("replies topic", "{\"order\": " + n + ", \"state\": \"BOOKED\"}")));
+        trial(ask.andThen(fail));
+        assertIsQuestion("an input that is rejected in replies topic with v.state FAILED and has effects only in api POST /prices", false);
+        trial(ask.andThen(pay).andThen(fail));
+        assertThat(findings()).singleElement().asString().contains("v.state is [FAILED] instead of [BOOKED]");
+    }
+
+    @Test
     void topicThatIsReadBackIsCompared() {
         traits.put("events topic", Set.of(Place.Trait.READ_BACK));
         learn(pay.andThen(n -> append("events topic", "" + n)));
