@@ -165,6 +165,8 @@ public record Accounting(Model model, History history, Assessment assessment, Co
                     doubt.question()));
         } else if (comesAndGoes) {
             askAboutNothing(name, "its rows come and go");
+        } else if (rule.isEmpty() && rule.uncompared().isEmpty() && new Evidence(place, model.baseline(), model.allowances()).hidesOverwrittenData()) {
+            askAboutNothing(name, "its data is the same after each round of input");
         } else if (rule.totals().counts() || place.kind() != Place.Kind.TABLE) {
             rule.uncompared()
                     .forEach(path -> coverage.notChecked(

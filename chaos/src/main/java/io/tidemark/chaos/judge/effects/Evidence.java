@@ -41,6 +41,19 @@ record Evidence(Place place, Baseline baseline, Allowances allowances) {
                 > 1;
     }
 
+    /**
+     * Returns true if the rows that were written have data beside their key and the fields that evidence accounts for. The time of
+     * a change says nothing about that data. A row with a cursor is accounted for as a whole.
+     */
+    boolean hidesOverwrittenData() {
+        Set<Effect> earlier = new HashSet<>(baseline.first().stateOf(place).effects());
+        List<Effect> written = place.effects().stream().filter(row -> !earlier.contains(row)).toList();
+        return place.paths().stream().noneMatch(field -> hasChanged(field) && isCursor(field))
+                && place.paths().stream()
+                        .filter(field -> about(field).isEmpty())
+                        .anyMatch(field -> written.stream().anyMatch(row -> !Contents.isEmpty(field, row) && !row.valuesAt(field).stream().allMatch(row.key()::contains)));
+    }
+
     private boolean followsTheClock(String field) {
         Set<Effect> earlier = new HashSet<>(baseline.first().stateOf(place).effects());
         List<String> written = baseline.statesOf(place).stream()

@@ -255,6 +255,14 @@ class QuestionsTest extends Scripted {
         assertThat(findings()).singleElement().asString().contains("v.state is [FAILED] instead of [BOOKED]");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void timeOfAChangeDoesNotAccountForTheDataBesideIt(boolean hasData) {
+        writes("merge into purchase", "purchase");
+        learn(pay.andThen(n -> put("purchase", "p-1", "{\"id\": \"p-1\", \"saved\": \"" + Instant.ofEpochMilli(nowMs) + "\"" + (hasData ? ", \"amount\": " + amountOf(n) : "") + "}")));
+        assertThat(differences()).hasSize(hasData ? 1 : 0).isSubsetOf("writes to purchase that leave nothing to compare");
+    }
+
     @Test
     void topicThatIsReadBackIsCompared() {
         traits.put("events topic", Set.of(Place.Trait.READ_BACK));
