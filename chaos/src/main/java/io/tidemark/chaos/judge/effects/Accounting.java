@@ -121,6 +121,8 @@ public record Accounting(Model model, History history, Assessment assessment, Co
             String field = rule.place().name() + "." + path;
             if (redelivered.contains(field)) {
                 coverage.compared(field + ": before and after a second delivery of one input");
+            } else if (model.runningSumsIn(rule.place()).stream().anyMatch(sum -> sum.field().equals(path))) {
+                coverage.compared(field + ": each value continues an earlier one by the amount of its input");
             } else {
                 coverage.notChecked(
                         field,

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.judge.effects;
 
+import java.util.HashMap;
 import io.tidemark.chaos.judge.check.Observation.InputFate;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,6 +24,7 @@ public final class Model {
     /** One for each place that has changed in the baseline, and not by itself. */
     private final Map<String, Rule> rules = new TreeMap<>();
 
+    private final Map<String, List<RunningSum>> runningSums = new HashMap<>();
     private final boolean hasPrimary;
 
     public Model(Baseline baseline, Allowances allowances) {
@@ -35,6 +37,7 @@ public final class Model {
                 .filter(place ->
                         baseline.hasChanged(place) && !baseline.restless().contains(place.name()))
                 .forEach(place -> rules.put(place.name(), Rule.learn(place, baseline, ids, allowances)));
+        rules.forEach((name, rule) -> runningSums.put(name, RunningSum.learn(rule, baseline)));
         this.hasPrimary = rules.values().stream().anyMatch(Rule::isPrimary);
     }
 
@@ -58,6 +61,10 @@ public final class Model {
 
     Optional<Rule> ruleOf(String place) {
         return Optional.ofNullable(rules.get(place));
+    }
+
+    List<RunningSum> runningSumsIn(Place place) {
+        return runningSums.getOrDefault(place.name(), List.of());
     }
 
     boolean hasTwin(Sample sample) {
@@ -224,8 +231,8 @@ public final class Model {
         for (Rule rule : rules.values()) {
             Place place = now.places().get(rule.place().name());
             if (place != null) {
-                rule.compareTotals(before.stateOf(place), place, span, allowances.allowsRepeats(place))
-                        .forEach(one -> found.add(weighed(one)));
+                rule.compareTotals(before.stateOf(place), place, span, allowances.allowsRepeats(place)) .forEach(one -> found.add(weighed(one)));
+                runningSumsIn(place).forEach(sum -> sum.compare(before, now, place).ifPresent(one -> found.add(isSecondary(place) ? weighed(one) : one)));
             }
         }
         return found;

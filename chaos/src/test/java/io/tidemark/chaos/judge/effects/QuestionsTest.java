@@ -264,6 +264,16 @@ class QuestionsTest extends Scripted {
     }
 
     @Test
+    void runningBalanceThatSkipsAnAmountIsAFindingInAnyTrial() {
+        long[] balances = new long[3];
+        learn(n -> put("ledger", "" + n, "{\"order\": " + n + ", \"after\": " + (balances[(int) (n % 3)] -= amountOf(n)) + "}"));
+        trial(-1, -1);
+        assertThat(differences()).isEmpty();
+        trial(10, -1);
+        assertIsStrictFinding("another value in ledger.v.after", "not an earlier one minus the value.amount of its input");
+    }
+
+    @Test
     void topicThatIsReadBackIsCompared() {
         traits.put("events topic", Set.of(Place.Trait.READ_BACK));
         learn(pay.andThen(n -> append("events topic", "" + n)));
