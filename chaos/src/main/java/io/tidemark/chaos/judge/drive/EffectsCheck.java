@@ -143,8 +143,8 @@ final class EffectsCheck implements OutputCheck {
                 .forEach(topic -> harness.reportBypass(topic.name()));
         Policy policy = harness.test().policy();
         Preconditions preconditions = new Preconditions(model);
-        if (!preconditions.whyNothingIsCompared().isEmpty()) {
-            giveUp(preconditions.whyNothingIsCompared());
+        if (!preconditions.whyNothingIsCompared(policy).isEmpty()) {
+            giveUp(preconditions.whyNothingIsCompared(policy));
         } else if (policy.isStrict()
                 && !preconditions.questions().stream().allMatch(one -> policy.allows(one.difference()))) {
             giveUp("no fault was tried, because the undisturbed input may not show the usual work of the application");

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.judge.effects;
 
+import io.tidemark.chaos.judge.report.Policy;
 import io.tidemark.chaos.judge.report.Question;
 import io.tidemark.effects.Names;
 import java.util.ArrayList;
@@ -10,12 +11,15 @@ import java.util.stream.Collectors;
 /** Finds out that undisturbed input does not show the usual work of the application, so that faults would test something else. */
 public record Preconditions(Model model) {
     /** Returns why nothing can be compared; empty if something can. */
-    public String whyNothingIsCompared() {
+    public String whyNothingIsCompared(Policy policy) {
         Baseline baseline = model.baseline();
         List<Rule> rules = compared();
-        if (baseline.samples().stream()
-                        .allMatch(sample -> baseline.last().letters().containsKey(sample.number()))
-                || (!rules.isEmpty() && rules.stream().allMatch(rule -> Detour.isForDeadLetters(rule.place())))) {
+        boolean isAllSetAside = baseline.samples().stream().allMatch(sample -> baseline.last().letters().containsKey(sample.number()))
+                || (!rules.isEmpty() && rules.stream().allMatch(rule -> Detour.isForDeadLetters(rule.place())));
+        // Only its name says that a topic is for dead letters, so the test may say otherwise.
+        boolean isNormal = rules.stream().filter(rule -> Detour.isForDeadLetters(rule.place())).flatMap(rule -> refusal(rule).stream())
+                .anyMatch(question -> policy.allows(question.difference()));
+        if (isAllSetAside && !isNormal) {
             return "without any fault, the application has sent each input to a dead letter topic. Send input that it accepts";
         }
         return model.isEmpty()

@@ -340,7 +340,9 @@ class QuestionsTest extends Scripted {
     @Test
     void onlyDeadLettersCompareNothing() {
         learn(n -> append("orders-dlq-topic", input.apply(n)));
-        assertThat(new Preconditions(model).whyNothingIsCompared()).contains("each input to a dead letter topic");
+        assertThat(new Preconditions(model).whyNothingIsCompared(policy)).contains("each input to a dead letter topic");
+        strictly("each input in orders-dlq-topic");
+        assertThat(new Preconditions(model).whyNothingIsCompared(policy)).isEmpty();
     }
 
     @Test
