@@ -121,7 +121,8 @@ public record Accounting(Model model, History history, Assessment assessment, Co
             String field = rule.place().name() + "." + path;
             if (redelivered.contains(field)) {
                 coverage.compared(field + ": before and after a second delivery of one input");
-            } else if (model.runningSumsIn(rule.place()).stream().anyMatch(sum -> sum.field().equals(path))) {
+            } else if (model.runningSumsIn(rule.place()).stream()
+                    .anyMatch(sum -> sum.field().equals(path))) {
                 coverage.compared(field + ": each value continues an earlier one by the amount of its input");
             } else {
                 coverage.notChecked(
@@ -167,7 +168,9 @@ public record Accounting(Model model, History history, Assessment assessment, Co
                     doubt.question()));
         } else if (comesAndGoes) {
             askAboutNothing(name, "its rows come and go");
-        } else if (rule.isEmpty() && rule.uncompared().isEmpty() && new Evidence(place, model.baseline(), model.allowances()).hidesOverwrittenData()) {
+        } else if (rule.isEmpty()
+                && rule.uncompared().isEmpty()
+                && new Evidence(place, model.baseline(), model.allowances()).hidesOverwrittenData()) {
             askAboutNothing(name, "its data is the same after each round of input");
         } else if (rule.totals().counts() || place.kind() != Place.Kind.TABLE) {
             rule.uncompared()

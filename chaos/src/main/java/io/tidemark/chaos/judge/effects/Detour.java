@@ -157,7 +157,8 @@ record Detour(
     Doubt besidePart(Set<String> reached, boolean mayBeOfAttempts) {
         return new Doubt(
                 "an input " + where() + " that has effects only in " + String.join(", ", reached),
-                "Is it harmless that an input " + where() + " leaves these effects, but not the usual ones?", hasSign() || mayBeOfAttempts,
+                "Is it harmless that an input " + where() + " leaves these effects, but not the usual ones?",
+                hasSign() || mayBeOfAttempts,
                 !isAnswer);
     }
 

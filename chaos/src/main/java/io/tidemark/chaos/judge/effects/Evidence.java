@@ -47,11 +47,14 @@ record Evidence(Place place, Baseline baseline, Allowances allowances) {
      */
     boolean hidesOverwrittenData() {
         Set<Effect> earlier = new HashSet<>(baseline.first().stateOf(place).effects());
-        List<Effect> written = place.effects().stream().filter(row -> !earlier.contains(row)).toList();
+        List<Effect> written =
+                place.effects().stream().filter(row -> !earlier.contains(row)).toList();
         return place.paths().stream().noneMatch(field -> hasChanged(field) && isCursor(field))
                 && place.paths().stream()
                         .filter(field -> about(field).isEmpty())
-                        .anyMatch(field -> written.stream().anyMatch(row -> !Contents.isEmpty(field, row) && !row.valuesAt(field).stream().allMatch(row.key()::contains)));
+                        .anyMatch(field -> written.stream()
+                                .anyMatch(row -> !Contents.isEmpty(field, row)
+                                        && !row.valuesAt(field).stream().allMatch(row.key()::contains)));
     }
 
     private boolean followsTheClock(String field) {

@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the input of an effect: by its number, or by another value that only this input has, such as a UUID. */
@@ -100,7 +99,8 @@ final class Ids {
                         WORD.matcher(text).results().map(MatchResult::group),
                         DIGITS.matcher(text).results().map(digits -> digits.group(1)))
                 .flatMap(pieces -> pieces)
-                .distinct().toList();
+                .distinct()
+                .toList();
     }
 
     private Set<Long> numbersAt(Effect effect, String path) {
@@ -121,8 +121,16 @@ final class Ids {
         Found last = found.get(effect);
         if (last == null || !last.links().equals(links)) {
             List<String> likeliest = links.isEmpty() ? List.of() : effect.valuesAt(links.get(0));
-            last = new Found( links, links.stream() .map(path -> numbersAt(effect, path)) .filter(some -> !some.isEmpty()) .findFirst() .orElse(Set.of()),
-                    !likeliest.isEmpty() && likeliest.stream().allMatch(value -> numbers.keySet().containsAll(candidatesIn(value))));
+            last = new Found(
+                    links,
+                    links.stream()
+                            .map(path -> numbersAt(effect, path))
+                            .filter(some -> !some.isEmpty())
+                            .findFirst()
+                            .orElse(Set.of()),
+                    !likeliest.isEmpty()
+                            && likeliest.stream()
+                                    .allMatch(value -> numbers.keySet().containsAll(candidatesIn(value))));
             found.put(effect, last);
         }
         return last.numbers();

@@ -1,9 +1,9 @@
 package io.tidemark.chaos.judge.effects;
 
-import java.util.HashMap;
 import io.tidemark.chaos.judge.check.Observation.InputFate;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -231,8 +231,10 @@ public final class Model {
         for (Rule rule : rules.values()) {
             Place place = now.places().get(rule.place().name());
             if (place != null) {
-                rule.compareTotals(before.stateOf(place), place, span, allowances.allowsRepeats(place)) .forEach(one -> found.add(weighed(one)));
-                runningSumsIn(place).forEach(sum -> sum.compare(before, now, place).ifPresent(one -> found.add(isSecondary(place) ? weighed(one) : one)));
+                rule.compareTotals(before.stateOf(place), place, span, allowances.allowsRepeats(place))
+                        .forEach(one -> found.add(weighed(one)));
+                runningSumsIn(place).forEach(sum -> sum.compare(before, now, place)
+                        .ifPresent(one -> found.add(isSecondary(place) ? weighed(one) : one)));
             }
         }
         return found;

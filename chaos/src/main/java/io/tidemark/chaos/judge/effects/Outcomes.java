@@ -107,8 +107,9 @@ final class Outcomes {
                             && !one.place().name().equals(exit.get().place().name()))
                     .forEach(deviations::add);
         } else {
-            Doubt doubt =
-                    reached.isEmpty() ? exit.get().withoutInput() : exit.get().besidePart(reached, mayBeOfAttempts(reached));
+            Doubt doubt = reached.isEmpty()
+                    ? exit.get().withoutInput()
+                    : exit.get().besidePart(reached, mayBeOfAttempts(reached));
             deviations.add(exit.get().deviation(sample, doubt));
             excuse(sample, own, doubt.assuming(exit.get().excusesLoss()));
             if (undone.contains(sample.number())) {
@@ -118,7 +119,8 @@ final class Outcomes {
     }
 
     private boolean mayBeOfAttempts(Set<String> places) {
-        return places.stream().flatMap(name -> model.ruleOf(name).stream()).allMatch(rule -> new Doubts(rule.place()).mayBeOfAttempts());
+        return places.stream().flatMap(name -> model.ruleOf(name).stream()).allMatch(rule -> new Doubts(rule.place())
+                .mayBeOfAttempts());
     }
 
     /** A repeat is wrong with any outcome. */
@@ -167,9 +169,16 @@ final class Outcomes {
         }
         String rejected = "an input that is rejected in " + place + failure.orElse("");
         Doubt doubt = part.isEmpty()
-                ? new Doubt(rejected, "May the application reject an input after a fault, so that it has this answer and no other effect?", true, false)
-                : new Doubt(rejected + " and has effects only in " + String.join(", ", part),
-                        "May the application reject an input after a fault, and leave these effects of it?", mayBeOfAttempts(part), false);
+                ? new Doubt(
+                        rejected,
+                        "May the application reject an input after a fault, so that it has this answer and no other effect?",
+                        true,
+                        false)
+                : new Doubt(
+                        rejected + " and has effects only in " + String.join(", ", part),
+                        "May the application reject an input after a fault, and leave these effects of it?",
+                        mayBeOfAttempts(part),
+                        false);
         excuse(sample, own.stream().filter(one -> !replies.contains(one)).toList(), doubt);
         replies.forEach(one -> deviations.add(one.place().name().equals(place) ? one.with(doubt) : one));
     }

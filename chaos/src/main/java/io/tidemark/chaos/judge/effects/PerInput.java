@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Compares the effects that name their input, in one place, with those of an undisturbed twin. */
 final class PerInput {
@@ -25,6 +26,16 @@ final class PerInput {
 
     /** The effects of each input when they were last found right. Each look at the application compares all inputs. */
     private final Map<Long, List<Effect>> right = new HashMap<>();
+
+    private @Nullable Comparison last;
+
+    /** Most looks find a place as it was. */
+    private record Comparison(Place place, List<Sample> samples, Times times, List<Deviation> found) {
+        /** The time that has passed can only excuse a deviation. */
+        boolean holdsFor(Place other, List<Sample> otherSamples, Times otherTimes) {
+            return place.equals(other) && samples.equals(otherSamples) && (found.isEmpty() || times.equals(otherTimes));
+        }
+    }
 
     /** An undisturbed input with its effects. */
     record Twin(long number, List<Effect> effects) {}
@@ -198,6 +209,13 @@ final class PerInput {
 
     /** @param isCompared accepts the inputs that have a twin */
     List<Deviation> compare(Place place, List<Sample> samples, Predicate<Sample> isCompared, Times times) {
+        if (last == null || !last.holdsFor(place, samples, times)) {
+            last = new Comparison(place, samples, times, List.copyOf(compareAnew(place, samples, isCompared, times)));
+        }
+        return last.found();
+    }
+
+    private List<Deviation> compareAnew(Place place, List<Sample> samples, Predicate<Sample> isCompared, Times times) {
         Map<Long, List<Effect>> effects = reading.byInput(place);
         List<Deviation> found = new ArrayList<>();
         for (Sample sample : samples) {

@@ -14,10 +14,13 @@ public record Preconditions(Model model) {
     public String whyNothingIsCompared(Policy policy) {
         Baseline baseline = model.baseline();
         List<Rule> rules = compared();
-        boolean isAllSetAside = baseline.samples().stream().allMatch(sample -> baseline.last().letters().containsKey(sample.number()))
+        boolean isAllSetAside = baseline.samples().stream()
+                        .allMatch(sample -> baseline.last().letters().containsKey(sample.number()))
                 || (!rules.isEmpty() && rules.stream().allMatch(rule -> Detour.isForDeadLetters(rule.place())));
         // Only its name says that a topic is for dead letters, so the test may say otherwise.
-        boolean isNormal = rules.stream().filter(rule -> Detour.isForDeadLetters(rule.place())).flatMap(rule -> refusal(rule).stream())
+        boolean isNormal = rules.stream()
+                .filter(rule -> Detour.isForDeadLetters(rule.place()))
+                .flatMap(rule -> refusal(rule).stream())
                 .anyMatch(question -> policy.allows(question.difference()));
         if (isAllSetAside && !isNormal) {
             return "without any fault, the application has sent each input to a dead letter topic. Send input that it accepts";
@@ -78,7 +81,9 @@ public record Preconditions(Model model) {
                 .filter(twin -> !twin.effects().isEmpty())
                 .isPresent()));
         Optional<String> word = inputs.flatMap(own -> own.contents().with(Contents.Role.CONTENT).stream()
-.filter(path -> own.twinOf(samples.get(0)).stream().flatMap(twin -> twin.effects().get(0).valuesAt(path).stream()).anyMatch(Names::isAboutFailure))
+                .filter(path -> own.twinOf(samples.get(0)).stream()
+                        .flatMap(twin -> twin.effects().get(0).valuesAt(path).stream())
+                        .anyMatch(Names::isAboutFailure))
                 .flatMap(path -> {
                     List<String> values = samples.stream()
                             .flatMap(sample -> own.twinOf(sample).stream())

@@ -20,30 +20,43 @@ record RunningSum(PerInput inputs, String field, String feature, int sign) {
     /** Returns the running sums among the fields that nothing else compares. */
     static List<RunningSum> learn(Rule rule, Baseline baseline) {
         return rule.inputs().filter(inputs -> !inputs.isOverwritten()).stream()
-                .flatMap(inputs -> rule.uncompared().stream().flatMap(field -> baseline.samples().get(0).fields().keySet().stream()
-                        .flatMap(feature -> Stream.of(new RunningSum(inputs, field, feature, 1), new RunningSum(inputs, field, feature, -1)))
-                        .filter(sum -> sum.explains(rule.place(), baseline))
-                        .limit(1)))
+                .flatMap(inputs -> rule.uncompared().stream()
+                        .flatMap(field -> baseline.samples().get(0).fields().keySet().stream()
+                                .flatMap(feature -> Stream.of(
+                                        new RunningSum(inputs, field, feature, 1),
+                                        new RunningSum(inputs, field, feature, -1)))
+                                .filter(sum -> sum.explains(rule.place(), baseline))
+                                .limit(1)))
                 .toList();
     }
 
     /** A sequence also grows by 1, and may have gaps. */
     private boolean explains(Place place, Baseline baseline) {
-        List<Optional<BigDecimal>> amounts = baseline.samples().stream().map(this::amountOf).toList();
+        List<Optional<BigDecimal>> amounts =
+                baseline.samples().stream().map(this::amountOf).toList();
         if (amounts.stream().anyMatch(Optional::isEmpty)
-                || amounts.stream().flatMap(Optional::stream).allMatch(amount -> amount.abs().compareTo(BigDecimal.ONE) <= 0)) {
+                || amounts.stream()
+                        .flatMap(Optional::stream)
+                        .allMatch(amount -> amount.abs().compareTo(BigDecimal.ONE) <= 0)) {
             return false;
         }
-        List<Integer> chains = baseline.snapshots().stream().skip(1).map(snapshot -> chains(snapshot, place)).distinct().toList();
+        List<Integer> chains = baseline.snapshots().stream()
+                .skip(1)
+                .map(snapshot -> chains(snapshot, place))
+                .distinct()
+                .toList();
         return chains.size() == 1 && chains.get(0) > 0 && chains.get(0) <= Rounds.SIZE;
     }
 
     private Optional<BigDecimal> amountOf(Sample sample) {
-        return numberIn(sample.fields().getOrDefault(feature, List.of())).map(amount -> sign < 0 ? amount.negate() : amount);
+        return numberIn(sample.fields().getOrDefault(feature, List.of()))
+                .map(amount -> sign < 0 ? amount.negate() : amount);
     }
 
     private static Optional<BigDecimal> numberIn(List<String> values) {
-        return values.size() == 1 && Gauge.isNumber(values.get(0)) ? Optional.of(new BigDecimal(values.get(0))) : Optional.empty();
+        return values.size() == 1 && Gauge.isNumber(values.get(0))
+                ? Optional.of(new BigDecimal(values.get(0)))
+                : Optional.empty();
     }
 
     /** Returns how many values continue no other one. */
@@ -73,7 +86,8 @@ record RunningSum(PerInput inputs, String field, String feature, int sign) {
                 null,
                 field,
                 place.name() + "." + field,
-                "has a value that is not an earlier one " + (sign < 0 ? "minus" : "plus") + " the " + feature + " of its input, as each value is without a fault",
+                "has a value that is not an earlier one " + (sign < 0 ? "minus" : "plus") + " the " + feature
+                        + " of its input, as each value is without a fault",
                 List.of(),
                 false,
                 false,

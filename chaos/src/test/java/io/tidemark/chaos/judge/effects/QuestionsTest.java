@@ -250,7 +250,9 @@ class QuestionsTest extends Scripted {
         LongConsumer fail = n -> append("replies topic", "{\"order\": " + n + ", \"state\": \"FAILED\"}");
         learn(ask.andThen(pay).andThen(n -> append("replies topic", "{\"order\": " + n + ", \"state\": \"BOOKED\"}")));
         trial(ask.andThen(fail));
-        assertIsQuestion("an input that is rejected in replies topic with v.state FAILED and has effects only in api POST /prices", false);
+        assertIsQuestion(
+                "an input that is rejected in replies topic with v.state FAILED and has effects only in api POST /prices",
+                false);
         trial(ask.andThen(pay).andThen(fail));
         assertThat(findings()).singleElement().asString().contains("v.state is [FAILED] instead of [BOOKED]");
     }
@@ -259,18 +261,28 @@ class QuestionsTest extends Scripted {
     @ValueSource(booleans = {true, false})
     void timeOfAChangeDoesNotAccountForTheDataBesideIt(boolean hasData) {
         writes("merge into purchase", "purchase");
-        learn(pay.andThen(n -> put("purchase", "p-1", "{\"id\": \"p-1\", \"saved\": \"" + Instant.ofEpochMilli(nowMs) + "\"" + (hasData ? ", \"amount\": " + amountOf(n) : "") + "}")));
-        assertThat(differences()).hasSize(hasData ? 1 : 0).isSubsetOf("writes to purchase that leave nothing to compare");
+        learn(pay.andThen(n -> put(
+                "purchase",
+                "p-1",
+                "{\"id\": \"p-1\", \"saved\": \"" + Instant.ofEpochMilli(nowMs) + "\""
+                        + (hasData ? ", \"amount\": " + amountOf(n) : "") + "}")));
+        assertThat(differences())
+                .hasSize(hasData ? 1 : 0)
+                .isSubsetOf("writes to purchase that leave nothing to compare");
     }
 
     @Test
     void runningBalanceThatSkipsAnAmountIsAFindingInAnyTrial() {
         long[] balances = new long[3];
-        learn(n -> put("ledger", "" + n, "{\"order\": " + n + ", \"after\": " + (balances[(int) (n % 3)] -= amountOf(n)) + "}"));
+        learn(n -> put(
+                "ledger",
+                "" + n,
+                "{\"order\": " + n + ", \"after\": " + (balances[(int) (n % 3)] -= amountOf(n)) + "}"));
         trial(-1, -1);
         assertThat(differences()).isEmpty();
         trial(10, -1);
-        assertIsStrictFinding("another value in ledger.v.after", "not an earlier one minus the value.amount of its input");
+        assertIsStrictFinding(
+                "another value in ledger.v.after", "not an earlier one minus the value.amount of its input");
     }
 
     @Test
