@@ -273,6 +273,8 @@ final class EffectsCheck implements OutputCheck {
 
     private List<Violation> violations(Observation.Background background) {
         return assessment.findings().stream()
+                // What is only missing proves nothing if the application has not had its turn.
+                .filter(one -> one.isFinal() || !backlog.supervisor().isUnproven())
                 .map(new EffectViolations(subject.fields(), background)::of)
                 .toList();
     }
