@@ -2,6 +2,7 @@ package io.tidemark.chaos.judge.effects;
 
 import io.tidemark.chaos.judge.effects.History.Kind;
 import io.tidemark.chaos.judge.effects.History.Phase;
+import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Policy;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -169,8 +170,10 @@ public final class Checker {
         ofLastTrial = findings(exclusions.applyTo(all));
         outcomes.deviations().stream()
                 .filter(one -> model.ruleOf(one.place().name())
-                        .filter(Rule::isOverwritten)
-                        .isPresent())
+                                .filter(Rule::isOverwritten)
+                                .isPresent()
+                        // A second outcome is no longer seen when the effect of the first is overwritten.
+                        || (one.isFinal() && one.damage() == Damage.UNEXPECTED && model.hasOverwrittenEffects()))
                 .forEach(one -> earlier.add(one.settled()));
         if (findings(exclusions.applyTo(totals)).isEmpty() && now.since(rest).size() % Rounds.SIZE == 0) {
             totals.forEach(one -> earlier.add(one.settled()));

@@ -67,7 +67,8 @@ record Detour(
                         .isPresent()
                 || model.baseline().samples().stream()
                         .filter(twin -> twin.position() == sample.position())
-                        .allMatch(twin -> model.baseline().last().letters().containsKey(twin.number()));
+                        .map(twin -> model.baseline().last().letters().get(twin.number()))
+                        .allMatch(letter -> letter != null && letter.topic().equals(place));
     }
 
     private static Map<Long, List<Effect>> effectsByInput(Place place, Model model, Snapshot now) {

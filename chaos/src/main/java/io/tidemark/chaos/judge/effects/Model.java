@@ -100,6 +100,15 @@ public final class Model {
         return rules.values().stream().anyMatch(rule -> !rule.totals().isEmpty());
     }
 
+    boolean hasOverwrittenEffects() {
+        return rules.values().stream().anyMatch(Rule::isOverwritten);
+    }
+
+    /** Returns true if an input has effects that cannot be traced to it for good, because they are summed up or overwritten. */
+    boolean hasUntracedEffects() {
+        return hasTotals() || hasOverwrittenEffects();
+    }
+
     /** Returns true if the place did not change in the baseline. */
     boolean isNew(Place place) {
         return !rules.containsKey(place.name()) && !baseline.restless().contains(place.name());

@@ -90,7 +90,8 @@ final class Outcomes {
         Optional<Detour> exit =
                 detours.stream().filter(detour -> !detour.isOnTheWay()).max(Comparator.comparing(Detour::carriesInput));
         boolean isDone = !expected.isEmpty()
-                && own.stream().noneMatch(one -> expected.contains(one.place().name()) && one.isUnfinished());
+                && own.stream().noneMatch(one -> expected.contains(one.place().name()) && one.isUnfinished())
+                && !mayHaveOnlyTried(expected);
         if (exit.isEmpty()) {
             judgeReply(sample, own, expected, reached);
         } else if (isDone) {
@@ -112,10 +113,17 @@ final class Outcomes {
                     : exit.get().besidePart(reached, mayBeOfAttempts(reached));
             deviations.add(exit.get().deviation(sample, doubt));
             excuse(sample, own, doubt.assuming(exit.get().excusesLoss()));
-            if (undone.contains(sample.number())) {
+            if (!doubt.assuming(exit.get().excusesLoss()).convicts(policy)) {
                 setAside.put(sample.number(), exit.get().place().name());
             }
         }
+    }
+
+    /** Returns true if these effects do not show that an input is done: its real ones may be in a total, or overwritten. */
+    private boolean mayHaveOnlyTried(Set<String> places) {
+        return model.hasUntracedEffects()
+                && mayBeOfAttempts(places)
+                && places.stream().flatMap(name -> model.ruleOf(name).stream()).noneMatch(Rule::isOverwritten);
     }
 
     private boolean mayBeOfAttempts(Set<String> places) {
@@ -127,7 +135,8 @@ final class Outcomes {
     private void excuse(Sample sample, List<Deviation> own, Doubt doubt) {
         own.forEach(one -> deviations.add(
                 one.isUnfinished() && new Doubts(one.place()).ofPlace().isEmpty() ? one.with(doubt) : one));
-        if (!doubt.convicts(policy)) {
+        // What it lacks in a total is the same difference. A line for that total would allow every wrong sum.
+        if (policy.isStrict() || !doubt.convicts(policy)) {
             undone.add(sample.number());
         }
     }
@@ -159,10 +168,10 @@ final class Outcomes {
                 == 1;
         Set<String> part = new TreeSet<>(reached);
         part.remove(place);
-        // Effects that name no input are missing from the totals.
+
         boolean mayBeRejected = part.isEmpty()
                 ? failure.isPresent() || lacksOthers
-                : failure.isPresent() && (!reached.containsAll(expected) || model.hasTotals());
+                : failure.isPresent() && (!reached.containsAll(expected) || model.hasUntracedEffects());
         if (!hasOneAnswer || !mayBeRejected) {
             deviations.addAll(own);
             return;

@@ -286,6 +286,41 @@ class QuestionsTest extends Scripted {
     }
 
     @Test
+    void secondOutcomeStaysAFindingWhenTheFirstIsOverwritten() {
+        input = n -> "{\"id\": \"o-" + n + "\"}";
+        learn(n -> put("latest", "c" + n % 5, "{\"order\": " + n + "}"));
+        strictly();
+        trial(-1, -1);
+        LongConsumer usual = application;
+        application = usual.andThen(n -> {
+            if (Rounds.positionOf(n) == Rounds.SIZE - 1) {
+                append("parked topic", input.apply(n));
+            }
+        });
+        trial(-1, -1);
+        application = usual;
+        trial(-1, -1);
+        assertThat(findings()).singleElement().asString().contains("left 1 record in parked topic");
+    }
+
+    @Test
+    void entryInALogDoesNotShowThatAnInputHasAddedToASum() {
+        LongConsumer log = n -> append("attempts", "" + n);
+        learn(log.andThen(n -> add("account", "shop", 30)));
+        trial(log.andThen(n -> append("parked topic", input.apply(n))));
+        assertIsQuestion("an input in parked topic that has effects only in attempts", true);
+    }
+
+    @Test
+    void halfDoneInputIsNoSecondFindingInASum() {
+        LongConsumer mark = n -> put("seen", "" + n, "" + n);
+        learn(mark.andThen(pay).andThen(n -> add("account", "shop", 30)));
+        trial(mark.andThen(n -> append("parked topic", input.apply(n))));
+        strictly();
+        assertThat(findings()).isNotEmpty().noneMatch(finding -> finding.contains("account"));
+    }
+
+    @Test
     void topicThatIsReadBackIsCompared() {
         traits.put("events topic", Set.of(Place.Trait.READ_BACK));
         learn(pay.andThen(n -> append("events topic", "" + n)));
