@@ -2,10 +2,13 @@ package io.tidemark.chaos.judge.effects;
 
 import io.tidemark.chaos.judge.report.Damage;
 import java.math.BigDecimal;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -15,42 +18,67 @@ import java.util.stream.Stream;
  *
  * @param feature the field of the input that has the amount
  * @param sign 1 if the amount is added, and -1 if it is subtracted
+ * @param account the field of the input that tells the chains apart; empty if none does. Without it, the end of one chain may by
+ *     chance fill the gap in another
  */
-record RunningSum(PerInput inputs, String field, String feature, int sign) {
+record RunningSum(PerInput inputs, String field, String feature, int sign, String account) {
     /** Returns the running sums among the fields that nothing else compares. */
     static List<RunningSum> learn(Rule rule, Baseline baseline) {
         return rule.inputs().filter(inputs -> !inputs.isOverwritten()).stream()
                 .flatMap(inputs -> rule.uncompared().stream()
-                        .flatMap(field -> baseline.samples().get(0).fields().keySet().stream()
-                                .flatMap(feature -> Stream.of(
-                                        new RunningSum(inputs, field, feature, 1),
-                                        new RunningSum(inputs, field, feature, -1)))
+                        .filter(field -> rule.place().effects().stream()
+                                .anyMatch(effect ->
+                                        numberIn(effect.valuesAt(field)).isPresent()))
+                        .flatMap(field -> candidates(inputs, field, baseline).stream()
                                 .filter(sum -> sum.explains(rule.place(), baseline))
                                 .limit(1)))
                 .toList();
     }
 
-    /** A sequence also grows by 1, and may have gaps. */
-    private boolean explains(Place place, Baseline baseline) {
-        List<Optional<BigDecimal>> amounts =
-                baseline.samples().stream().map(this::amountOf).toList();
-        if (amounts.stream().anyMatch(Optional::isEmpty)
-                || amounts.stream()
-                        .flatMap(Optional::stream)
-                        .allMatch(amount -> amount.abs().compareTo(BigDecimal.ONE) <= 0)) {
-            return false;
-        }
-        List<Integer> chains = baseline.snapshots().stream()
-                .skip(1)
-                .map(snapshot -> chains(snapshot, place))
+    /** Returns those with the most accounts first. */
+    private static List<RunningSum> candidates(PerInput inputs, String field, Baseline baseline) {
+        List<Sample> samples = baseline.samples();
+        Set<String> paths = samples.get(0).fields().keySet();
+        ToLongFunction<String> values = path -> samples.stream()
+                .map(sample -> valuesAt(path, sample))
                 .distinct()
+                .count();
+        List<String> amounts =
+                paths.stream().filter(path -> isAmount(path, samples)).toList();
+        return Stream.concat(
+                        paths.stream()
+                                .filter(path ->
+                                        values.applyAsLong(path) > 1 && values.applyAsLong(path) <= Rounds.SIZE),
+                        Stream.of(""))
+                .sorted(Comparator.comparingLong(values).reversed())
+                .flatMap(account -> amounts.stream().flatMap(amount -> Stream.of(1, -1)
+                        .map(sign -> new RunningSum(inputs, field, amount, sign, account))))
                 .toList();
-        return chains.size() == 1 && chains.get(0) > 0 && chains.get(0) <= Rounds.SIZE;
+    }
+
+    /** A sequence also grows by 1, and may have gaps. */
+    private static boolean isAmount(String path, List<Sample> samples) {
+        List<Optional<BigDecimal>> numbers =
+                samples.stream().map(sample -> numberIn(valuesAt(path, sample))).toList();
+        return numbers.stream().allMatch(Optional::isPresent)
+                && numbers.stream()
+                        .flatMap(Optional::stream)
+                        .anyMatch(number -> number.abs().compareTo(BigDecimal.ONE) > 0);
+    }
+
+    private static List<String> valuesAt(String path, Sample sample) {
+        return sample.fields().getOrDefault(path, List.of());
+    }
+
+    private boolean explains(Place place, Baseline baseline) {
+        int chains = chains(baseline.last(), place);
+        return chains > 0
+                && chains <= Rounds.SIZE
+                && baseline.snapshots().stream().skip(1).allMatch(snapshot -> chains(snapshot, place) == chains);
     }
 
     private Optional<BigDecimal> amountOf(Sample sample) {
-        return numberIn(sample.fields().getOrDefault(feature, List.of()))
-                .map(amount -> sign < 0 ? amount.negate() : amount);
+        return numberIn(valuesAt(feature, sample)).map(amount -> sign < 0 ? amount.negate() : amount);
     }
 
     private static Optional<BigDecimal> numberIn(List<String> values) {
@@ -62,14 +90,20 @@ record RunningSum(PerInput inputs, String field, String feature, int sign) {
     /** Returns how many values continue no other one. */
     private int chains(Snapshot snapshot, Place place) {
         Map<Long, List<Effect>> effects = inputs.byInput(snapshot.stateOf(place));
-        Map<BigDecimal, Integer> continued = new HashMap<>();
+        Map<List<Object>, Integer> continued = new HashMap<>();
         for (Sample sample : snapshot.samples()) {
             amountOf(sample).ifPresent(amount -> effects.getOrDefault(sample.number(), List.of()).stream()
                     .flatMap(effect -> numberIn(effect.valuesAt(field)).stream())
                     .distinct()
                     .forEach(value -> {
-                        continued.merge(value.subtract(amount).stripTrailingZeros(), 1, Integer::sum);
-                        continued.merge(value.stripTrailingZeros(), -1, Integer::sum);
+                        continued.merge(
+                                List.of(
+                                        valuesAt(account, sample),
+                                        value.subtract(amount).stripTrailingZeros()),
+                                1,
+                                Integer::sum);
+                        continued.merge(
+                                List.of(valuesAt(account, sample), value.stripTrailingZeros()), -1, Integer::sum);
                     }));
         }
         return continued.values().stream().mapToInt(count -> Math.max(0, count)).sum();

@@ -312,6 +312,16 @@ class QuestionsTest extends Scripted {
     }
 
     @Test
+    void endOfOneAccountDoesNotFillTheGapInAnother() {
+        input = n -> "{\"id\": \"o-" + n + "\", \"amount\": 30, \"account\": \"a" + n % 2 + "\"}";
+        // At the end of the trial, the second account has just the balance that the first one has skipped.
+        long[] balances = {0, -30};
+        learn(n -> put("ledger", "" + n, "{\"order\": " + n + ", \"after\": " + (balances[(int) (n % 2)] += 30) + "}"));
+        trial(8, -1);
+        assertThat(differences()).containsExactly("another value in ledger.v.after");
+    }
+
+    @Test
     void halfDoneInputIsNoSecondFindingInASum() {
         LongConsumer mark = n -> put("seen", "" + n, "" + n);
         learn(mark.andThen(pay).andThen(n -> add("account", "shop", 30)));
