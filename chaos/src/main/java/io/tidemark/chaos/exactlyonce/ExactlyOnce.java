@@ -640,7 +640,7 @@ public final class ExactlyOnce {
         return value.equalsIgnoreCase("true");
     }
 
-    private ExactlyOnceVerdict run(boolean isStrict) throws Exception {
+    ExactlyOnceVerdict run(boolean isStrict) throws Exception {
         Pipeline.Factory made = factory;
         if (made == null || (inputs.isEmpty() && source == null)) {
             throw new IllegalStateException(

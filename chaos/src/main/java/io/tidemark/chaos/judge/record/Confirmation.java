@@ -76,13 +76,15 @@ public final class Confirmation {
             return;
         }
         recorder.completeRound();
-        while (recorder.mayLearnAgain() && assess().isOutdated()) {
+        Assessment last = assess();
+        while (recorder.mayLearnAgain() && last.isOutdated()) {
             relearning.accept(recorder::learn);
+            last = assess();
         }
         // No wait for the usual effects covers these, and the totals of the next trial count from here.
-        if (assess().findings().isEmpty() && !isSettled()) {
+        if (last.findings().isEmpty() && !isSettled(last)) {
             quiescence.settle();
-            isSettled();
+            isSettled(assess());
         }
         Assessment assessment = recorder.assess(recorder.end(isDisturbed ? Kind.TRIAL : Kind.UNDISTURBED));
         if (subject.starts() > startsWhenRight
@@ -99,8 +101,8 @@ public final class Confirmation {
     }
 
     /** Returns false if there is a new deviation in doubt that further work may mend, and remembers it. */
-    private boolean isSettled() {
-        return !settled.addAll(assess().doubted().stream()
+    private boolean isSettled(Assessment assessment) {
+        return !settled.addAll(assessment.doubted().stream()
                 .filter(one -> !one.isFinal())
                 .map(Deviation::sentence)
                 .toList());

@@ -74,7 +74,7 @@ final class Quiescence {
         subject.await(FOREVER, () -> {
             watch.look();
             onLook.run();
-            return watch.hasLasted(patienceMs) || watch.isAtRest(isFirst);
+            return watch.isOutOfPatience() || watch.isAtRest(isFirst);
         });
         awaited = isFirst || watch.firstChanges.isEmpty()
                 ? Set.copyOf(watch.firstChanges.keySet())
@@ -92,12 +92,22 @@ final class Quiescence {
         subject.await(Duration.ofMillis(patienceMs), () -> !isWorking() && staysFor(ample()) && !isWorking());
     }
 
+    /** A large table is first read after a write, so that write may be among its old rows. */
+    private static boolean isEmpty(Place place) {
+        return place.effects().isEmpty() && place.old().count() == 0;
+    }
+
     private final class Watch {
         private final Map<String, Long> firstChanges = new HashMap<>();
         private final Map<String, Long> lastChanges = new HashMap<>();
         private Map<String, Place> last = subject.look().places();
         private long changedMs = subject.nowMs();
         private long uncommittedMs = subject.nowMs();
+
+        private final int deliveriesAtStart = subject.deliveries();
+
+        /** When the application got the first records; negative before that. */
+        private long deliveredMs = -1;
 
         /** Since when the application has been done with the input; negative while it is not. */
         private long doneMs = -1;
@@ -109,7 +119,7 @@ final class Quiescence {
             for (Place place : now.values()) {
                 Place before = last.get(place.name());
                 if (!restless.contains(place.name())
-                        && (before == null ? !place.effects().isEmpty() : !place.hasContentOf(before))) {
+                        && (before == null ? !isEmpty(place) : !place.hasContentOf(before))) {
                     hasChanged = true;
                     onChange(
                             place.name(),
@@ -142,6 +152,14 @@ final class Quiescence {
             } else {
                 slowestMs = Math.max(slowestMs, changedMs - doneMs);
             }
+        }
+
+        /** An application that has taken long to start gets as much time for its work as any other. */
+        boolean isOutOfPatience() {
+            if (deliveredMs < 0 && subject.deliveries() > deliveriesAtStart) {
+                deliveredMs = subject.nowMs();
+            }
+            return subject.nowMs() - Math.max(changedMs, deliveredMs) >= patienceMs;
         }
 
         boolean hasLasted(long timeMs) {

@@ -1,0 +1,31 @@
+package io.tidemark.chaos.generated;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/** All that an instance of an application reaches. Each request may throw a {@link Failure}. */
+interface Backend {
+    Database database();
+
+    List<Order> poll();
+
+    /** Commits all that was polled. */
+    void commit();
+
+    void send(String topic, String key, Map<String, String> message);
+
+    /** Sends a message, and commits the offsets of its orders, in one transaction. */
+    void sendInTransaction(String topic, Map<String, String> message, List<Order> orders);
+
+    /** @param idempotencyKey for the header; empty for none */
+    void post(String path, Map<String, String> body, String idempotencyKey);
+
+    /** Stores a text in a service with a protocol of its own. */
+    void archive(String text);
+
+    Instant now();
+
+    UUID randomId();
+}

@@ -1,0 +1,41 @@
+package io.tidemark.chaos.generated;
+
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Checks the properties of the judge on real applications. They use H2, and under {@code .ci/services} also PostgreSQL, MariaDB and
+ * Redis. {@code -Dtidemark.judge.from} and {@code -Dtidemark.judge.seeds} choose other seeds, as {@code .ci/soak judge-applications}
+ * does.
+ */
+@Tag("slow")
+class GeneratedApplicationsIT {
+    /** They mostly wait. Redis has databases for 15. */
+    private static final int AT_A_TIME = Integer.getInteger("tidemark.judge.threads", 8);
+
+    /** A variant takes minutes, with its old rows or at its speed. */
+    private static final int ONE_VARIANT_IN = 10;
+
+    private final BlockingQueue<Integer> slots =
+            new LinkedBlockingQueue<>(IntStream.rangeClosed(1, 15).boxed().toList());
+
+    @Test
+    void propertiesHoldForRealApplications() throws InterruptedException {
+        Seeds.check("judge-applications", Seeds.chosenOr(LongStream.of(237, 596)), AT_A_TIME, this::check);
+    }
+
+    private void check(Design design, Tally tally) throws Exception {
+        int slot = slots.take();
+        try (DatabaseServer server = new DatabaseServer(DatabaseServer.Product.of(design), slot)) {
+            tally.addDatabase(Table.allOf(design.wrong()).isEmpty() ? "no database" : server.product.name());
+            new JudgeProperties(design, (same, form, allowed) -> RealRun.verify(server, design, form, allowed), tally)
+                    .check(design.seed() % ONE_VARIANT_IN == 0);
+        } finally {
+            slots.add(slot);
+        }
+    }
+}

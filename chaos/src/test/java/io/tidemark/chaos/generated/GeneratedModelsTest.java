@@ -1,0 +1,19 @@
+package io.tidemark.chaos.generated;
+
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Checks the properties of the judge on models. {@code -Dtidemark.judge.from} and {@code -Dtidemark.judge.seeds} choose other seeds,
+ * as {@code .ci/soak judge-models} does.
+ */
+class GeneratedModelsTest {
+    @Test
+    void propertiesHoldForModels() throws InterruptedException {
+        Seeds.check(
+                "judge-models",
+                Seeds.chosenOr(LongStream.range(0, 20)),
+                Integer.getInteger("tidemark.judge.threads", 1),
+                (design, tally) -> new JudgeProperties(design, ModelRun::verify, tally).check(true));
+    }
+}

@@ -1,0 +1,176 @@
+package io.tidemark.chaos.generated;
+
+import io.tidemark.chaos.generated.Application.Extra;
+import io.tidemark.chaos.generated.Application.Flaw;
+import io.tidemark.chaos.generated.Application.Guard;
+import io.tidemark.chaos.generated.Application.Handling;
+import io.tidemark.chaos.generated.Application.IdKind;
+import io.tidemark.chaos.generated.Application.Store;
+import io.tidemark.chaos.generated.Application.Work;
+import io.tidemark.requests.ClientFault;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+
+/** Draws a design from a seed. */
+final class Generator {
+    private static final int MANY_ROWS = 100_000;
+
+    private final SplittableRandom random;
+
+    private Generator(long seed) {
+        this.random = new SplittableRandom(seed);
+    }
+
+    static Design design(long seed) {
+        Generator generator = new Generator(seed);
+        Application correct = generator.correct();
+        Application wrong = generator.wrong(correct);
+        return new Design(seed, correct, wrong, generator.variant(wrong), generator.faults(correct, wrong));
+    }
+
+    @SafeVarargs
+    static <T> T oneOf(SplittableRandom random, T... choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+
+    private Application correct() {
+        Store store = oneOf(
+                random, Store.SQL, Store.SQL, Store.SQL, Store.SQL, Store.REDIS, Store.REDIS, Store.TOPIC, Store.HTTP);
+        Work work =
+                switch (store) {
+                    case SQL ->
+                        oneOf(
+                                random,
+                                Work.INSERT,
+                                Work.UPSERT,
+                                Work.ADD,
+                                Work.OVERWRITE,
+                                Work.DELETE,
+                                Work.RUNNING_BALANCE,
+                                Work.MOVE_DATE,
+                                Work.BATCH);
+                    case REDIS ->
+                        oneOf(
+                                random,
+                                Work.INSERT,
+                                Work.UPSERT,
+                                Work.ADD,
+                                Work.OVERWRITE,
+                                Work.DELETE,
+                                Work.MOVE_DATE,
+                                Work.BATCH);
+                    case TOPIC -> oneOf(random, Work.EVENT, Work.EVENT, Work.EVENT, Work.BATCH);
+                    case HTTP -> Work.CALL;
+                };
+        Guard guard =
+                switch (work) {
+                    case INSERT, RUNNING_BALANCE -> oneOf(random, Guard.INBOX, Guard.UNIQUE_KEY);
+                    case UPSERT, OVERWRITE -> oneOf(random, Guard.NONE, Guard.INBOX);
+                    case ADD, DELETE, MOVE_DATE -> Guard.INBOX;
+                    case BATCH -> store == Store.TOPIC ? Guard.KAFKA_TRANSACTION : Guard.INBOX;
+                    case EVENT -> oneOf(random, Guard.KAFKA_TRANSACTION, Guard.EVENT_ID);
+                    case CALL -> oneOf(random, Guard.HEADER_KEY, Guard.BODY_KEY);
+                };
+        // A reply after a transaction has committed the offset would be lost in a kill.
+        Handling handling = oneOf(
+                random,
+                Handling.RETRY,
+                Handling.RETRY,
+                Handling.RETRY,
+                Handling.PAUSE_AND_RETRY,
+                Handling.DEAD_LETTER,
+                Handling.CANCEL_EVENT,
+                guard == Guard.KAFKA_TRANSACTION ? Handling.RETRY : Handling.FAILED_REPLY);
+        Extra extra = oneOf(
+                random,
+                Extra.NONE,
+                Extra.NONE,
+                Extra.NONE,
+                Extra.READING_POST,
+                Extra.LOG_OF_ATTEMPTS,
+                store == Store.SQL && guard != Guard.NONE ? Extra.OUTBOX : Extra.NONE);
+        Surroundings around = new Surroundings(
+                oneOf(random, IdKind.values()),
+                random.nextInt(3) == 0 ? Naming.suggestive(random) : Naming.neutral(random),
+                oneOf(random, 0, 0, 0, 30, 3_000),
+                oneOf(random, 1, 1, 1, 10, 80),
+                random.nextBoolean(),
+                oneOf(random, 200, 201));
+        long pauseMs = handling == Handling.PAUSE_AND_RETRY ? oneOf(random, 1_000, 10_000) : 0;
+        return new Application(store, work, guard, handling, pauseMs, extra, Flaw.NONE, around);
+    }
+
+    private Application wrong(Application correct) {
+        List<Application> forms = new ArrayList<>();
+        IntStream.range(0, 5).forEach(unused -> forms.add(correct.with(wrongGuard(correct))));
+        forms.add(correct.with(Flaw.UNGUARDED_ARCHIVE));
+        if (correct.handling().rejects()) {
+            forms.add(correct.with(Flaw.REJECTS_ALL));
+            if (correct.store() != Store.TOPIC) {
+                forms.addAll(Collections.nCopies(4, correct.with(Flaw.REJECTS_IN_DOUBT)));
+            }
+        } else {
+            forms.addAll(Collections.nCopies(2, correct.with(Handling.SWALLOW, 0)));
+            forms.addAll(Collections.nCopies(2, correct.with(Handling.PAUSE_AND_DROP, oneOf(random, 1_000, 10_000))));
+        }
+        if (correct.extra() == Extra.OUTBOX) {
+            forms.addAll(Collections.nCopies(4, correct.with(Flaw.RELAY_GIVES_UP)));
+        }
+        if (correct.work() == Work.UPSERT || (correct.work() == Work.INSERT && correct.guard() == Guard.UNIQUE_KEY)) {
+            forms.addAll(Collections.nCopies(2, correct.with(Flaw.ONE_KEY)));
+        }
+        if (correct.work() == Work.ADD && correct.store() == Store.SQL) {
+            forms.addAll(Collections.nCopies(2, correct.with(Flaw.UPDATE_MATCHES_NO_ROW)));
+        }
+        return forms.get(random.nextInt(forms.size()));
+    }
+
+    private Guard wrongGuard(Application correct) {
+        Guard any = oneOf(random, Guard.NONE, Guard.MEMORY, Guard.MARK_BEFORE, Guard.MARK_AFTER);
+        if (correct.work() == Work.UPSERT || correct.work() == Work.OVERWRITE) {
+            return Guard.MARK_BEFORE;
+        }
+        return switch (correct.guard()) {
+            case EVENT_ID -> oneOf(random, Guard.FRESH_EVENT_ID, Guard.FRESH_EVENT_ID, Guard.MARK_BEFORE);
+            case HEADER_KEY -> oneOf(random, Guard.FRESH_HEADER_KEY, any);
+            case BODY_KEY -> oneOf(random, Guard.FRESH_BODY_KEY, any);
+            default -> any;
+        };
+    }
+
+    private Application variant(Application wrong) {
+        return switch (random.nextInt(wrong.hasEffectTable() ? 3 : 2)) {
+            case 0 -> wrong.with(wrong.around().with(Naming.suggestive(random)));
+            case 1 -> wrong.atATenthOfTheSpeed();
+            default -> wrong.with(wrong.around().withOldRows(MANY_ROWS));
+        };
+    }
+
+    private Set<ClientFault> faults(Application correct, Application wrong) {
+        ClientFault error = correct.store() != Store.TOPIC
+                ? ClientFault.SERVICE_ERROR
+                : correct.guard() == Guard.KAFKA_TRANSACTION
+                        ? ClientFault.ABORTED_TRANSACTION
+                        : ClientFault.FAILED_SEND;
+        ClientFault repeat = correct.store() == Store.TOPIC || random.nextInt(3) > 0
+                ? ClientFault.KILL
+                : ClientFault.LOSE_SERVICE_ANSWER;
+        Set<ClientFault> faults = EnumSet.of(
+                switch (wrong.flaw()) {
+                    case REJECTS_IN_DOUBT -> ClientFault.LOSE_SERVICE_ANSWER;
+                    case RELAY_GIVES_UP -> ClientFault.FAILED_SEND;
+                    case REJECTS_ALL -> ClientFault.KILL;
+                    default -> wrong.handling() == correct.handling() ? repeat : error;
+                });
+        faults.add(
+                correct.handling().rejects()
+                        ? error
+                        : correct.extra() == Extra.OUTBOX ? ClientFault.FAILED_SEND : oneOf(random, error, repeat));
+        return faults;
+    }
+}

@@ -1,0 +1,74 @@
+package io.tidemark.chaos.generated;
+
+/** Switches one rule of the judge off, by one change of its source. */
+enum Mutant {
+    RULE_1_WRITE_IS_NOT_ACCOUNTED_FOR(
+            "effects/Accounting",
+            "history.writes().forEach(this::accountFor);",
+            "",
+            JudgeProperties.Property.HARM_NEVER_PASSES,
+            82),
+    RULE_2_NAME_GRANTS_A_WAIVER(
+            "effects/TwinComparison",
+            "if (!rule.allowsRepeats() && isOneMore) {",
+            "if (!rule.allowsRepeats() && isOneMore && !doubts.mayBeLog()) {",
+            JudgeProperties.Property.NAMES_ROWS_AND_SPEED_GRANT_NO_PASS,
+            198),
+    RULE_3_SIGN_RAISES_NO_QUESTION(
+            "effects/Doubt",
+            "policy.isStrict() ? hasSign :",
+            "policy.isStrict() ? false :",
+            JudgeProperties.Property.NO_HARM_IS_NEVER_BROKEN,
+            92),
+    RULE_3_WAIVER_IS_WIDER_THAN_ITS_REASON(
+            "report/Policy",
+            "allowed.contains(difference)",
+            "!allowed.isEmpty()",
+            JudgeProperties.Property.LINES_DO_NOT_LET_HARM_PASS,
+            230),
+    RULE_4_REPEATS_MAY_DIFFER(
+            "effects/TwinComparison",
+            "isOtherDecision || rule.allowsRepeats()",
+            "isOtherDecision",
+            JudgeProperties.Property.HARM_NEVER_PASSES,
+            393),
+    RULE_4_FIELD_THAT_DIFFERS_BETWEEN_TWINS_IS_LEFT_OUT(
+            "effects/Rule",
+            "field -> !evidence.hasChanged(field)",
+            "field -> true",
+            JudgeProperties.Property.HARM_NEVER_PASSES,
+            81),
+    RULE_5_INPUT_MAY_HAVE_TWO_OUTCOMES(
+            "effects/Outcomes",
+            "deviations.add(detour.deviation(sample, detour.besideEffects()))",
+            "{}",
+            JudgeProperties.Property.HARM_NEVER_PASSES,
+            376),
+    RULE_6_RESTART_COUNTS_AS_SURVIVAL(
+            "recover/Recovery",
+            "if (seen.has(Fact.RESTART_HIDES_NOTHING)) {",
+            "if (true) {",
+            JudgeProperties.Property.HARM_NEVER_PASSES,
+            53);
+
+    /** The file, below the package {@code judge} and without its extension. */
+    final String source;
+
+    /** Occurs exactly once in the file. */
+    final String snippet;
+
+    final String replacement;
+
+    /** Fails with this mutant for {@link #seed}. */
+    final JudgeProperties.Property property;
+
+    final long seed;
+
+    Mutant(String source, String snippet, String replacement, JudgeProperties.Property property, long seed) {
+        this.source = source;
+        this.snippet = snippet;
+        this.replacement = replacement;
+        this.property = property;
+        this.seed = seed;
+    }
+}

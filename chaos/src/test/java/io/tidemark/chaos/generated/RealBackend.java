@@ -1,0 +1,229 @@
+package io.tidemark.chaos.generated;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.tidemark.chaos.exactlyonce.Pipeline;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/** The real clients of one instance. All but the consumer are made at their first use. */
+final class RealBackend implements Backend, AutoCloseable {
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    private final Pipeline.Instance instance;
+    private final DatabaseServer server;
+    private final RealServices services;
+    private final KafkaConsumer<String, String> consumer;
+    private final Map<Order, ConsumerRecord<String, String>> polled = new HashMap<>();
+    private RealDatabase database;
+    private KafkaProducer<String, String> producer;
+    private KafkaProducer<String, String> transactional;
+    private Socket archive;
+
+    RealBackend(Pipeline.Instance instance, DatabaseServer server, RealServices services) {
+        this.instance = instance;
+        this.server = server;
+        this.services = services;
+        this.consumer = new KafkaConsumer<>(
+                configWith(Map.of(
+                        "group.id", instance.group(),
+                        "isolation.level", "read_committed",
+                        "enable.auto.commit", "false",
+                        "auto.offset.reset", "earliest",
+                        "max.poll.records", "10",
+                        "heartbeat.interval.ms", "500")),
+                new StringDeserializer(),
+                new StringDeserializer());
+        consumer.subscribe(List.of(instance.input()));
+    }
+
+    private Map<String, Object> configWith(Map<String, String> settings) {
+        Map<String, Object> config = new HashMap<>(instance.clientConfig());
+        config.put("retry.backoff.ms", "20");
+        config.put("enable.metrics.push", "false");
+        config.put("metric.reporters", "");
+        config.putAll(settings);
+        return config;
+    }
+
+    @Override
+    public Database database() {
+        database = database == null ? server.through(instance) : database;
+        return database;
+    }
+
+    @Override
+    public List<Order> poll() {
+        polled.clear();
+        List<Order> orders = new ArrayList<>();
+        for (ConsumerRecord<String, String> record : consumer.poll(POLL)) {
+            Order order = Order.of(Rows.parse(record.value()));
+            polled.put(order, record);
+            orders.add(order);
+        }
+        return orders;
+    }
+
+    @Override
+    public void commit() {
+        try {
+            consumer.commitSync();
+        } catch (KafkaException e) {
+            throw new Failure(false, e);
+        }
+    }
+
+    private KafkaProducer<String, String> producerWith(Map<String, String> settings) {
+        Map<String, Object> config = configWith(settings);
+        config.put("linger.ms", "0");
+        return new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
+    }
+
+    @Override
+    public void send(String topic, String key, Map<String, String> message) {
+        producer = producer == null ? producerWith(Map.of()) : producer;
+        try {
+            producer.send(new ProducerRecord<>(topic, key, Rows.json(message))).get();
+        } catch (ExecutionException | KafkaException e) {
+            throw new Failure(true, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Failure(false, e);
+        }
+    }
+
+    @Override
+    public void sendInTransaction(String topic, Map<String, String> message, List<Order> orders) {
+        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+        orders.stream()
+                .map(polled::get)
+                .forEach(record -> offsets.put(
+                        new TopicPartition(record.topic(), record.partition()),
+                        new OffsetAndMetadata(record.offset() + 1)));
+        try {
+            prepareTransactions();
+            transactional.beginTransaction();
+            transactional.send(new ProducerRecord<>(topic, orders.get(0).customer(), Rows.json(message)));
+            transactional.sendOffsetsToTransaction(offsets, consumer.groupMetadata());
+            transactional.commitTransaction();
+        } catch (KafkaException | IllegalStateException e) {
+            // The next producer aborts the transaction.
+            transactional.close(Duration.ZERO);
+            transactional = null;
+            prepareTransactions();
+            throw new Failure(true, e);
+        }
+    }
+
+    /** Ends the transaction that an earlier producer has left open, which would keep the consumer from its offsets. */
+    void prepareTransactions() {
+        if (transactional == null) {
+            transactional = producerWith(Map.of("transactional.id", instance.group()));
+            transactional.initTransactions();
+        }
+    }
+
+    @Override
+    public void post(String path, Map<String, String> body, String idempotencyKey) {
+        byte[] bytes = Rows.json(body).getBytes(UTF_8);
+        InetSocketAddress bank = services.bankFor(instance);
+        try {
+            HttpURLConnection request =
+                    (HttpURLConnection) URI.create("http://" + bank.getHostString() + ":" + bank.getPort() + path)
+                            .toURL()
+                            .openConnection(Proxy.NO_PROXY);
+            request.setDoOutput(true);
+            // Otherwise the client sends a request again by itself.
+            request.setFixedLengthStreamingMode(bytes.length);
+            request.setRequestProperty("Content-Type", "application/json");
+            if (!idempotencyKey.isEmpty()) {
+                request.setRequestProperty("Idempotency-Key", idempotencyKey);
+            }
+            try (OutputStream out = request.getOutputStream()) {
+                out.write(bytes);
+            }
+            int status = request.getResponseCode();
+            if (status / 100 != 2) {
+                request.disconnect();
+                throw new Failure(status > 0, status);
+            }
+            request.getInputStream().close();
+        } catch (IOException e) {
+            throw new Failure(false, e);
+        }
+    }
+
+    @Override
+    public void archive(String text) {
+        try {
+            if (archive == null) {
+                InetSocketAddress address = services.archiveFor(instance);
+                archive = new Socket(address.getHostString(), address.getPort());
+            }
+            archive.getOutputStream().write(("~" + text + "\n").getBytes(UTF_8));
+            if (archive.getInputStream().read() < 0) {
+                throw new IOException("The archive has closed the connection");
+            }
+        } catch (IOException e) {
+            closeArchive();
+            throw new Failure(false, e);
+        }
+    }
+
+    private void closeArchive() {
+        Socket open = archive;
+        archive = null;
+        try {
+            if (open != null) {
+                open.close();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public Instant now() {
+        return Instant.now();
+    }
+
+    @Override
+    public UUID randomId() {
+        return UUID.randomUUID();
+    }
+
+    @Override
+    @SuppressWarnings("deprecation") // Its replacement is not in all versions of kafka-clients.
+    public void close() {
+        Optional.ofNullable(database).ifPresent(RealDatabase::close);
+        closeArchive();
+        Stream.of(producer, transactional).filter(Objects::nonNull).forEach(open -> open.close(Duration.ZERO));
+        consumer.close(Duration.ofSeconds(1));
+    }
+}

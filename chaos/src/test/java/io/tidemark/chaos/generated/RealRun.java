@@ -1,0 +1,117 @@
+package io.tidemark.chaos.generated;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.tidemark.Cluster;
+import io.tidemark.chaos.exactlyonce.ExactlyOnce;
+import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
+import io.tidemark.chaos.exactlyonce.StrictRun;
+import io.tidemark.requests.ClientFault;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.ProducerRecord;
+
+/** One strict verdict on a generated application, with a cluster of its own and real clients. */
+final class RealRun implements Truth {
+    private static final Pattern LINE = Pattern.compile("\\.allowing\\(\"([^\"]*)\"\\)");
+
+    private final Cluster cluster;
+    private final RealDatabase database;
+    private final RealServices services;
+
+    private RealRun(Cluster cluster, RealDatabase database, RealServices services) {
+        this.cluster = cluster;
+        this.database = database;
+        this.services = services;
+    }
+
+    static Judgement verify(DatabaseServer server, Design design, Application form, Set<String> allowed)
+            throws Exception {
+        var builder = Cluster.builder().brokers(1).topic(Naming.INPUT, topic -> topic.partitions(2));
+        Stream.of(form.names().topic(), form.rejections(), Naming.RELAYED).forEach(builder::topic);
+        try (Cluster cluster = builder.start();
+                RealDatabase database = server.direct();
+                RealServices services = new RealServices(form)) {
+            database.create(Table.allOf(form).values());
+            return new RealRun(cluster, database, services).judge(server, design, form, allowed);
+        }
+    }
+
+    private Judgement judge(DatabaseServer server, Design design, Application form, Set<String> allowed)
+            throws Exception {
+        Oracle oracle = new Oracle(form, this);
+        Queue<RuntimeException> errors = new LinkedBlockingQueue<>();
+        ExactlyOnceVerdict verdict = StrictRun.of(ExactlyOnce.on(cluster)
+                .from(Naming.INPUT)
+                .group("booking")
+                .seed(design.seed())
+                .records(0)
+                .withoutAbortedInput()
+                .inputRecord(number -> new ProducerRecord<>(
+                        Naming.INPUT,
+                        form.order(number).customer(),
+                        Rows.json(form.order(number).row())))
+                .only(design.faults().toArray(ClientFault[]::new))
+                .atLeastOnceIn(form.repeatableTopics().toArray(String[]::new))
+                .allowing(allowed.toArray(String[]::new))
+                .pipeline(
+                        1,
+                        instance -> new RealInstance(
+                                form, () -> new RealBackend(instance, server, services), oracle.witness(), errors)));
+        if (!errors.isEmpty()) {
+            throw new IllegalStateException("The application has ended by itself: " + errors, errors.peek());
+        }
+        Set<String> lines = new TreeSet<>();
+        verdict.questions().forEach(question -> lines.add(question.difference()));
+        verdict.findings().stream()
+                .flatMap(finding -> finding.evidence().stream())
+                .flatMap(line -> LINE.matcher(line).results())
+                .forEach(line -> lines.add(line.group(1)));
+        boolean hasTriedAll = verdict.findings().isEmpty() && !verdict.report().contains("no fault was tried");
+
+        return new Judgement(
+                verdict.conclusion(),
+                lines,
+                hasTriedAll,
+                "on " + server.product + ", " + verdict.report(),
+                oracle.harm(Judgement.passes(verdict.conclusion())));
+    }
+
+    @Override
+    public List<Order> orders() {
+        return messages(Naming.INPUT).stream().map(Order::of).toList();
+    }
+
+    @Override
+    public List<Map<String, String>> rows(Table table) {
+        return database.rows(table);
+    }
+
+    @Override
+    public long oldRows(Table table) {
+        return database.oldRows(table);
+    }
+
+    @Override
+    public List<Map<String, String>> messages(String topic) {
+        return cluster.topic(topic).readCommittedRecords().stream()
+                .map(record -> Rows.parse(new String(record.value(), UTF_8)))
+                .toList();
+    }
+
+    @Override
+    public List<Map<String, String>> charges() {
+        return services.charges.made();
+    }
+
+    @Override
+    public List<String> archived() {
+        return services.archived;
+    }
+}

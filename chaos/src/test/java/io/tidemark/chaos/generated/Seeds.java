@@ -1,0 +1,77 @@
+package io.tidemark.chaos.generated;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** Checks the designs of many seeds, and goes on after a failure. */
+final class Seeds {
+    private static final int MOST_SHOWN = 5;
+
+    private Seeds() {}
+
+    /** Checks one design. */
+    interface Check {
+        void run(Design design, Tally tally) throws Exception;
+    }
+
+    /** @param soak the name under which {@code .ci/soak} repeats a seed */
+    static void check(String soak, List<Long> seeds, int threads, Check check) throws InterruptedException {
+        Tally tally = new Tally();
+        long startNanos = System.nanoTime();
+        ExecutorService pool = Executors.newFixedThreadPool(threads);
+        List<Future<String>> results = new ArrayList<>();
+        List<String> failures = new ArrayList<>();
+        try {
+            seeds.forEach(seed -> results.add(pool.submit(() -> failureOf(soak, seed, tally, check))));
+            for (Future<String> result : results) {
+                Optional.of(result.get()).filter(failure -> !failure.isEmpty()).ifPresent(failures::add);
+            }
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e.getCause());
+        } finally {
+            pool.shutdownNow();
+        }
+        System.out.println(
+                soak + ": " + seeds.size() + " seeds from " + seeds.get(0) + " on, " + failures.size() + " failed, in "
+                        + Duration.ofNanos(System.nanoTime() - startNanos).toSeconds() + " s: " + tally);
+        if (!failures.isEmpty()) {
+            throw new AssertionError(failures.size() + " of " + seeds.size() + " seeds have failed:\n"
+                    + failures.stream().limit(MOST_SHOWN).collect(Collectors.joining("\n\n")));
+        }
+        tally.assertShares();
+    }
+
+    private static String failureOf(String soak, long seed, Tally tally, Check check) {
+        Design design = Generator.design(seed);
+        String failure;
+        try {
+            check.run(design, tally);
+            return "";
+        } catch (JudgeProperties.Violated e) {
+            failure = e.getMessage();
+        } catch (Exception | AssertionError e) {
+            failure = "A run has thrown for seed " + seed + "\n  " + design + "\n  " + e + "\n  "
+                    + Stream.of(e.getStackTrace()).limit(12).toList();
+        }
+        failure += "\n  to repeat it: FROM=" + seed + " COUNT=1 .ci/soak " + soak;
+        System.out.println(failure);
+        return failure;
+    }
+
+    /** Returns the seeds that {@code tidemark.judge.from} and {@code tidemark.judge.seeds} name, or else these. */
+    static List<Long> chosenOr(LongStream usual) {
+        Long from = Long.getLong("tidemark.judge.from");
+        return (from == null ? usual : LongStream.range(from, from + Long.getLong("tidemark.judge.seeds", 1)))
+                .boxed()
+                .toList();
+    }
+}
