@@ -32,9 +32,9 @@
  *   <li>To kill an instance, the gateway cuts all its connections. Later requests of its clients fail at once, so that
  *       {@code close()} returns. Its group membership ends as if it had timed out; see also {@code OpenTransactions}.
  *   <li>The packages in {@code chaos.judge} are the stages of a verdict: {@code run} the application, {@code observe} its
- *       steps, {@code plan} a trial for each fault at each step, {@code inject} the fault, {@code check} a described output or
- *       {@code read} and compare all {@code effects}, and {@code report}. {@code drive} connects them. Each trial has a few records
- *       of its own, so a finding has one cause.
+ *       steps, {@code plan} a trial for each fault at each step, {@code inject} the fault, wait for it to {@code recover},
+ *       {@code check} a described output or {@code read}, {@code record} and compare all {@code effects}, and {@code report}.
+ *       {@code drive} connects them. Each trial has a few records of its own, so a finding has one cause.
  *   <li>{@code KillTest} and {@code @KillEverywhere} use the same stages. A first run of the test records the requests, and each
  *       other run is one trial.
  *   <li>The verdict is tested with correct and wrong applications: {@code RightPipelinesIT}, {@code WrongPipelinesIT}

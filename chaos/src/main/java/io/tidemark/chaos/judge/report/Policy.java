@@ -1,5 +1,6 @@
 package io.tidemark.chaos.judge.report;
 
+import io.tidemark.secrets.Secrets;
 import java.util.Set;
 
 /**
@@ -15,7 +16,8 @@ public record Policy(boolean isStrict, Set<String> allowed) {
         allowed = Set.copyOf(allowed);
     }
 
+    /** A report prints a difference without what looks like a secret, and that is what a test has. */
     public boolean allows(String difference) {
-        return allowed.contains(difference);
+        return !allowed.isEmpty() && allowed.contains(Secrets.UNKNOWN.hide(difference));
     }
 }

@@ -1,5 +1,7 @@
 package io.tidemark.chaos.judge.report;
 
+import io.tidemark.secrets.Secrets;
+
 /**
  * Something that only the owner of the application can judge.
  *
@@ -8,12 +10,16 @@ package io.tidemark.chaos.judge.report;
  * @param text one question, to which "yes" means that the difference is harmless
  */
 public record Question(String difference, String seen, String text) {
+    public Question {
+        difference = Secrets.UNKNOWN.hide(difference);
+    }
+
     /** Returns the call with which a test answers "yes". */
     public String line() {
         return lineFor(difference);
     }
 
     public static String lineFor(String difference) {
-        return ".allowing(" + Cause.literal(difference) + ")";
+        return ".allowing(" + Cause.literal(Secrets.UNKNOWN.hide(difference)) + ")";
     }
 }
