@@ -1,5 +1,7 @@
 package io.tidemark.chaos.judge.read;
 
+import io.tidemark.effects.Times;
+import java.util.OptionalDouble;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.effects.Fields;
@@ -21,10 +23,7 @@ final class Sums {
     private static final int MOST_PATHS = 2_000;
 
     private static final int LONGEST_VALUE = 200;
-    private static final long DAY_SECONDS = 86_400;
     private static final Pattern NUMBER = Pattern.compile("-?\\d++(\\.\\d++)?([eE][+-]?\\d{1,3})?");
-    private static final Pattern TIME = Pattern.compile("(?<date>\\d{4}-\\d\\d-\\d\\d)?"
-            + "(?:(?:^|[T ])(?<clock>\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d{1,9})?)?)(?<zone>Z|[+-]\\d\\d(?::?\\d\\d)?)?)?");
 
     private final Map<String, BigDecimal> byPath = new HashMap<>();
 
@@ -58,24 +57,8 @@ final class Sums {
         if (NUMBER.matcher(value).matches()) {
             return new BigDecimal(value);
         }
-        Matcher time = TIME.matcher(value);
-        if (!time.matches()) {
-            return null;
-        }
-        try {
-            String date = time.group("date");
-            String zone = time.group("zone");
-            LocalTime clock = time.group("clock") == null ? LocalTime.MIDNIGHT : LocalTime.parse(time.group("clock"));
-            long seconds = (date == null ? 0 : LocalDate.parse(date).toEpochDay() * DAY_SECONDS)
-                    + clock.toSecondOfDay()
-                    - (zone == null ? 0 : ZoneOffset.of(zone).getTotalSeconds());
-            return clock.getNano() == 0
-                    ? BigDecimal.valueOf(seconds)
-                    : BigDecimal.valueOf(seconds).add(BigDecimal.valueOf(clock.getNano(), 9));
-        } catch (DateTimeException e) {
-            // MySQL has dates such as 0000-00-00.
-            return null;
-        }
+        OptionalDouble seconds = Times.secondsOf(value);
+        return seconds.isPresent() ? BigDecimal.valueOf((long) seconds.getAsDouble()) : null;
     }
 
     Map<String, BigDecimal> byPath() {

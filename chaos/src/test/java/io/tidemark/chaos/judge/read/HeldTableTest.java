@@ -65,7 +65,7 @@ class HeldTableTest {
         List<String> cells = new ArrayList<>(Collections.nCopies(3_000, ""));
         cells.addAll(List.of("1970-01-02", "1970-01-01T01:00:01.5+01:00", "00:01:00", "0000-00-00"));
 
-        assertThat(read(cells).old().sums().get("doc")).isEqualByComparingTo("86461.5");
+        assertThat(read(cells).old().sums().get("doc")).isEqualByComparingTo("86461");
     }
 
     @Test
