@@ -1,6 +1,7 @@
 package io.tidemark.chaos.judge.inject;
 
 import io.tidemark.chaos.gateway.Exchange;
+import io.tidemark.chaos.judge.observe.Activity;
 import io.tidemark.chaos.judge.observe.Cycle;
 import io.tidemark.chaos.judge.observe.Hit;
 import io.tidemark.chaos.judge.observe.Step;
@@ -27,21 +28,33 @@ final class ErrorInBacklog extends ServiceFault {
         nemesis.workload.sendMore();
         nemesis.waits.until(
                 nemesis.stretched(Timing.REBALANCE), () -> nemesis.workload.isAllOut() && nemesis.traffic.isAtRest());
+        Activity instance = nemesis.traffic.of(profile.instances().get(0));
+        instance.forgetInput();
+        nemesis.traffic.gateways().run(nemesis.prefetches::begin);
+        instance.disturb((exchange, steps) -> {
+            if (!instance.newInput().isEmpty()) {
+                nemesis.prefetches.hold(exchange);
+            }
+            return false;
+        });
     }
 
     @Override
     public void begin(Hit hit, Nemesis nemesis) {
         hit.exchange().hold();
-        hit.activity()
-                .disturb((exchange, steps) -> hit.isOvertaken()
-                        && hit.activity().disturbedRequests() == 0
-                        && Toxic.at(hit.step(), Exchange::fail).apply(exchange, steps));
+        hit.activity().disturb((exchange, steps) -> {
+            nemesis.prefetches.hold(exchange);
+            return hit.isOvertaken()
+                    && hit.activity().disturbedRequests() == 0
+                    && Toxic.at(hit.step(), Exchange::fail).apply(exchange, steps);
+        });
     }
 
     @Override
     String end(Hit hit, Nemesis nemesis) {
         nemesis.workload.sendMore();
-        nemesis.waits.pause(Timing.REACTION);
+        nemesis.traffic.gateways().run(nemesis.prefetches::release);
+        nemesis.waits.pause(Timing.MOMENT);
         nemesis.traffic.gateways().run(hit.gateway()::resume);
         nemesis.waits.until(
                 nemesis.stretched(Timing.REBALANCE),

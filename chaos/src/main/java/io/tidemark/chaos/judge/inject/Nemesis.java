@@ -26,6 +26,7 @@ public final class Nemesis {
     final Traffic traffic;
     final Waits waits;
     final Workload workload;
+    final Prefetches prefetches;
 
     /** The stages whose instances were all killed at once. */
     final Set<Integer> killedWhole = new HashSet<>();
@@ -38,6 +39,7 @@ public final class Nemesis {
         this.traffic = traffic;
         this.waits = waits;
         this.workload = workload;
+        this.prefetches = new Prefetches(traffic.gateways());
     }
 
     /**

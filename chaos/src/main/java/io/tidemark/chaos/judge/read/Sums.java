@@ -1,19 +1,14 @@
 package io.tidemark.chaos.judge.read;
 
-import io.tidemark.effects.Times;
-import java.util.OptionalDouble;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.effects.Fields;
+import io.tidemark.effects.Times;
 import java.math.BigDecimal;
-import java.time.DateTimeException;
-import java.time.LocalDate;
-import java.time.LocalTime;
-import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
+import java.util.OptionalDouble;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 

@@ -23,7 +23,8 @@ class QuestionTest {
         Report report = reportOf(new Policy(isStrict, Set.of("another one")), "repeats in mail");
 
         assertThat(report.conclusion()).isEqualTo(conclusion);
-        assertThat(ReportSummary.console("ShopTest", report)).startsWith("Tidemark: " + conclusion + " with 1 open question");
+        assertThat(ReportSummary.console("ShopTest", report))
+                .startsWith("Tidemark: " + conclusion + " with 1 open question");
         assertThat(ReportPage.of("ShopTest", report)).doesNotContain("class=\"conclusion passes\"");
     }
 
@@ -40,7 +41,8 @@ class QuestionTest {
         assertThat(Redaction.inMessage(ReportText.summary(reportOf(Policy.LENIENT, difference))))
                 .contains(printed.line())
                 .doesNotContain("hunter2");
-        assertThat(reportOf(new Policy(true, Set.of(printed.difference())), difference).conclusion())
+        assertThat(reportOf(new Policy(true, Set.of(printed.difference())), difference)
+                        .conclusion())
                 .isEqualTo(Conclusion.HOLDS);
     }
 }
