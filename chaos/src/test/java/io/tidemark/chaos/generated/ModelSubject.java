@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Runs one instance of a model in virtual time, and shows it to the recorder of the judge. */
-final class ModelSubject implements Subject {
+class ModelSubject implements Subject {
     private static final long LOOK_MS = 100;
     private static final long START_MS = 400;
 

@@ -6,6 +6,7 @@ import io.tidemark.chaos.judge.effects.Baseline;
 import io.tidemark.chaos.judge.effects.Checker;
 import io.tidemark.chaos.judge.effects.History;
 import io.tidemark.chaos.judge.effects.Model;
+import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.judge.effects.Rounds;
 import io.tidemark.chaos.judge.effects.Snapshot;
 import io.tidemark.chaos.judge.observe.Timing;
@@ -13,6 +14,7 @@ import io.tidemark.chaos.judge.report.Policy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -63,11 +65,20 @@ public final class Recorder {
         if (learned.model().isUnsure() && attempts == 1) {
             learned = attempt();
         }
-        if (!learned.model().disagreements().isEmpty() && attempts == 2 && !quiescence.staysFor(MOST_PATIENT)) {
+        if (!learned.model().disagreements().isEmpty() && attempts == 2 && hasGoneOn()) {
             learned = attempt();
         }
         phases.clear();
         checker = learned;
+    }
+
+    /** Returns true if effects have come since the baseline. On a busy machine they may come while it is evaluated. */
+    private boolean hasGoneOn() {
+        Map<String, Place> before = Objects.requireNonNull(baseline).last().places();
+        return !quiescence.staysFor(MOST_PATIENT)
+                || subject.lookClosely().places().values().stream()
+                        .filter(place -> !quiescence.restless().contains(place.name()))
+                        .anyMatch(place -> !place.hasContentOf(before.getOrDefault(place.name(), place)));
     }
 
     boolean mayLearnAgain() {
