@@ -1,5 +1,8 @@
 package io.tidemark.chaos.generated;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -15,5 +18,14 @@ class GeneratedModelsTest {
                 Seeds.chosenOr(LongStream.range(0, 20)),
                 Integer.getInteger("tidemark.judge.threads", 1),
                 (design, tally) -> new JudgeProperties(design, ModelRun::verify, tally).check(true));
+    }
+
+    @Test
+    void slowTotalIsNotJudgedWhileItPassesThroughItsRightValue() {
+        Design design = Generator.design(898_208_109);
+        Judgement judgement = ModelRun.verify(design, design.variant(), Set.of());
+        assertThat(design.variant().around().workMs()).isEqualTo(800);
+        assertThat(judgement.isHarmed()).isTrue();
+        assertThat(judgement.passes()).as(judgement.report()).isFalse();
     }
 }

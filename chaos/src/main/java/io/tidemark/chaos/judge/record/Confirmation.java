@@ -76,6 +76,12 @@ public final class Confirmation {
             return;
         }
         recorder.completeRound();
+        // A total that has counted an input twice passes through its right value, and one in doubt is not waited for.
+        if (recorder.checker().model().hasTotals()
+                && subject.commits() == Commits.SOME
+                && assess().findings().isEmpty()) {
+            subject.await(recorder.patience(), () -> !quiescence.isWorking());
+        }
         Assessment last = assess();
         while (recorder.mayLearnAgain() && last.isOutdated()) {
             relearning.accept(recorder::learn);
