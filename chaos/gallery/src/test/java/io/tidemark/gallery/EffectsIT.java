@@ -27,13 +27,8 @@ class EffectsIT {
             Pair.READ_UNCOMMITTED,
             Pair.IGNORED_TOMBSTONE);
 
-    private static final List<String> OUTBOX = List.of("writes to outbox that leave nothing to compare");
-
     /** The correct forms that {@code verify()} has questions about. All others pass it without a waiver. */
     private static final Map<Pair, List<String>> ASKED = Map.of(
-            Pair.OUTBOX, OUTBOX,
-            Pair.OUTBOX_CURSOR, OUTBOX,
-            Pair.OUTBOX_OVERTAKING, OUTBOX,
             Pair.SPRING_RETRY_TOPIC, List.of("differences in the intermediate topic orders-retry"),
             Pair.DEAD_LETTER, List.of("an input that is done and also in orders-dlt"));
 

@@ -22,8 +22,8 @@ enum Mutant {
             92),
     RULE_3_WAIVER_IS_WIDER_THAN_ITS_REASON(
             "report/Policy",
-            "allowed.contains(difference)",
-            "!allowed.isEmpty()",
+            "allowed.contains(Secrets.UNKNOWN.hide(difference))",
+            "true",
             JudgeProperties.Property.LINES_DO_NOT_LET_HARM_PASS,
             230),
     RULE_4_REPEATS_MAY_DIFFER(

@@ -37,6 +37,7 @@ public final class Statements {
                     + "|current_(timestamp|date|time|schema|database|catalog|user|setting)"
                     + "|(pg_catalog\\.)?version|database|readonly");
 
+    private static final Pattern DELETE = pattern("delete\\b");
     private static final Pattern BEGIN = pattern("(begin|start transaction)\\b");
     private static final Pattern COMMIT = pattern("(commit(?! prepared)|end|prepare transaction)\\b");
     private static final Pattern NEVER_REFUSED = pattern("(rollback|abort|savepoint|release|xa)\\b");
@@ -84,6 +85,10 @@ public final class Statements {
     /** Returns false for a statement to which a database gives no transient error, such as a rollback. */
     public static boolean canFail(String statements) {
         return !NEVER_REFUSED.matcher(statements).lookingAt();
+    }
+
+    public static boolean startsWithDelete(String statements) {
+        return DELETE.matcher(statements).lookingAt();
     }
 
     public static boolean startsWithBegin(String statements) {

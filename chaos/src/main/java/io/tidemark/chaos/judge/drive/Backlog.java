@@ -105,7 +105,11 @@ final class Backlog implements AutoCloseable {
     boolean hasWork() {
         return size > 0
                 || inputs.size() != harness.input().sent()
-                || (harness.test().effects() != null && !isDelivered());
+                || (harness.test().effects() != null && !isDelivered())
+                // A job may end with records that it has fetched ahead.
+                || (checks.stream().anyMatch(OutputCheck::isLearning)
+                        && harness.traffic().journal().hasCommits()
+                        && !isAllCommitted());
     }
 
     boolean hasOutput() {

@@ -189,6 +189,11 @@ final class EffectsCheck implements OutputCheck {
     }
 
     @Override
+    public boolean isLearning() {
+        return recorder.model().isEmpty() && !hasGivenUp;
+    }
+
+    @Override
     public boolean hasSetAside() {
         return !assessment.setAside().isEmpty();
     }

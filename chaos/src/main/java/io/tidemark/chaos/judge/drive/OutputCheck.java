@@ -33,6 +33,11 @@ interface OutputCheck extends AutoCloseable {
         return false;
     }
 
+    /** Returns true while it cannot tell which output is missing. */
+    default boolean isLearning() {
+        return false;
+    }
+
     /** Runs trials of its own, after those of the plan. Returns false if output stays missing. */
     default boolean runOwnTrials() {
         return true;

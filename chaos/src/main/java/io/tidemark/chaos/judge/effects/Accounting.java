@@ -241,6 +241,8 @@ public record Accounting(Model model, History history, Assessment assessment, Co
                     "changes in " + name + " without input",
                     name + " keeps changing even when the application gets no input, so it was not compared",
                     "Is it independent of the input, as heartbeats are?"));
+        } else if (place != null && isQueue(place)) {
+            coverage.compared(name + ": the application adds rows and deletes them again, and none may stay");
         } else if (writesTo(name).stream().anyMatch(this::isUsual)) {
             askAboutNothing(
                     name,
@@ -255,6 +257,20 @@ public record Accounting(Model model, History history, Assessment assessment, Co
             coverage.compared(
                     name + ": written only after a fault, so each input there was checked for a second outcome");
         }
+    }
+
+    /**
+     * Returns true for an outbox whose rows the reader has seen, and that the application works off itself. A row that is deleted
+     * before its commit is never seen, and has its effect elsewhere, as with change data capture.
+     */
+    private boolean isQueue(Place place) {
+        Set<Boolean> deletes = writesTo(place.name()).stream()
+                .filter(write -> isUsual(write) && !write.is(Write.Fact.NEVER_CHANGED_A_ROW))
+                .map(write -> Statements.startsWithDelete(write.name()))
+                .collect(Collectors.toSet());
+        return deletes.size() == 2
+                && history.occupied().contains(place.name())
+                && model.baseline().last().stateOf(place).size() == 0;
     }
 
     private boolean isAllOfInputs(Place place) {

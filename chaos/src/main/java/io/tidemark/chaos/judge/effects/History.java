@@ -1,15 +1,17 @@
 package io.tidemark.chaos.judge.effects;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * All that a run has observed. {@link Checker} concludes from nothing else.
  *
  * @param phases what has happened since the baseline, in order
  * @param writes all that the proxy has seen
+ * @param occupied the places in which any look has found effects, also one between the snapshots
  * @param now the last look at the application
  */
-public record History(Baseline baseline, List<Phase> phases, List<Write> writes, Snapshot now) {
+public record History(Baseline baseline, List<Phase> phases, List<Write> writes, Set<String> occupied, Snapshot now) {
     /** A part of a run. It begins where the one before it has ended. */
     public record Phase(Kind kind, Snapshot end) {}
 

@@ -58,7 +58,8 @@ final class Quiescence {
 
     /** Returns true if the application has not got all input yet, or is still at it. */
     boolean isWorking() {
-        return !subject.isConsumed() || (subject.isBusy() && subject.commits() != Commits.ALL);
+        return !subject.isConsumed()
+                || ((subject.isBusy() || !subject.areGroupsStable()) && subject.commits() != Commits.ALL);
     }
 
     /**
@@ -102,6 +103,7 @@ final class Quiescence {
         private final Map<String, Long> lastChanges = new HashMap<>();
         private Map<String, Place> last = subject.look().places();
         private long changedMs = subject.nowMs();
+        private long rebalancedMs = -1;
         private long uncommittedMs = subject.nowMs();
 
         private final int deliveriesAtStart = subject.deliveries();
@@ -167,10 +169,12 @@ final class Quiescence {
         }
 
         boolean isAtRest(boolean isFirst) {
+            long nowMs = subject.nowMs();
             if (isWorking()) {
+                // The member that takes records over after a rebalance has yet to fetch them.
+                rebalancedMs = subject.areGroupsStable() ? rebalancedMs : nowMs;
                 return false;
             }
-            long nowMs = subject.nowMs();
             doneMs = doneMs < 0 ? nowMs : doneMs;
             boolean isCommitted = subject.commits() == Commits.ALL;
             long ampleMs = ample().toMillis();
@@ -185,7 +189,10 @@ final class Quiescence {
             long neededMs = isFirst
                     ? isCommitted ? MARGIN_MS : Timing.COMMIT_INTERVAL.toMillis()
                     : firstChanges.keySet().containsAll(awaited) ? quietMs : ampleMs;
-            return hasLasted(isCommitted ? neededMs : Math.max(neededMs, 2 * paceMs));
+            return isCommitted
+                    ? hasLasted(neededMs)
+                    : hasLasted(Math.max(neededMs, 2 * paceMs))
+                            && (rebalancedMs < 0 || nowMs - rebalancedMs >= ampleMs);
         }
     }
 }

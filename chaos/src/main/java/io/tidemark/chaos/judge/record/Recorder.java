@@ -13,10 +13,12 @@ import io.tidemark.chaos.judge.observe.Timing;
 import io.tidemark.chaos.judge.report.Policy;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Records the baseline of an application, and keeps the history that grows from it. */
@@ -33,6 +35,7 @@ public final class Recorder {
     private final Duration patience;
     private final Quiescence quiescence;
     private final List<History.Phase> phases = new ArrayList<>();
+    private final Set<String> occupied = new HashSet<>();
     private long startMs;
     private int attempts;
     private @Nullable Baseline baseline;
@@ -123,14 +126,18 @@ public final class Recorder {
 
     /** Returns the history up to a snapshot. */
     public History history(Snapshot now) {
-        return new History(Objects.requireNonNull(baseline), List.copyOf(phases), subject.writes(), now);
+        return new History(
+                Objects.requireNonNull(baseline), List.copyOf(phases), subject.writes(), Set.copyOf(occupied), now);
     }
 
     /** Returns what the history up to a snapshot shows so far. */
     public Assessment assess(Snapshot now) {
+        now.places().values().stream()
+                .filter(place -> !place.effects().isEmpty())
+                .forEach(place -> occupied.add(place.name()));
         return checker == null
                 ? Assessment.NONE
-                : checker.check(new History(Objects.requireNonNull(baseline), phases, List.of(), now));
+                : checker.check(new History(Objects.requireNonNull(baseline), phases, List.of(), Set.of(), now));
     }
 
     /** Ends a phase of the history now, and returns its last snapshot. */

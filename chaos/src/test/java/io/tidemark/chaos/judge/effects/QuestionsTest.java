@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Users paste the names of differences into their tests, so these tests also keep each name as it is. */
@@ -361,6 +362,18 @@ class QuestionsTest extends Scripted {
         assertIsQuestion("writes to outbox that leave nothing to compare", true);
         trial(pay.andThen(n -> put("outbox", "" + n, "" + n)));
         assertThat(findings()).singleElement().asString().contains("where none stays without a fault");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true, 0", "true, false, 1", "false, true, 1"})
+    void outboxIsComparedIfItsRowsWereSeenAndTheApplicationDeletesThem(
+            boolean wereSeen, boolean deletes, int questions) {
+        writes("insert into outbox", "outbox");
+        writes(deletes ? "delete from outbox" : "update outbox", "outbox");
+        contents.put("outbox", new HashMap<>());
+        occupied.add(wereSeen ? "outbox" : "payment");
+        learn(pay);
+        assertThat(questions()).hasSize(questions);
     }
 
     @Test

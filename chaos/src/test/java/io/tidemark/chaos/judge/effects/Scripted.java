@@ -10,6 +10,7 @@ import io.tidemark.chaos.judge.report.Question;
 import io.tidemark.effects.Fields;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,7 @@ abstract class Scripted {
     boolean mayHaveErrors = true;
     long nowMs = System.currentTimeMillis();
     final Map<String, Set<Place.Trait>> traits = new HashMap<>();
+    final Set<String> occupied = new HashSet<>();
     final List<Write> writes = new ArrayList<>();
     private final List<History.Phase> phases = new ArrayList<>();
     private Baseline baseline;
@@ -109,7 +111,7 @@ abstract class Scripted {
     }
 
     private History history() {
-        return new History(baseline, phases, writes, snapshot());
+        return new History(baseline, phases, writes, occupied, snapshot());
     }
 
     Assessment assessment() {
