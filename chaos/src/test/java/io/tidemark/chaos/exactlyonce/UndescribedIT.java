@@ -56,7 +56,9 @@ class UndescribedIT extends Bookshop {
         });
 
         assertThat(verdict.kinds()).as(verdict.report()).containsExactly(Finding.Kind.UNEXPECTED);
-        assertThat(verdict.report()).contains(finding, ".ignoring(\"" + topicOfRefusal, "bills.value.id");
+        assertThat(verdict.report())
+                .contains(finding, "bills.value.id")
+                .containsPattern("\\.(ignoring|allowing)\\(\".*" + topicOfRefusal);
     }
 
     @Test
@@ -160,7 +162,7 @@ class UndescribedIT extends Bookshop {
     }
 
     @Test
-    void topicOfHeartbeatsIsLeftOut() throws Exception {
+    void topicOfHeartbeatsIsAQuestion() throws Exception {
         test.onlyTrial(KILL).pipeline(1, instance -> new Application(instance, life -> {
                     try (Connection database = DriverManager.getConnection(instance.jdbcUrl("db", url))) {
                         var consumer = life.consumer(Map.of());
@@ -184,7 +186,7 @@ class UndescribedIT extends Bookshop {
                 .politely());
 
         assertThat(test.verdict().assertHolds().report())
-                .contains("ledger: 12 rows for 12 inputs", "bills: it keeps changing");
+                .contains("ledger: 12 rows for 12 inputs", ".allowing(\"changes in bills without input\")");
     }
 
     @Test

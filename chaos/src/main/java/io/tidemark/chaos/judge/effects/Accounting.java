@@ -264,13 +264,7 @@ public record Accounting(Model model, History history, Assessment assessment, Co
      * before its commit is never seen, and has its effect elsewhere, as with change data capture.
      */
     private boolean isQueue(Place place) {
-        Set<Boolean> deletes = writesTo(place.name()).stream()
-                .filter(write -> isUsual(write) && !write.is(Write.Fact.NEVER_CHANGED_A_ROW))
-                .map(write -> Statements.startsWithDelete(write.name()))
-                .collect(Collectors.toSet());
-        return deletes.size() == 2
-                && history.occupied().contains(place.name())
-                && model.baseline().last().stateOf(place).size() == 0;
+        return model.baseline().worksOff(place) && history.occupied().contains(place.name());
     }
 
     private boolean isAllOfInputs(Place place) {

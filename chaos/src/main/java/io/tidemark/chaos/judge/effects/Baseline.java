@@ -1,5 +1,6 @@
 package io.tidemark.chaos.judge.effects;
 
+import io.tidemark.chaos.gateway.sql.Statements;
 import io.tidemark.effects.Times;
 import java.util.Collection;
 import java.util.HashMap;
@@ -63,6 +64,17 @@ public record Baseline(long startMs, List<Snapshot> snapshots, List<Write> write
         return writes.stream()
                 .anyMatch(write ->
                         !write.is(Write.Fact.ONLY_AT_START) && write.places().contains(place.name()));
+    }
+
+    /** Returns true if the application adds rows to a table and deletes them again, so that it has been empty. */
+    boolean worksOff(Place place) {
+        Set<Boolean> deletes = writes.stream()
+                .filter(write -> write.places().contains(place.name())
+                        && !write.is(Write.Fact.ONLY_AT_START)
+                        && !write.is(Write.Fact.NEVER_CHANGED_A_ROW))
+                .map(write -> Statements.startsWithDelete(write.name()))
+                .collect(Collectors.toSet());
+        return deletes.size() == 2 && statesOf(place).stream().anyMatch(state -> state.size() == 0);
     }
 
     /** Returns true for an optimistic lock. A statement may also compare and set an amount, so its name has to agree. */

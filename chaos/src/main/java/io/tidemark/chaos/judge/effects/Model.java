@@ -38,6 +38,11 @@ public final class Model {
                         baseline.hasChanged(place) && !baseline.restless().contains(place.name()))
                 .forEach(place -> rules.put(place.name(), Rule.learn(place, baseline, ids, allowances)));
         rules.forEach((name, rule) -> runningSums.put(name, RunningSum.learn(rule, baseline)));
+        // On a busy machine, a snapshot may have caught the rows of an outbox on their way.
+        rules.values()
+                .removeIf(rule -> rule.isEmpty()
+                        && baseline.worksOff(rule.place())
+                        && disagreementsIn(rule).isEmpty());
         this.hasPrimary = rules.values().stream().anyMatch(Rule::isPrimary);
     }
 

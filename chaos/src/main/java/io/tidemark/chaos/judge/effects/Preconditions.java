@@ -70,7 +70,8 @@ public record Preconditions(Model model) {
         return place.kind() == Place.Kind.TABLE
                 && place.size() == 1
                 && model.isNew(place)
-                && model.baseline().writesTo(place);
+                && model.baseline().writesTo(place)
+                && !model.baseline().worksOff(place);
     }
 
     /** Names and words only suggest a refusal, so this asks. */

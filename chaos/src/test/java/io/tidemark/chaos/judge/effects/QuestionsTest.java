@@ -377,6 +377,20 @@ class QuestionsTest extends Scripted {
     }
 
     @Test
+    void rowThatASnapshotCatchesOnItsWayThroughAnOutboxChangesNothing() {
+        writes("insert into outbox", "outbox");
+        writes("delete from outbox", "outbox");
+        occupied.add("outbox");
+        learn(pay.andThen(n -> {
+            contents.put("outbox", new HashMap<>());
+            if (samples.size() == 2 * Rounds.SIZE) {
+                put("outbox", "" + n, "" + n);
+            }
+        }));
+        assertThat(questions()).isEmpty();
+    }
+
+    @Test
     void updateThatMatchesNoRowIsOpenBesideAnInsert() {
         writes("insert into payment", "payment");
         writes("update payment set state = ?", "payment", Write.Fact.NEVER_CHANGED_A_ROW);
