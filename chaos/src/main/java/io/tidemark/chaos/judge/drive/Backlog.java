@@ -173,6 +173,10 @@ final class Backlog implements AutoCloseable {
         return checks.stream().anyMatch(OutputCheck::laterRecordsCover);
     }
 
+    boolean laterRecordsCoverAPart() {
+        return checks.stream().anyMatch(OutputCheck::laterRecordsCoverAPart);
+    }
+
     void endLearning(long firstNumber) {
         checks.forEach(check -> check.endLearning(firstNumber));
         if (harness.test().effects() == null) {

@@ -295,6 +295,11 @@ final class EffectsCheck implements OutputCheck {
     }
 
     @Override
+    public boolean laterRecordsCoverAPart() {
+        return model().filter(Model::isPartlyOverwritten).isPresent();
+    }
+
+    @Override
     public void endLearning(long firstNumber) {}
 
     @Override

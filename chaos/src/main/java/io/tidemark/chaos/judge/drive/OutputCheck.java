@@ -33,6 +33,11 @@ interface OutputCheck extends AutoCloseable {
         return false;
     }
 
+    /** Returns true if the next record of a key would cover a loss in some places, and reveal one in others. */
+    default boolean laterRecordsCoverAPart() {
+        return false;
+    }
+
     /** Returns true while it cannot tell which output is missing. */
     default boolean isLearning() {
         return false;

@@ -41,6 +41,7 @@ final class TrialInput implements Workload {
     private List<String> moving = List.of();
 
     private long firstNumber;
+    private boolean isHoldingBack;
 
     TrialInput(Harness harness, Backlog backlog) {
         this.harness = harness;
@@ -65,6 +66,11 @@ final class TrialInput implements Workload {
         return keys;
     }
 
+    /** Sets whether a trial goes without further records, which would overwrite what it has lost. */
+    void holdBack(boolean isOn) {
+        isHoldingBack = isOn;
+    }
+
     long firstNumber() {
         return firstNumber;
     }
@@ -76,7 +82,7 @@ final class TrialInput implements Workload {
     @Override
     public void sendMore() {
         // A round has all keys.
-        if (harness.test().effects() == null || !backlog.laterRecordsCover()) {
+        if (!isHoldingBack && (harness.test().effects() == null || !backlog.laterRecordsCover())) {
             harness.input().sendBehind(moving);
         }
     }

@@ -16,6 +16,7 @@ import io.tidemark.chaos.judge.report.Question;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.TrialResult.Outcome;
 import io.tidemark.chaos.judge.run.Life;
+import io.tidemark.requests.ClientFault;
 import io.tidemark.state.PartitionState;
 import io.tidemark.waiting.Deadline;
 import java.util.ArrayList;
@@ -38,6 +39,13 @@ import org.jspecify.annotations.Nullable;
 final class Trials {
     /** How often records are sent for a step that only some records cause. */
     private static final int MOST_TRIES = 4;
+
+    private static final Set<ClientFault> AT_ONE_REQUEST = Set.of(
+            ClientFault.KILL,
+            ClientFault.SERVICE_ERROR,
+            ClientFault.BROKEN_CONNECTION,
+            ClientFault.LOSE_SERVICE_ANSWER,
+            ClientFault.FAILED_SEND);
 
     private final Harness harness;
     private final Backlog backlog;
@@ -104,7 +112,7 @@ final class Trials {
             if (next.isEmpty()) {
                 break;
             }
-            isComplete = run(next.get(), false);
+            isComplete = run(next.get(), false) && runWithoutLaterRecords(next.get());
         }
         harness.input().source().ifPresent(source -> source.expectFaults(false));
         if (test.isTransactional()) {
@@ -112,6 +120,22 @@ final class Trials {
         }
         plan.reportRest(harness.coverage(), harness.phase().isBroken());
         return isComplete;
+    }
+
+    /** Later records reveal a loss in one place, and overwrite one in another. So {@code verify()} tries a fault both ways. */
+    private boolean runWithoutLaterRecords(Trial trial) {
+        if (!test.policy().isStrict()
+                || harness.phase().isBroken()
+                || !backlog.laterRecordsCoverAPart()
+                || !AT_ONE_REQUEST.contains(trial.fault().kind())) {
+            return true;
+        }
+        workload.holdBack(true);
+        try {
+            return run(trial, false);
+        } finally {
+            workload.holdBack(false);
+        }
     }
 
     private boolean run(Trial trial, boolean isRepetition) {

@@ -95,6 +95,11 @@ public final class Model {
                 && main().allMatch(rule -> rule.isOverwritten() && rule.totals().hasOnlyDoubtedSums());
     }
 
+    /** Returns true if the next input of a key overwrites a part of what the one before has left. */
+    public boolean isPartlyOverwritten() {
+        return !isAllOverwritten() && main().anyMatch(Rule::isOverwritten);
+    }
+
     public boolean isAggregation() {
         return main().anyMatch(rule -> rule.isOverwritten()
                 || rule.totals().hasAmounts()
