@@ -98,7 +98,8 @@ class EffectsIT {
 
         assertThat(judgement.findings().values())
                 .extracting(Judgement.Finding::subject)
-                .containsExactly("The listener io.tidemark.spring.EffectsIT.Shop.charge");
+                .containsOnly("The listener io.tidemark.spring.EffectsIT.Shop.charge");
+        assertThat(judgement.of(Kind.GAP)).singleElement().asString().contains("changed customer.version");
         assertThat(judgement.harms())
                 .containsExactly(
                         "A repeated delivery of charges-0 offset 0 (key 7) to group [charges] changed customer.balance from 755 to 555.");
