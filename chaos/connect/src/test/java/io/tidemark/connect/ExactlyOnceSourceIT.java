@@ -39,10 +39,12 @@ class ExactlyOnceSourceIT {
                 .to("orders")
                 .kills(2)
                 .pipeline(1, worker.pipeline(cluster, "orders", config))
-                .verify();
+                .verdict()
+                .assertHolds();
         // docs: end
 
         assertThat(verdict.killsAtWork()).isEqualTo(2);
+        assertThat(verdict.questions()).noneMatch(question -> question.difference().contains("workers-"));
     }
 
     @Test

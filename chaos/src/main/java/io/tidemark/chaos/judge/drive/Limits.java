@@ -66,6 +66,7 @@ final class Limits {
                         && !harness.test().chain().contains(topic)
                         && !backlog.isForDeadLetters(topic)
                         && !topics.isInternalToStreams(topic)
+                        && !topics.isInternalToConnect(topic)
                         && !topics.isWrittenOnlyAtStart(topic))
                 .sorted()
                 .forEach(topic -> harness.coverage().ask(UndescribedWrites.ofTopic(topic, topics.isRead(topic))));

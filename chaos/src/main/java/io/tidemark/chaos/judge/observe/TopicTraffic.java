@@ -1,6 +1,7 @@
 package io.tidemark.chaos.judge.observe;
 
 import io.tidemark.broker.protocol.message.FetchRequest;
+import io.tidemark.broker.protocol.message.JoinGroupRequest;
 import io.tidemark.broker.protocol.message.ProduceRequest;
 import io.tidemark.broker.protocol.message.ShareFetchRequest;
 import io.tidemark.chaos.gateway.Exchange;
@@ -8,6 +9,7 @@ import io.tidemark.chaos.gateway.Gateways;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The topics that the instances read and write through their gateways. Thread-safe. */
@@ -16,9 +18,12 @@ public final class TopicTraffic {
     private static final Pattern OF_STREAMS = Pattern.compile("-.+-(changelog|repartition"
             + "|subscription-(registration|response)-topic|SUBSCRIPTION-(REGISTRATION|RESPONSE)-\\d+-topic)");
 
+    private static final Pattern OF_CONNECT = Pattern.compile("(.+)-(config|offset|status)");
+
     private final Gateways gateways;
     private final Starts starts;
     private final Set<String> groups = ConcurrentHashMap.newKeySet();
+    private final Set<String> groupsOfWorkers = ConcurrentHashMap.newKeySet();
     private final Map<String, Set<Starts.Sender>> senders = new ConcurrentHashMap<>();
     private final Map<String, Long> written = new ConcurrentHashMap<>();
     private final Set<String> writtenPlainly = ConcurrentHashMap.newKeySet();
@@ -48,6 +53,8 @@ public final class TopicTraffic {
             fetch.topics().forEach(topic -> read.add(gateways.topicName(topic.topic(), topic.topicId())));
         } else if (exchange.request() instanceof ShareFetchRequest fetch) {
             fetch.topics().forEach(topic -> read.add(gateways.topicName(topic.topicId())));
+        } else if (exchange.request() instanceof JoinGroupRequest join && "connect".equals(join.protocolType())) {
+            groupsOfWorkers.add(join.groupId());
         }
     }
 
@@ -71,6 +78,12 @@ public final class TopicTraffic {
         return groups.stream()
                 .anyMatch(group -> topic.startsWith(group)
                         && OF_STREAMS.matcher(topic.substring(group.length())).matches());
+    }
+
+    /** Returns true if the instances are workers of Kafka Connect, and read this topic, which is named after their group. */
+    public boolean isInternalToConnect(String topic) {
+        Matcher name = OF_CONNECT.matcher(topic);
+        return name.matches() && groupsOfWorkers.contains(name.group(1)) && isRead(topic);
     }
 
     public boolean isRead(String topic) {
