@@ -44,7 +44,8 @@ class ExactlyOnceSourceIT {
         // docs: end
 
         assertThat(verdict.killsAtWork()).isEqualTo(2);
-        assertThat(verdict.questions()).noneMatch(question -> question.difference().contains("workers-"));
+        assertThat(verdict.questions())
+                .noneMatch(question -> question.difference().contains("workers-"));
     }
 
     @Test
