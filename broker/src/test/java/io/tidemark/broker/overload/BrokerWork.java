@@ -25,13 +25,25 @@ final class BrokerWork {
         }
         boolean hasLoop = false;
         for (Path thread : byAge(tasks)) {
-            String name = Files.readString(thread.resolve("comm"));
+            String name = nameOf(thread);
             // Linux cuts the names of the broker's other threads, which are younger, to that of the loop.
             boolean isLoop = !hasLoop && name.startsWith(LOOP);
             hasLoop |= isLoop;
             if (isLoop || name.startsWith("VM Thread") || name.startsWith("GC Thread")) {
                 counters.add(thread.resolve("schedstat"));
             }
+        }
+        if (!hasLoop) {
+            throw new IOException("No thread in " + tasks + " is named " + LOOP);
+        }
+    }
+
+    /** Returns no name for a thread that has ended since the folder was listed, as idle compiler threads do. */
+    private static String nameOf(Path thread) {
+        try {
+            return Files.readString(thread.resolve("comm"));
+        } catch (IOException ended) {
+            return "";
         }
     }
 

@@ -73,8 +73,11 @@ class OverloadIT {
 
     @AfterAll
     static void stop() throws Exception {
-        other.close();
-        broker.close();
+        try (ObservedBroker ending = broker) {
+            if (other != null) {
+                other.close();
+            }
+        }
     }
 
     private void expectOthersServedWithinBounds() throws Exception {
