@@ -310,6 +310,16 @@ class FaultDuringCallIT {
     }
 
     @Test
+    void aControllerThatTheCallerHasKilledIsNotAwaited() {
+        try (Cluster cluster = Cluster.builder().brokers(2).start()) {
+            cluster.controller().kill();
+
+            assertThatThrownBy(() -> cluster.createTopic("orders", topic -> {}))
+                    .hasMessageContaining("is down; restart it");
+        }
+    }
+
+    @Test
     void offsetsAndMembersChangeAtTheNextCoordinator() {
         try (Cluster cluster = builder().topic("orders").start()) {
             var consumer = cluster.clients()

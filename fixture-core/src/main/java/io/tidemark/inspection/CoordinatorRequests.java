@@ -81,7 +81,7 @@ public final class CoordinatorRequests {
             Class<R> type,
             Function<R, Short> errorCode,
             String task) {
-        return new RepeatedCall<>(nodes, request, type, task)
+        return new RepeatedCall<>(nodes, nodes.brokers(), request, type, task)
                 .send(
                         () -> {
                             int elected = coordinator(nodes, InternalTopics.CONSUMER_OFFSETS, group.groupId());

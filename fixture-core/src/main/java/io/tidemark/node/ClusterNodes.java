@@ -218,7 +218,7 @@ public final class ClusterNodes implements HaltCheck {
     /** Sends a request to the controller, also if that or the broker on the way to it changes meanwhile. */
     public <R extends ApiMessage> Answer<R> askController(ApiMessage request, Class<R> type, String task) {
         AtomicBoolean isReplaced = new AtomicBoolean();
-        return new RepeatedCall<>(this, request, type, task)
+        return new RepeatedCall<>(this, controllers(), request, type, task)
                 .send(
                         // A controller that is being added can be elected before it counts among the voters here.
                         () -> Optional.of(
@@ -235,7 +235,7 @@ public final class ClusterNodes implements HaltCheck {
     /** Sends a request to any running broker, and to another if that one ends. */
     public <R extends ApiMessage> R callBroker(ApiMessage request, Class<R> type, String task) {
         try {
-            return new RepeatedCall<>(this, request, type, task)
+            return new RepeatedCall<>(this, brokers(), request, type, task)
                     .send(this::anyRunningBroker, node -> false, response -> false)
                     .response();
         } catch (ClusterException e) {

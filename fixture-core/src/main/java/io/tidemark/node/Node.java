@@ -73,6 +73,7 @@ public final class Node {
     private volatile NodeState state = NodeState.STARTING;
     private volatile BackendNode current;
     private volatile boolean hadFlippedBit;
+    private volatile @Nullable Thread endedBy;
 
     /** The last run that was asked to shut down. It drops its requests before its state changes. */
     private volatile @Nullable BackendNode stopping;
@@ -221,6 +222,11 @@ public final class Node {
         return !state().isUp() || !run.equals(current) || run.equals(stopping);
     }
 
+    /** Returns true if the calling thread has killed or stopped the node, which was therefore down before its present call. */
+    boolean isLeftDown() {
+        return (state == NodeState.KILLED || state == NodeState.STOPPED) && endedBy == Thread.currentThread();
+    }
+
     /** Returns the folder of the node, which is its log directory or contains several. */
     public Path directory() {
         return directory;
@@ -337,6 +343,7 @@ public final class Node {
         if (!state().isUp()) {
             throw refused("kill", "restart it first");
         }
+        endedBy = Thread.currentThread();
         state = NodeState.KILLED;
         current.kill();
         control.onNodeEnded(id);
@@ -349,6 +356,7 @@ public final class Node {
         if (!state().isUp()) {
             throw refused("cut the power of", "restart it first");
         }
+        endedBy = Thread.currentThread();
         state = NodeState.KILLED;
         current.losePower(seed);
         control.onNodeEnded(id);
@@ -372,6 +380,7 @@ public final class Node {
         if (state() != NodeState.RUNNING) {
             throw refused("stop", state() == NodeState.PAUSED ? "resume it first" : "restart it first");
         }
+        endedBy = Thread.currentThread();
         stopping = current;
         try {
             await(current.shutdown(), "stop");

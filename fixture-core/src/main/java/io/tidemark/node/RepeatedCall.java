@@ -8,6 +8,7 @@ import io.tidemark.state.NodeState;
 import io.tidemark.waiting.Deadline;
 import io.tidemark.waiting.Wait;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -24,6 +25,7 @@ public final class RepeatedCall<R extends ApiMessage> {
     private static final Duration BACKOFF = Duration.ofMillis(5);
 
     private final ClusterNodes nodes;
+    private final List<Node> candidates;
     private final ApiMessage request;
     private final Class<R> type;
     private final String task;
@@ -44,9 +46,13 @@ public final class RepeatedCall<R extends ApiMessage> {
         }
     }
 
-    /** @param task completes "Could not" */
-    public RepeatedCall(ClusterNodes nodes, ApiMessage request, Class<R> type, String task) {
+    /**
+     * @param candidates the nodes of which one has to run
+     * @param task completes "Could not"
+     */
+    public RepeatedCall(ClusterNodes nodes, List<Node> candidates, ApiMessage request, Class<R> type, String task) {
         this.nodes = nodes;
+        this.candidates = candidates;
         this.request = request;
         this.type = type;
         this.task = task;
@@ -82,14 +88,15 @@ public final class RepeatedCall<R extends ApiMessage> {
         nodes.requireNoHalt();
         // The view also ends the wait if the cluster is closed.
         boolean isStarting = nodes.view().states().containsValue(NodeState.STARTING);
-        if (attempts == 0 && !isStarting && restart.hasPassed()) {
+        boolean isLeftDown = !candidates.isEmpty() && candidates.stream().allMatch(Node::isLeftDown);
+        if (attempts == 0 && !isStarting && (isLeftDown || restart.hasPassed())) {
             throw unanswered();
         }
     }
 
     private ClusterException unanswered() {
-        return new ClusterException(
-                "Could not " + task + ": the node that has to do it is down; restart it. The nodes are "
-                        + nodes.view().states());
+        return new ClusterException("Could not " + task + ": the node that has to do it is down"
+                + (restart.hasPassed() ? ", and has not come back" : "") + "; restart it. The nodes are "
+                + nodes.view().states());
     }
 }
