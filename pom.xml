@@ -57,8 +57,8 @@
     <!-- Only jars that leave the build get their private libraries and a jar of sources, which keeps "mvn verify" quick. -->
     <relocation.phase>install</relocation.phase>
     <maven.compiler.release>17</maven.compiler.release>
-    <!-- Tests with these tags run with ".ci/soak backends", -Plint and -Pslow. -->
-    <excludedGroups>backends,lint,slow</excludedGroups>
+    <!-- Tests with these tags run with ".ci/soak backends", -Plint, ".ci/full long" and -Pslow. -->
+    <excludedGroups>backends,lint,long,slow</excludedGroups>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- For the JVMs that run tests. Most run for seconds, in which the optimizing compiler costs more than it saves.
          Without it the code cache shrinks to 48 MB, and a JVM whose cache is full compiles nothing more. -->
@@ -634,7 +634,7 @@
       </modules>
       <properties>
         <groups>slow</groups>
-        <excludedGroups>backends</excludedGroups>
+        <excludedGroups>backends,long</excludedGroups>
       </properties>
       <build>
         <defaultGoal>verify</defaultGoal>
