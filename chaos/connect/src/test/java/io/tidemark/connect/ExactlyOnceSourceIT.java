@@ -46,6 +46,7 @@ class ExactlyOnceSourceIT {
         assertThat(verdict.killsAtWork()).isEqualTo(2);
         assertThat(verdict.questions())
                 .noneMatch(question -> question.difference().contains("workers-"));
+        assertThat(verdict.report()).contains("internal topics of Kafka Streams or Connect");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.chaos.Conclusion;
+import io.tidemark.requests.ClientFault;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,23 @@ class OpenQuestionsIT extends Bookshop {
                 test.allowing("further entries in payment_log").verify();
         assertThat(verdict.conclusion()).isEqualTo(Conclusion.HOLDS);
         assertThat(verdict.report()).contains("further entries in payment_log: allowed by the test");
+    }
+
+    @Test
+    void verdictAsksInsteadOfAddingAKill() throws Exception {
+        run(direct, "create table entry(id varchar primary key, token uuid default random_uuid())");
+        test.only(ClientFault.KILL)
+                .pipeline(
+                        1,
+                        handling((order, database, producer) ->
+                                run(database, "merge into entry(id) values (?)", order.value())));
+
+        ExactlyOnceVerdict verdict = test.verdict().assertHolds();
+
+        assertThat(verdict.questions())
+                .extracting(OpenQuestion::difference)
+                .containsExactly("unchecked values in entry.token");
+        assertThat(verdict.report()).doesNotContain("before and after a second delivery");
     }
 
     @Test

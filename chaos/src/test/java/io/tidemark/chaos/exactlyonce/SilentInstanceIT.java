@@ -44,9 +44,11 @@ class SilentInstanceIT extends Bookshop {
 
     @Test
     void outputThatOnlyARestartBringsIsAQuestion() throws Exception {
-        test.patience(PATIENCE);
+        // A released test has a timeout that leaves no room for its patience.
+        test.patience(Duration.ofHours(1));
 
-        ExactlyOnceVerdict verdict = judge((life, consumer, order) -> pause(life, Duration.ofHours(1)));
+        ExactlyOnceVerdict verdict = failingSend((life, consumer, order) -> pause(life, Duration.ofHours(1)))
+                .verdict();
 
         assertThat(verdict.assertHolds().questions())
                 .extracting(OpenQuestion::difference)
@@ -154,11 +156,14 @@ class SilentInstanceIT extends Bookshop {
     }
 
     private ExactlyOnceVerdict judge(OnError onError) throws Exception {
+        return failingSend(onError).run(true);
+    }
+
+    private ExactlyOnce failingSend(OnError onError) {
         return test.to("bills")
                 .atLeastOnce()
                 .onlyTrial(TRIAL)
-                .pipeline(1, instance -> new Application(instance, life -> copy(life, onError)))
-                .verdict();
+                .pipeline(1, instance -> new Application(instance, life -> copy(life, onError)));
     }
 
     private static void copy(Life life, OnError onError) throws Exception {

@@ -181,7 +181,7 @@ final class ModelRun {
     private boolean awaitEffects() {
         // A look at an application that is sending requests would only cost time.
         subject.await(Timeouts.QUIET, subject::isConsumed);
-        Recovery recovery = new Recovery(new Timeouts(PATIENCE, latency, false), fault, precedents, nowNanos());
+        Recovery recovery = new Recovery(new Timeouts(PATIENCE, latency, false, true), fault, precedents, nowNanos());
         subject.await(Duration.ofDays(1), () -> {
             boolean hasChanged = assessed.filter(last -> last == subject.look()).isEmpty();
             int missing = assess().outstanding();

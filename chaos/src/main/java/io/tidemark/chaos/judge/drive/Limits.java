@@ -65,11 +65,15 @@ final class Limits {
                 .filter(topic -> described.stream().noneMatch(output -> output.covers(topic))
                         && !harness.test().chain().contains(topic)
                         && !backlog.isForDeadLetters(topic)
-                        && !topics.isInternalToStreams(topic)
-                        && !topics.isInternalToConnect(topic)
                         && !topics.isWrittenOnlyAtStart(topic))
                 .sorted()
-                .forEach(topic -> harness.coverage().ask(UndescribedWrites.ofTopic(topic, topics.isRead(topic))));
+                .forEach(topic -> {
+                    if (topics.isInternal(topic)) {
+                        harness.coverage().internalTopic(topic);
+                    } else {
+                        harness.coverage().ask(UndescribedWrites.ofTopic(topic, topics.isRead(topic)));
+                    }
+                });
     }
 
     private static void askAboutServices(Harness harness, List<DescribedOutput> described) {

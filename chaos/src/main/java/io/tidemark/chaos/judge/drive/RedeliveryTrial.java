@@ -4,6 +4,7 @@ import io.tidemark.chaos.judge.plan.Selection;
 import io.tidemark.chaos.judge.record.Recorder;
 import io.tidemark.chaos.judge.record.SecondDelivery;
 import io.tidemark.chaos.judge.report.Cause;
+import io.tidemark.chaos.judge.report.Question;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.TrialResult.Outcome;
 import io.tidemark.requests.ClientFault;
@@ -34,6 +35,16 @@ record RedeliveryTrial(Harness harness, Backlog backlog, Causes causes) {
                 || harness.traffic().cycle(0).steps().stream().noneMatch(LiveSubject::isCommit)) {
             harness.coverage()
                     .notTried(Selection.SECOND_DELIVERY, "needs an application that commits its offsets to Kafka");
+            return true;
+        }
+        if (!isNamed && !harness.test().policy().isStrict()) {
+            // Released tests may count the kills of verdict().
+            trial.fields().forEach(field -> harness.coverage()
+                    .ask(new Question(
+                            "unchecked values in " + field,
+                            field
+                                    + " differs between inputs that are alike. Only verify() checks whether a second delivery changes it",
+                            "May it go unchecked?")));
             return true;
         }
         long startNanos = System.nanoTime();

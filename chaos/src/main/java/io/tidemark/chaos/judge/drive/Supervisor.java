@@ -64,8 +64,11 @@ final class Supervisor {
 
     /** Waits until a condition holds, or until waiting is in vain. */
     void await(BooleanSupplier isOver, Awaited awaited, Duration latency) {
-        Timeouts timeouts =
-                new Timeouts(harness.test().patience(), latency, harness.test().source() != null);
+        Timeouts timeouts = new Timeouts(
+                harness.test().patience(),
+                latency,
+                harness.test().source() != null,
+                harness.test().policy().isStrict());
         Recovery recovery = new Recovery(timeouts, fault.words(), precedents, System.nanoTime());
         long exchanges = harness.traffic().services().exchanges();
         harness.waits().until(() -> {
@@ -147,11 +150,15 @@ final class Supervisor {
                     .ask(
                             new Question(
                                     "a restart after " + fault.words(),
-                                    "After " + fault.words() + ", the application was running but wrote no output for "
-                                            + harness.test().patience().toMillis()
-                                            + " ms. The output came when the test"
-                                            + " restarted it. A restart also brings back records that the application has dropped."
-                                            + " If it only pauses for longer, raise patience(duration)",
+                                    "After " + fault.words()
+                                            + ", the application was running but wrote no output until the test"
+                                            + " restarted it. A restart also brings back records that the application has dropped. "
+                                            + (harness.test().policy().isStrict()
+                                                    ? "If it only pauses for longer than "
+                                                            + harness.test()
+                                                                    .patience()
+                                                                    .toMillis() + " ms, raise patience(duration)"
+                                                    : "If it only pauses, use verify(), which waits longer"),
                                     "Is it certain that the application never goes on in this state, and that something restarts it?"));
         }
         hasRestartedInDoubt = false;

@@ -198,11 +198,8 @@ public record Accounting(Model model, History history, Assessment assessment, Co
                 || write.is(Write.Fact.KEEPS_DATA)) {
             return;
         }
-        if (write.is(Write.Fact.INTERNAL_TO_STREAMS)) {
-            places.forEach(
-                    topic -> coverage.notChecked(
-                            topic,
-                            "these are internal topics of Kafka Streams. What the application writes from them to other places is compared"));
+        if (write.is(Write.Fact.INTERNAL_TOPIC)) {
+            places.forEach(coverage::internalTopic);
         } else if (write.is(Write.Fact.ONLY_AT_START)) {
             if (places.stream().allMatch(place -> model.ruleOf(place).isEmpty())) {
                 coverage.notChecked(statement, "the application does this only when it starts, before it gets input");

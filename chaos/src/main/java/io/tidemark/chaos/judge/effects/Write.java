@@ -20,8 +20,8 @@ public record Write(
         ONLY_AT_START,
         /** It changes no data: it draws a number from a sequence, or takes a lock. */
         KEEPS_DATA,
-        /** It writes a changelog or repartition topic of one of the application's own groups. */
-        INTERNAL_TO_STREAMS,
+        /** It writes a topic in which Kafka Streams or Connect keeps the state of one of the application's own groups. */
+        INTERNAL_TOPIC,
         /** The database has answered each time that it has changed no row. */
         NEVER_CHANGED_A_ROW
     }

@@ -73,15 +73,20 @@ public final class TopicTraffic {
         return starts.areAllStarting(senders.getOrDefault(topic, Set.of()));
     }
 
+    /** Returns true if Kafka Streams or Kafka Connect keeps its own state in this topic. */
+    public boolean isInternal(String topic) {
+        return isInternalToStreams(topic) || isInternalToConnect(topic);
+    }
+
     /** Returns true if Kafka Streams gives this name to a topic of a group that a producing instance has joined. */
-    public boolean isInternalToStreams(String topic) {
+    private boolean isInternalToStreams(String topic) {
         return groups.stream()
                 .anyMatch(group -> topic.startsWith(group)
                         && OF_STREAMS.matcher(topic.substring(group.length())).matches());
     }
 
     /** Returns true if the instances are workers of Kafka Connect, and read this topic, which is named after their group. */
-    public boolean isInternalToConnect(String topic) {
+    private boolean isInternalToConnect(String topic) {
         Matcher name = OF_CONNECT.matcher(topic);
         return name.matches() && groupsOfWorkers.contains(name.group(1)) && isRead(topic);
     }

@@ -97,7 +97,7 @@ public final class Places implements AutoCloseable {
         if (topic.startsWith("__")) {
             return topic + " is an internal topic of Kafka";
         }
-        return traffic.topics().isInternalToStreams(topic) ? topic + " is an internal topic of Kafka Streams" : "";
+        return traffic.topics().isInternal(topic) ? topic + " is an internal topic of Kafka Streams or Connect" : "";
     }
 
     /** Returns the topics that have got records, but not through a gateway. */
@@ -129,8 +129,8 @@ public final class Places implements AutoCloseable {
         if (traffic.topics().isWrittenOnlyAtStart(topic)) {
             facts.add(Write.Fact.ONLY_AT_START);
         }
-        if (traffic.topics().isInternalToStreams(topic)) {
-            facts.add(Write.Fact.INTERNAL_TO_STREAMS);
+        if (traffic.topics().isInternal(topic)) {
+            facts.add(Write.Fact.INTERNAL_TOPIC);
         }
         String unread = whyWithoutEffects(topic);
         return new Write(

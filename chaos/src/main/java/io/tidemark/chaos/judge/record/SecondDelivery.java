@@ -32,7 +32,12 @@ public final class SecondDelivery {
 
     /** Returns true if the application has a field that needs this trial. */
     public boolean isNeeded() {
-        return !redelivery.fields().isEmpty();
+        return !fields().isEmpty();
+    }
+
+    /** Returns the fields that only this trial compares, as {@code table.column}. */
+    public Set<String> fields() {
+        return redelivery.fields();
     }
 
     /** Returns how many inputs were delivered again. On return, the last round is complete, but its effects may not be. */

@@ -4,9 +4,11 @@
  * touches no cluster, so models can run it in virtual time.
  *
  * <p>A restart makes Kafka deliver the uncommitted records again, also those that the application has dropped. So a live
- * instance is restarted early only on evidence that this hides no loss. Otherwise the wait lasts for the patience of the test,
- * and a restart after that leaves the trial open. The times in {@link io.tidemark.chaos.judge.recover.Timeouts} decide only
- * when evidence is collected; none of them is evidence.
+ * instance is restarted early only on evidence that this hides no loss. Any other restart leaves the trial open, and a strict
+ * run waits for the patience of the test before it.
+ *
+ * <p>Most times in {@link io.tidemark.chaos.judge.recover.Timeouts} decide only when evidence is collected. {@code RECENT} and
+ * {@code RESPONSIVE} also let evidence expire, which can leave a result open but cannot make it a pass or a finding.
  *
  * <p>Used by one thread.
  */

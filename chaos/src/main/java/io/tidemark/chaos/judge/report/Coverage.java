@@ -88,6 +88,13 @@ public final class Coverage {
         gaps.add(new Gap(Gap.Kind.NOT_CHECKED, what, why));
     }
 
+    /** Records a topic whose writes need no comparison and no question. */
+    public void internalTopic(String topic) {
+        notChecked(
+                topic,
+                "these are internal topics of Kafka Streams or Connect. What the application writes from them to other places is compared");
+    }
+
     public void unknown(String outcome) {
         gaps.add(new Gap(Gap.Kind.UNKNOWN_OUTCOME, "", outcome));
     }

@@ -408,7 +408,7 @@ class QuestionsTest extends Scripted {
     @Test
     void evidenceWaivesWithoutAQuestion() {
         writes("insert into migrations", "migrations", Write.Fact.ONLY_AT_START);
-        writes("PRODUCE to app-counts-changelog", "app-counts-changelog", Write.Fact.INTERNAL_TO_STREAMS);
+        writes("PRODUCE to app-counts-changelog", "app-counts-changelog", Write.Fact.INTERNAL_TOPIC);
         writes.add(new Write("select nextval(?)", "db", Set.of(), Set.of(), "", Set.of(Write.Fact.KEEPS_DATA)));
         learn(pay);
         assertThat(questions()).isEmpty();

@@ -56,7 +56,7 @@ class TopicWritesIT {
                     .flatExtracting(Write::places)
                     .containsExactly("hello");
             assertThat(instance.places.writes())
-                    .filteredOn(write -> write.is(Write.Fact.INTERNAL_TO_STREAMS))
+                    .filteredOn(write -> write.is(Write.Fact.INTERNAL_TOPIC))
                     .flatExtracting(Write::places)
                     .containsExactlyInAnyOrderElementsOf(OF_STREAMS);
         }

@@ -16,11 +16,19 @@ import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
 class RecoveryTest {
-    private static final Timeouts TIMEOUTS = new Timeouts(Duration.ofSeconds(60), Duration.ZERO, false);
     private static final Look STUCK = new Look(14, 0, false);
     private static final Duration LOOK = Duration.ofMillis(10);
 
     private final Precedents precedents = new Precedents();
+    private Timeouts timeouts = new Timeouts(Duration.ofSeconds(60), Duration.ZERO, false, true);
+
+    @Test
+    void lenientRunRestartsAtTheStallAndKeepsTheDoubt() {
+        timeouts = new Timeouts(timeouts.patience(), Duration.ZERO, false, false);
+
+        assertThat(decisions("an error", Diagnosis.of(DISTURBED)))
+                .containsExactly("6 s RESTART_IN_DOUBT", "66 s GIVE_UP");
+    }
 
     @Test
     void liveInstanceGetsMoreInputAndAllThePatienceBeforeARestart() {
@@ -83,7 +91,7 @@ class RecoveryTest {
 
     @Test
     void timeInWhichTheJvmStoodStillDoesNotCount() {
-        Recovery recovery = new Recovery(TIMEOUTS, "a kill", precedents, 0);
+        Recovery recovery = new Recovery(timeouts, "a kill", precedents, 0);
         recovery.onLook(STUCK, 0);
 
         assertThat(recovery.onLook(STUCK, Duration.ofHours(1).toNanos())).isEqualTo(Decision.WAIT);
@@ -95,7 +103,7 @@ class RecoveryTest {
 
     /** Returns what the machine does until it gives up, with the times in whole seconds. */
     private List<String> decisions(String fault, LongFunction<Look> atSecond, Diagnosis seen) {
-        Recovery recovery = new Recovery(TIMEOUTS, fault, precedents, 0);
+        Recovery recovery = new Recovery(timeouts, fault, precedents, 0);
         List<String> decisions = new ArrayList<>();
         for (Duration now = Duration.ZERO; now.toMinutes() < 10; now = now.plus(LOOK)) {
             if (recovery.onLook(atSecond.apply(now.toSeconds()), now.toNanos()) == Decision.DIAGNOSE) {
