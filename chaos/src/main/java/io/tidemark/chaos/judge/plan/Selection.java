@@ -10,13 +10,19 @@ import java.util.Set;
  * @param kills the number of kills; empty for one at each point
  * @param firstTrial the name of the first trial to run; empty for all trials
  * @param lastTrial the name of the last one
+ * @param stopsAtFinding true if a strict run ends at its first finding too
  */
-public record Selection(Set<ClientFault> kinds, OptionalInt kills, String firstTrial, String lastTrial) {
+public record Selection(
+        Set<ClientFault> kinds, OptionalInt kills, String firstTrial, String lastTrial, boolean stopsAtFinding) {
     /** The name of the trial that needs no step, because it only sends input in an aborted transaction. */
     public static final String ABORTED_INPUT = "aborted input";
 
     /** The name of the trial in which an input is compared with itself. It is no part of a plan either. */
     public static final String SECOND_DELIVERY = "a second delivery";
+
+    public Selection(Set<ClientFault> kinds, OptionalInt kills, String firstTrial, String lastTrial) {
+        this(kinds, kills, firstTrial, lastTrial, false);
+    }
 
     public boolean namesTrials() {
         return !lastTrial.isEmpty();
