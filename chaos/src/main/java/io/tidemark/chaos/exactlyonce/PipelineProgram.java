@@ -2,11 +2,14 @@ package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.gateway.Gateway;
+import io.tidemark.chaos.judge.report.Coverage;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
 import io.tidemark.chaos.judge.run.Program;
 import io.tidemark.chaos.judge.run.RoutedConfig;
+import io.tidemark.chaos.judge.run.RunScope;
 import java.net.InetSocketAddress;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -17,10 +20,13 @@ record PipelineProgram(Pipeline pipeline) implements Program {
         static final Work UNKNOWN = new Work("", "", "");
     }
 
-    private record Routed(Cluster cluster, Gateway gateway, DatabaseLogins logins) implements RoutedConfig.Routes {
+    /** @param gateway null in a test without faults */
+    private record Routed(RunScope run, @Nullable Gateway gateway, DatabaseLogins logins)
+            implements RoutedConfig.Routes {
         @Override
         public InetSocketAddress addressOf(String name, String host, int port) {
-            InetSocketAddress proxy = gateway.addressOf(name, host, port);
+            InetSocketAddress proxy =
+                    gateway == null ? new InetSocketAddress(host, port) : gateway.addressOf(name, host, port);
             logins.onRoute(name, host, port, proxy);
             return proxy;
         }
@@ -31,9 +37,15 @@ record PipelineProgram(Pipeline pipeline) implements Program {
         }
 
         @Override
+        public Optional<RunScope> scope() {
+            return Optional.of(run);
+        }
+
+        @Override
         public boolean isOfCluster(int port) {
-            return cluster.brokers().stream()
-                    .anyMatch(broker -> broker.address().endsWith(":" + port));
+            return gateway != null
+                    && run.cluster().brokers().stream()
+                            .anyMatch(broker -> broker.address().endsWith(":" + port));
         }
     }
 
@@ -48,11 +60,36 @@ record PipelineProgram(Pipeline pipeline) implements Program {
     }
 
     static Program.Factory factory(Cluster cluster, Work work, DatabaseLogins logins, Pipeline.Factory pipelines) {
-        return gateway -> new PipelineProgram(pipelines.create(instance(
-                cluster, gateway.bootstrapServers(), gateway.instance(), work, new Routed(cluster, gateway, logins))));
+        return factory(new RunScope(cluster, false), work, logins, pipelines);
     }
 
-    static Pipeline.Instance instance(
+    static Program.Factory factory(RunScope scope, Work work, DatabaseLogins logins, Pipeline.Factory pipelines) {
+        return new Program.Factory() {
+            @Override
+            public Program behind(Gateway gateway) {
+                return new PipelineProgram(pipelines.create(instance(
+                        scope.cluster(),
+                        gateway.bootstrapServers(),
+                        gateway.instance(),
+                        work,
+                        new Routed(scope, gateway, logins))));
+            }
+
+            @Override
+            public void report(Coverage coverage) {
+                scope.report(coverage);
+            }
+        };
+    }
+
+    /** Returns an instance that connects without a gateway. */
+    static Program direct(RunScope scope, int number, Pipeline.Factory pipelines) {
+        Routed routes = new Routed(scope, null, new DatabaseLogins(Map.of()));
+        return new PipelineProgram(pipelines.create(
+                instance(scope.cluster(), scope.cluster().bootstrapServers(), number, Work.UNKNOWN, routes)));
+    }
+
+    private static Pipeline.Instance instance(
             Cluster cluster, String bootstrapServers, int number, Work work, RoutedConfig.Routes routes) {
         Map<String, String> clientConfig = new TreeMap<>(cluster.clientConfig());
         clientConfig.put("bootstrap.servers", bootstrapServers);

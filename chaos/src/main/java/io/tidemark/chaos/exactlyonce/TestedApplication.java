@@ -4,7 +4,7 @@ import io.tidemark.Cluster;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.judge.drive.Deployment;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
-import io.tidemark.chaos.judge.run.RoutedConfig;
+import io.tidemark.chaos.judge.run.RunScope;
 import java.util.List;
 import java.util.Map;
 
@@ -27,10 +27,12 @@ import java.util.Map;
 public final class TestedApplication implements AutoCloseable {
     private final Cluster cluster;
     private final Deployment deployment;
+    private final RunScope scope;
 
     private TestedApplication(Cluster cluster) {
         this.cluster = cluster;
         this.deployment = new Deployment(cluster);
+        this.scope = new RunScope(cluster, false);
     }
 
     /**
@@ -102,13 +104,8 @@ public final class TestedApplication implements AutoCloseable {
      */
     public TestedApplication startPipeline(Pipeline.Factory factory) {
         deployment.start(
-                PipelineProgram.factory(cluster, PipelineProgram.Work.UNKNOWN, new DatabaseLogins(Map.of()), factory),
-                number -> new PipelineProgram(factory.create(PipelineProgram.instance(
-                        cluster,
-                        cluster.bootstrapServers(),
-                        number,
-                        PipelineProgram.Work.UNKNOWN,
-                        RoutedConfig.Routes.DIRECT))));
+                PipelineProgram.factory(scope, PipelineProgram.Work.UNKNOWN, new DatabaseLogins(Map.of()), factory),
+                number -> PipelineProgram.direct(scope, number, factory));
         return this;
     }
 
@@ -120,6 +117,8 @@ public final class TestedApplication implements AutoCloseable {
     /** Stops all instances cleanly, the newest first. Calling it again has no effect. */
     @Override
     public void close() {
-        deployment.close();
+        try (scope) {
+            deployment.close();
+        }
     }
 }

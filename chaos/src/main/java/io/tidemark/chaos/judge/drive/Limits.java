@@ -16,6 +16,8 @@ final class Limits {
 
     static void report(Harness harness, Backlog backlog, List<DescribedOutput> described) {
         Coverage coverage = harness.coverage();
+        // The stages share one scope.
+        harness.test().stages().get(0).factory().report(coverage);
         List<Cycle> cycles = IntStream.range(0, harness.instances().stages())
                 .mapToObj(harness.traffic()::cycle)
                 .toList();

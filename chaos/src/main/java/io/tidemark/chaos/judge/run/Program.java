@@ -1,6 +1,7 @@
 package io.tidemark.chaos.judge.run;
 
 import io.tidemark.chaos.gateway.Gateway;
+import io.tidemark.chaos.judge.report.Coverage;
 
 /** An instance of the application, as the test has described it. */
 public interface Program {
@@ -29,5 +30,8 @@ public interface Program {
     @FunctionalInterface
     interface Factory {
         Program behind(Gateway gateway);
+
+        /** Adds what only the programs know to the report, when all have stopped. */
+        default void report(Coverage coverage) {}
     }
 }

@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 import java.util.AbstractMap;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,11 @@ public final class RoutedConfig extends AbstractMap<String, String> {
 
         /** Notes a database of the instance, whose URL has the address that the instance uses. */
         default void onDatabase(String name, String url, @Nullable String user, @Nullable String password) {}
+
+        /** Returns the run of the instance; empty if a test has created the instance by hand. */
+        default Optional<RunScope> scope() {
+            return Optional.empty();
+        }
 
         /** Returns true if a node of the test's cluster listens at this port. */
         default boolean isOfCluster(int port) {
