@@ -17,6 +17,7 @@ import io.tidemark.chaos.judge.report.Policy;
 import io.tidemark.chaos.judge.report.ReportFiles;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
 import io.tidemark.chaos.judge.run.Instances;
+import io.tidemark.chaos.judge.run.RunScope;
 import io.tidemark.chaos.judge.run.SourceCalls;
 import io.tidemark.requests.ClientFault;
 import io.tidemark.state.RecordText;
@@ -102,6 +103,7 @@ public final class ExactlyOnce {
     private boolean allowsCrashes = true;
     private String firstTrial = "";
     private String lastTrial = "";
+    private boolean stopsAtFinding;
     private int instances = 1;
     private Pipeline.@Nullable Factory factory;
     private final List<Stage> laterStages = new ArrayList<>();
@@ -419,6 +421,12 @@ public final class ExactlyOnce {
         return this;
     }
 
+    /** Lets {@link #verify} end at the first trial with a finding, as {@link #verdict} does. */
+    public ExactlyOnce stopAtFirstFinding() {
+        stopsAtFinding = true;
+        return this;
+    }
+
     /** Sets the seed for the keys, the sizes of the input's transactions, and the choice of aborted ones. */
     public ExactlyOnce seed(long seed) {
         this.seed = seed;
@@ -601,6 +609,9 @@ public final class ExactlyOnce {
      * Runs the test like {@link #verdict}, and fails unless the verdict holds and no question is open. A question is open for each
      * write that was neither compared nor allowed, and for each difference that only the owner of the application can judge.
      *
+     * <p>It goes on after a finding, and reports each cause once. The trials that failed in the last run come first. What the
+     * application prints goes to files beside the page of the verdict.
+     *
      * @throws AssertionError with the report, which has the line to paste for each question
      * @throws Exception as {@link #verdict} does
      */
@@ -664,7 +675,8 @@ public final class ExactlyOnce {
                     "ignoring(), atLeastOnceIn() and database() are for a verdict that finds the effects by itself. With to(), toSink()"
                             + " or expect(), only these outputs are checked");
         }
-        try (VerdictRun run = new VerdictRun(description(made, new Policy(isStrict, allowed)))) {
+        try (RunScope scope = new RunScope(cluster, isStrict);
+                VerdictRun run = new VerdictRun(description(made, new Policy(isStrict, allowed), scope))) {
             run.begin();
             if (script != null) {
                 script.play(new ExactlyOnceRun(cluster, run));
@@ -703,7 +715,7 @@ public final class ExactlyOnce {
         return List.copyOf(targets);
     }
 
-    private Description description(Pipeline.Factory first, Policy policy) {
+    private Description description(Pipeline.Factory first, Policy policy, RunScope scope) {
         List<Description.Target> targets = targets();
         List<String> chain = laterStages.stream().map(Stage::input).toList();
         List<String> written = Stream.concat(
@@ -717,7 +729,7 @@ public final class ExactlyOnce {
             String output = written.stream().skip(stages.size()).findFirst().orElse("");
             PipelineProgram.Work work = new PipelineProgram.Work(stage.input(), output, stage.group());
             stages.add(new Description.Stage(
-                    stage.instances(), PipelineProgram.factory(cluster, work, logins, stage.factory())));
+                    stage.instances(), PipelineProgram.factory(scope, work, logins, stage.factory())));
         }
         boolean hasSink = targets.stream().anyMatch(target -> target.sink() != null);
         return new Description(
@@ -737,7 +749,7 @@ public final class ExactlyOnce {
                 script != null,
                 inputRecords,
                 source,
-                new Selection(Set.copyOf(faults), kills, firstTrial, lastTrial),
+                new Selection(Set.copyOf(faults), kills, firstTrial, lastTrial, stopsAtFinding),
                 new Instances.Setup(seed, patience, hasSink, source != null, allowsCrashes),
                 List.copyOf(stages),
                 policy);

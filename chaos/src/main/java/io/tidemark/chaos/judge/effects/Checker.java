@@ -143,6 +143,10 @@ public final class Checker {
             case CONTROL -> onControl(start, now);
             case SECOND_DELIVERY -> earlier.addAll(new Redelivery(model).compare(endOf(2), start, now));
             case COMMIT -> new Redelivery(model).compare(endOf(2), start, now).forEach(one -> exclusions.add(one, ""));
+            case WRITE_OFF -> {
+                earlier.removeIf(one -> one.input() == null && one.convicts(policy));
+                rest = now;
+            }
             case RECOVERY, FIRST_DELIVERY -> {}
         }
         read.add(phase);

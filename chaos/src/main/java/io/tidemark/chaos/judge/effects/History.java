@@ -39,6 +39,8 @@ public record History(Baseline baseline, List<Phase> phases, List<Write> writes,
         SECOND_DELIVERY,
 
         /** The held commit was let through. */
-        COMMIT
+        COMMIT,
+        /** Nothing. The findings so far are reported, and the totals of the next trial count from here. */
+        WRITE_OFF
     }
 }
