@@ -1,6 +1,7 @@
 package io.tidemark.assertions;
 
 import io.tidemark.Cluster;
+import io.tidemark.account.Mismatch;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
@@ -160,10 +161,13 @@ public final class ClusterAssert extends WaitingAssert<ClusterAssert, Cluster> {
         Eventually patience = patience();
         return check(
                 subject,
-                new Expectation<>(
-                        "unfinished work",
-                        "none",
-                        work -> work.items().isEmpty() ? new Met() : new NotYet(String.join("\n  ", work.items()))),
+                new Expectation<Work>(
+                                "unfinished work",
+                                "none",
+                                work -> work.items().isEmpty()
+                                        ? new Met()
+                                        : new NotYet(String.join("\n  ", work.items())))
+                        .reporting(work -> new Mismatch.Absent("")),
                 patience == null ? null : patience.every(QUIET_INTERVAL));
     }
 

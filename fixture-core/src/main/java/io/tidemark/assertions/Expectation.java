@@ -1,5 +1,6 @@
 package io.tidemark.assertions;
 
+import io.tidemark.account.Mismatch;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
@@ -9,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A condition on a state, and how a state is judged by it.
@@ -18,12 +20,30 @@ import java.util.function.Function;
  * @param expected the expected value as text
  * @param check returns the verdict on a state, independently of earlier states
  * @param advice returns what to do about a state that has failed the check; empty if nothing is known
+ * @param mismatch tells the diagnosis what is wrong with a state that has failed the check; null if it just differs
  */
-record Expectation<S>(String what, String expected, Function<S, Verdict> check, Function<Object, String> advice) {
+record Expectation<S>(
+        String what,
+        String expected,
+        Function<S, Verdict> check,
+        Function<Object, String> advice,
+        Function<S, @Nullable Mismatch> mismatch) {
     private static final String NO_LEADER = "unknown, as the partition has no leader that is ready";
 
     Expectation(String what, String expected, Function<S, Verdict> check) {
         this(what, expected, check, state -> "");
+    }
+
+    Expectation(String what, String expected, Function<S, Verdict> check, Function<Object, String> advice) {
+        this(what, expected, check, advice, state -> null);
+    }
+
+    Expectation<S> reporting(Function<S, @Nullable Mismatch> found) {
+        return new Expectation<>(what, expected, check, advice, found);
+    }
+
+    private static @Nullable Mismatch ofOffset(PartitionState state, long expected, OptionalLong actual) {
+        return actual.isEmpty() ? null : new Mismatch.Count(state.topic(), expected, actual.getAsLong());
     }
 
     static Expectation<PartitionState> leader(int brokerId) {
@@ -102,18 +122,19 @@ record Expectation<S>(String what, String expected, Function<S, Verdict> check, 
     /** Expects an offset that only rises, unless unclean leader election is enabled. */
     private static Expectation<PartitionState> reaches(
             String what, Function<PartitionState, OptionalLong> seen, long offset) {
-        return new Expectation<>(what, Long.toString(offset), state -> {
-            OptionalLong actual = seen.apply(state);
-            if (actual.isEmpty()) {
-                return new NotYet(NO_LEADER);
-            }
-            if (actual.getAsLong() == offset) {
-                return new Met();
-            }
-            return actual.getAsLong() < offset || state.uncleanElection()
-                    ? new NotYet(Long.toString(actual.getAsLong()))
-                    : new Never(Long.toString(actual.getAsLong()), "a " + what + " never goes back");
-        });
+        return new Expectation<PartitionState>(what, Long.toString(offset), state -> {
+                    OptionalLong actual = seen.apply(state);
+                    if (actual.isEmpty()) {
+                        return new NotYet(NO_LEADER);
+                    }
+                    if (actual.getAsLong() == offset) {
+                        return new Met();
+                    }
+                    return actual.getAsLong() < offset || state.uncleanElection()
+                            ? new NotYet(Long.toString(actual.getAsLong()))
+                            : new Never(Long.toString(actual.getAsLong()), "a " + what + " never goes back");
+                })
+                .reporting(state -> ofOffset(state, offset, seen.apply(state)));
     }
 
     static Expectation<PartitionState> noLeader() {
@@ -150,19 +171,20 @@ record Expectation<S>(String what, String expected, Function<S, Verdict> check, 
     }
 
     static Expectation<PartitionState> logEndOffset(int brokerId, long offset) {
-        return new Expectation<>("log end offset on broker " + brokerId, Long.toString(offset), state -> {
-            ReplicaState replica = state.replica(brokerId);
-            if (replica == null) {
-                return new Never("none", noReplica(state, List.of(brokerId)));
-            }
-            OptionalLong actual = state.logEndOffset(brokerId);
-            if (actual.isEmpty()) {
-                return new NotYet("unknown: " + replica);
-            }
-            // Never fails early when the offset is too high: a replica may still truncate records that were not
-            // committed.
-            return actual.getAsLong() == offset ? new Met() : new NotYet(Long.toString(actual.getAsLong()));
-        });
+        return new Expectation<PartitionState>("log end offset on broker " + brokerId, Long.toString(offset), state -> {
+                    ReplicaState replica = state.replica(brokerId);
+                    if (replica == null) {
+                        return new Never("none", noReplica(state, List.of(brokerId)));
+                    }
+                    OptionalLong actual = state.logEndOffset(brokerId);
+                    if (actual.isEmpty()) {
+                        return new NotYet("unknown: " + replica);
+                    }
+                    // Never fails early when the offset is too high: a replica may still truncate records that were not
+                    // committed.
+                    return actual.getAsLong() == offset ? new Met() : new NotYet(Long.toString(actual.getAsLong()));
+                })
+                .reporting(state -> ofOffset(state, offset, state.logEndOffset(brokerId)));
     }
 
     static Expectation<PartitionState> fullIsr() {

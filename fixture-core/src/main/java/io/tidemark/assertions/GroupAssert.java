@@ -2,6 +2,7 @@ package io.tidemark.assertions;
 
 import io.tidemark.GroupHandle;
 import io.tidemark.TopicHandle;
+import io.tidemark.account.Mismatch;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
@@ -102,7 +103,8 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
                 Long.toString(offset),
                 group -> group.committed().containsKey(name)
                         ? Long.toString(group.committed().get(name))
-                        : "none");
+                        : "none",
+                group -> new Mismatch.Count(topic, offset, group.committed().getOrDefault(name, 0L)));
     }
 
     /** Verifies that the group has no committed offset for a partition. Passes until the first commit. */
@@ -325,13 +327,16 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
         isNotNull();
         Subject<Lag> subject =
                 Subject.of(actual, () -> actual.snapshotIfPresent().map(state -> new Lag(state, actual.lag())));
-        return check(subject, new Expectation<>(what, Long.toString(records), lag -> {
-            long seen = lagOf.applyAsLong(lag);
-            return seen == records
-                    ? new Met()
-                    : new NotYet((seen < 0 ? "unknown, as it has committed nothing there" : seen) + ", by partition "
-                            + lag.by());
-        }));
+        return check(
+                subject,
+                new Expectation<Lag>(what, Long.toString(records), lag -> {
+                            long seen = lagOf.applyAsLong(lag);
+                            return seen == records
+                                    ? new Met()
+                                    : new NotYet((seen < 0 ? "unknown, as it has committed nothing there" : seen)
+                                            + ", by partition " + lag.by());
+                        })
+                        .reporting(lag -> records == 0 ? new Mismatch.Absent("") : null));
     }
 
     private record Lag(GroupState state, SortedMap<String, Long> by) {
@@ -366,11 +371,21 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
     }
 
     private GroupAssert check(String what, Object expected, Function<GroupState, Object> actualOf) {
+        return check(what, expected, actualOf, group -> null);
+    }
+
+    private GroupAssert check(
+            String what,
+            Object expected,
+            Function<GroupState, Object> actualOf,
+            Function<GroupState, @Nullable Mismatch> mismatch) {
         isNotNull();
         return check(
-                Subject.of(actual, actual::snapshotIfPresent), new Expectation<>(what, expected.toString(), group -> {
-                    Object seen = actualOf.apply(group);
-                    return seen.equals(expected) ? new Met() : new NotYet(seen.toString());
-                }));
+                Subject.of(actual, actual::snapshotIfPresent),
+                new Expectation<GroupState>(what, expected.toString(), group -> {
+                            Object seen = actualOf.apply(group);
+                            return seen.equals(expected) ? new Met() : new NotYet(seen.toString());
+                        })
+                        .reporting(mismatch));
     }
 }

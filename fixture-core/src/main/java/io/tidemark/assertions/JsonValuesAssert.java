@@ -1,13 +1,16 @@
 package io.tidemark.assertions;
 
+import io.tidemark.account.Mismatch;
 import io.tidemark.assertions.RecordCheck.Claim;
 import io.tidemark.assertions.RecordCheck.Miss;
 import io.tidemark.assertions.RecordReading.Part;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.json.JsonDifferences;
+import io.tidemark.json.JsonIndex;
 import io.tidemark.json.JsonMatching;
 import io.tidemark.json.JsonReader;
 import io.tidemark.json.JsonValue;
+import io.tidemark.json.JsonValue.JsonEither;
 import io.tidemark.json.JsonValue.JsonLiteral;
 import io.tidemark.json.Pairing;
 import java.text.ParseException;
@@ -20,12 +23,13 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the values of a topic with JSON by their content. White space and the order of fields do not count, and
  * {@code 30} equals {@code 30.0} but not {@code "30"}. A field that is null differs from a missing one. It needs no JSON
  * library. A value that the cluster's schema registry decodes is compared as JSON too, and {@code "null"} also matches a
- * tombstone.
+ * tombstone. A null matches only a tombstone.
  *
  * <pre>{@code
  * // The topic has the value {"id":"order-1","amount":30.0}.
@@ -41,7 +45,8 @@ import java.util.stream.Collectors;
 public final class JsonValuesAssert {
     private static final int MAX_EXPLAINED = 3;
     private static final int MAX_DIFFERENCES = 10;
-    private static final JsonValue TOMBSTONE = new JsonLiteral("null");
+    private static final JsonValue GIVEN_NULL = new JsonLiteral("tombstone");
+    private static final JsonValue TOMBSTONE = new JsonEither(GIVEN_NULL, new JsonLiteral("null"));
 
     private final TopicAssert topic;
     private final JsonMatching matching;
@@ -68,13 +73,15 @@ public final class JsonValuesAssert {
      * Verifies that each of these values occurs at least once. With {@code eventually()}, it returns as soon as they do. A
      * failure shows the nearest record, and the fields in which it differs.
      */
-    public JsonValuesAssert contains(String... json) {
+    public JsonValuesAssert contains(@Nullable String @Nullable ... json) {
         List<JsonValue> expected = atLeastOne(json);
         return verify("with each of " + Difference.shown(expected), false, records -> {
+            JsonIndex index = indexOf(records);
             List<JsonValue> missing = expected.stream()
-                    .filter(value -> records.stream().noneMatch(record -> matches(value, record)))
+                    .filter(value ->
+                            index.candidatesOf(value).stream().noneMatch(at -> matches(value, records.get(at))))
                     .toList();
-            return missIf(!missing.isEmpty(), () -> explained(missing, records));
+            return missOf(records, missing, List.of(), () -> explained(missing, records));
         });
     }
 
@@ -82,15 +89,15 @@ public final class JsonValuesAssert {
      * Verifies that each record matches one of these values, and each value a record of its own. With {@code eventually()},
      * this must still hold when the applications have finished, as in {@link RecordsAssert#satisfy}.
      */
-    public JsonValuesAssert containsExactlyInAnyOrder(String... json) {
+    public JsonValuesAssert containsExactlyInAnyOrder(@Nullable String @Nullable ... json) {
         List<JsonValue> expected = parsed(json);
         return verify("exactly " + Difference.shown(expected), true, records -> {
-            Supplier<Pairing<JsonValue, TypedRecord<byte[], JsonValue>>> pairing =
-                    () -> Pairing.of(expected, records, this::matches);
-            return missIf(records.size() != expected.size() || !pairing.get().isComplete(), () -> {
-                Pairing<JsonValue, TypedRecord<byte[], JsonValue>> rest = pairing.get();
-                return (explained(rest.missing(), rest.unexpected()) + listed(rest.unexpected())).strip();
-            });
+            Pairing<JsonValue, TypedRecord<byte[], JsonValue>> rest =
+                    Pairing.of(expected, records, this::matches, indexOf(records)::candidatesOf);
+            return missOf(
+                    records, rest.missing(), rest.unexpected(), () -> (explained(rest.missing(), rest.unexpected())
+                                    + listed(rest.unexpected()))
+                            .strip());
         });
     }
 
@@ -99,13 +106,17 @@ public final class JsonValuesAssert {
      * applications have finished, as in {@link RecordsAssert#satisfy}. To rule out every record with some fields, call
      * {@link #ignoringExtraFields()} first; otherwise a record with one more field does not match.
      */
-    public JsonValuesAssert doesNotContain(String... json) {
+    public JsonValuesAssert doesNotContain(@Nullable String @Nullable ... json) {
         List<JsonValue> unwanted = atLeastOne(json);
         return verify("without any of " + Difference.shown(unwanted), true, records -> {
-            List<TypedRecord<byte[], JsonValue>> found = records.stream()
-                    .filter(record -> unwanted.stream().anyMatch(value -> matches(value, record)))
+            JsonIndex index = indexOf(records);
+            List<TypedRecord<byte[], JsonValue>> found = unwanted.stream()
+                    .flatMap(value -> index.candidatesOf(value).stream().filter(at -> matches(value, records.get(at))))
+                    .distinct()
+                    .sorted()
+                    .map(records::get)
                     .toList();
-            return missIf(!found.isEmpty(), () -> listed(found).strip());
+            return missOf(records, List.of(), found, () -> listed(found).strip());
         });
     }
 
@@ -129,6 +140,10 @@ public final class JsonValuesAssert {
         return this;
     }
 
+    private JsonIndex indexOf(List<TypedRecord<byte[], JsonValue>> records) {
+        return new JsonIndex(records.stream().map(JsonValuesAssert::valueOf).toList(), matching);
+    }
+
     private boolean matches(JsonValue expected, TypedRecord<byte[], JsonValue> record) {
         return matching.matches(expected, valueOf(record));
     }
@@ -137,8 +152,19 @@ public final class JsonValuesAssert {
         return Objects.requireNonNullElse(record.value(), TOMBSTONE);
     }
 
-    private static Optional<Miss> missIf(boolean isMiss, Supplier<String> details) {
-        return isMiss ? Optional.of(new Miss(details, null)) : Optional.empty();
+    private Optional<Miss> missOf(
+            List<?> records,
+            List<JsonValue> missing,
+            List<TypedRecord<byte[], JsonValue>> unexpected,
+            Supplier<String> details) {
+        Supplier<Mismatch> mismatch = () -> new Mismatch.Values(
+                topic.handle().name(),
+                records.size(),
+                missing.stream().map(JsonValue::toString).toList(),
+                unexpected.stream().map(record -> valueOf(record).toString()).toList());
+        return missing.isEmpty() && unexpected.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Miss(details, null, mismatch));
     }
 
     private String explained(List<JsonValue> missing, List<TypedRecord<byte[], JsonValue>> candidates) {
@@ -182,22 +208,27 @@ public final class JsonValuesAssert {
                                 "\n  ");
     }
 
-    private static List<JsonValue> atLeastOne(String... json) {
-        if (json.length == 0) {
+    private static List<JsonValue> atLeastOne(@Nullable String @Nullable ... json) {
+        if (json != null && json.length == 0) {
             throw new IllegalArgumentException(
                     "No JSON is given, so the assertion could not fail; pass at least one value");
         }
         return parsed(json);
     }
 
-    private static List<JsonValue> parsed(String... json) {
+    private static List<JsonValue> parsed(@Nullable String @Nullable ... json) {
+        if (json == null) {
+            return List.of(GIVEN_NULL);
+        }
         List<JsonValue> values = new ArrayList<>();
         for (String text : json) {
             try {
-                values.add(JsonReader.read(Objects.requireNonNull(text, "JSON; for a tombstone, pass \"null\"")));
+                values.add(text == null ? GIVEN_NULL : JsonReader.read(text));
             } catch (ParseException e) {
                 throw new IllegalArgumentException(
-                        "The text [" + Difference.shortened(text) + "] in the test is not JSON: " + e.getMessage(), e);
+                        "The text [" + Difference.shortened(String.valueOf(text)) + "] in the test is not JSON: "
+                                + e.getMessage(),
+                        e);
             }
         }
         return values;

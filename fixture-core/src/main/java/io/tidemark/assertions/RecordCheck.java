@@ -2,6 +2,7 @@ package io.tidemark.assertions;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
+import io.tidemark.account.Mismatch;
 import io.tidemark.assertions.RecordReading.Unreadable;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.MetSoFar;
@@ -59,8 +60,9 @@ final class RecordCheck<K, V> {
     /**
      * @param details explains the miss; only called for the last check
      * @param cause what the user's code has thrown
+     * @param mismatch the same for the diagnosis
      */
-    record Miss(Supplier<String> details, @Nullable Throwable cause) {}
+    record Miss(Supplier<String> details, @Nullable Throwable cause, Supplier<Mismatch> mismatch) {}
 
     /** The records as the message of a failure shows them. */
     private record Seen(TopicRecords records) implements TopicAssert.OfTopic {
@@ -95,7 +97,11 @@ final class RecordCheck<K, V> {
             topic.check(
                     topic.subject(this::look),
                     new Expectation<>(
-                            topic.qualified(claim.what()), claim.expected(), this::judge, seen -> advice((Seen) seen)),
+                            topic.qualified(claim.what()),
+                            claim.expected(),
+                            this::judge,
+                            seen -> advice((Seen) seen),
+                            seen -> miss == null ? null : miss.mismatch().get()),
                     patience == null ? null : patience.every(INTERVAL));
         } catch (AssertionError failure) {
             Throwable cause = miss == null ? null : miss.cause();
@@ -146,7 +152,10 @@ final class RecordCheck<K, V> {
             miss = claim.check().apply(reading.read(seen.records())).orElse(null);
         } catch (Unreadable e) {
             heldCount = -1;
-            miss = new Miss(() -> String.valueOf(e.getMessage()), e.getCause());
+            miss = new Miss(
+                    () -> String.valueOf(e.getMessage()),
+                    e.getCause(),
+                    () -> new Mismatch.State(topic.handle().name()));
             return new Never(count, "a record cannot be deserialized");
         }
         if (miss != null) {

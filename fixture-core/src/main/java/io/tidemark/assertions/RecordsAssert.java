@@ -1,5 +1,6 @@
 package io.tidemark.assertions;
 
+import io.tidemark.account.Mismatch;
 import io.tidemark.assertions.RecordCheck.Claim;
 import io.tidemark.assertions.RecordCheck.Miss;
 import io.tidemark.broker.types.ApiStatus;
@@ -78,7 +79,10 @@ public final class RecordsAssert<K, V> {
                 "a list of %s that does not pass them",
                 true,
                 records -> failureOf(() -> assertions.accept(new ListAssert<>(records)))
-                        .map(failure -> new Miss(() -> textOf(failure), failure))));
+                        .map(failure -> new Miss(
+                                () -> textOf(failure),
+                                failure,
+                                () -> new Mismatch.Rejected(topic.handle().name(), records.size(), failure)))));
     }
 
     private RecordsAssert<K, V> verify(Claim<K, V> claim) {
@@ -106,8 +110,10 @@ public final class RecordsAssert<K, V> {
             }
         }
         String heading = records.size() > MAX_SHOWN ? "These are the last " + MAX_SHOWN + " records.\n" : "";
-        return Optional.of(
-                new Miss(() -> heading + reasons.stream().map(Supplier::get).collect(Collectors.joining("\n")), last));
+        return Optional.of(new Miss(
+                () -> heading + reasons.stream().map(Supplier::get).collect(Collectors.joining("\n")),
+                last,
+                () -> new Mismatch.Absent(topic.handle().name())));
     }
 
     /** Other exceptions count as a miss too: {@code list.get(0)} throws one until the first record has come. */

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param absence explains why nothing was found
  * @param goneSince given the last state seen, returns the reason why the object will never exist again, or null if it
  *     may
+ * @param topic the topic to which the object belongs; empty for none
  */
 record Subject<S>(
         String name,
@@ -28,8 +29,19 @@ record Subject<S>(
         Cluster cluster,
         Supplier<Optional<S>> look,
         Absence absence,
-        Function<S, @Nullable String> goneSince) {
+        Function<S, @Nullable String> goneSince,
+        String topic) {
     private static final String UNKNOWN = "unknown";
+
+    Subject(
+            String name,
+            String kind,
+            Cluster cluster,
+            Supplier<Optional<S>> look,
+            Absence absence,
+            Function<S, @Nullable String> goneSince) {
+        this(name, kind, cluster, look, absence, goneSince, "");
+    }
 
     /** The verdict on one state, and that state. */
     record Look<S>(Verdict verdict, @Nullable S state) {}
@@ -46,7 +58,8 @@ record Subject<S>(
                 partition.cluster(),
                 look,
                 Absence.ofPartition(partition),
-                seen -> deletedSince(partition.cluster(), partitionOf.apply(seen)));
+                seen -> deletedSince(partition.cluster(), partitionOf.apply(seen)),
+                partition.topic());
     }
 
     static @Nullable String deletedSince(Cluster cluster, PartitionState before) {

@@ -2,6 +2,7 @@ package io.tidemark.assertions;
 
 import io.tidemark.RunningTests;
 import io.tidemark.TopicHandle;
+import io.tidemark.account.Mismatch;
 import io.tidemark.assertions.RecordReading.Part;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
@@ -17,7 +18,6 @@ import io.tidemark.state.ReplicaRecord;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,11 +26,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * consumer can read now from all partitions. After {@link #readCommitted()} each one checks what a read_committed
  * consumer can read. After {@link #eventually()} each one waits until it holds, and fails early if the topic is
  * deleted. Too many records do not end the wait, because retention may delete some. For objects and headers, see
- * {@link #records(Class, Class)}; for JSON, {@link #jsonValues()}.
+ * {@link #records(Class, Class)}; for JSON, {@link #jsonValues()}. A null among the expected values matches a tombstone.
  *
  * <pre>{@code
  * // passes as soon as both orders are there, in any partition
@@ -192,9 +190,10 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
                 Integer.toString(count),
                 TopicRecords.MOST_SHOWN,
                 records -> records.count() == count ? null : Long.toString(records.count()),
-                (stories, records) -> records.count() < count
-                        ? stories.ofLostWrites()
-                        : stories.ofRepeated(records.byPartition(), valuesOf(records.inOrder())));
+                records -> records.count() < count
+                        ? new RecordStories(actual).ofLostWrites()
+                        : new RecordStories(actual).ofRepeated(records.byPartition(), valuesOf(records.inOrder())),
+                records -> new Mismatch.Count(actual.name(), count, records.count()));
     }
 
     /**
@@ -225,13 +224,15 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
      * Verifies the values of all records, in any order. After "a" and "b", {@code hasValues("b", "a")} passes and
      * {@code hasValues("a")} fails.
      */
-    public TopicAssert hasValues(String... values) {
-        List<String> expected = Arrays.stream(values).sorted().toList();
+    public TopicAssert hasValues(@Nullable String @Nullable ... values) {
+        GivenValues given = GivenValues.of(values);
+        List<String> expected = given.texts().stream().sorted().toList();
         return checkRecords(
                 "values",
                 Difference.shown(expected),
-                records -> Difference.inAnyOrder(expected, valuesOf(records)),
-                storiesOf(expected, true));
+                records -> Difference.inAnyOrder(expected, given.textsOf(records.inOrder())),
+                records -> storiesOf(records, given.plain(expected), true),
+                given::mismatchOf);
     }
 
     /**
@@ -239,18 +240,15 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
      * {@code hasValuesOfKey("order-3", "placed", "paid")} passes and
      * {@code hasValuesOfKey("order-3", "paid", "placed")} fails.
      */
-    public TopicAssert hasValuesOfKey(String key, String... values) {
-        List<String> expected = List.of(values);
+    public TopicAssert hasValuesOfKey(String key, @Nullable String @Nullable ... values) {
+        GivenValues given = GivenValues.of(values);
         return checkRecords(
                 "values of key " + key,
-                Difference.shown(expected),
+                Difference.shown(given.texts()),
                 records -> Difference.inOrder(
-                        expected,
-                        records.stream()
-                                .filter(record -> Objects.equals(RecordText.exactKey(record), key))
-                                .map(TopicAssert::valueOf)
-                                .toList()),
-                (stories, records) -> storiesOf(expected, true).apply(stories, records.withKey(key)));
+                        given.texts(), given.textsOf(records.withKey(key).inOrder())),
+                records -> storiesOf(records.withKey(key), given.plain(given.texts()), true),
+                records -> given.mismatchOf(records.withKey(key)));
     }
 
     /**
@@ -259,48 +257,43 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
      */
     public TopicAssert hasValuesByKey(Map<String, List<String>> values) {
         SortedMap<String, List<String>> expected = new TreeMap<>(values);
+        GivenValues given =
+                GivenValues.of(expected.values().stream().flatMap(List::stream).toArray(String[]::new));
+        expected.replaceAll((key, ofKey) -> ofKey.stream().map(given::textOf).toList());
         return checkRecords(
                 "values by key",
                 "{" + Difference.joined(expected.entrySet(), ", ") + "}",
-                records -> Difference.byKey(expected, byKey(records)),
-                (stories, records) -> storiesOf(
-                                expected.values().stream().flatMap(List::stream).toList(), true)
-                        .apply(stories, records));
+                records -> Difference.byKey(expected, byKey(records.inOrder(), given)),
+                records -> storiesOf(records, given.plain(given.texts()), true),
+                given::mismatchOf);
     }
 
     /**
      * Verifies that each of these values occurs at least once. After "a" and "b", {@code containsValues("a")} passes
      * and {@code containsValues("a", "c")} fails.
      */
-    public TopicAssert containsValues(String... values) {
+    public TopicAssert containsValues(@Nullable String @Nullable ... values) {
+        GivenValues given = GivenValues.of(values);
         return checkRecords(
                 "values",
-                "with each of " + Difference.shown(List.of(values)),
-                records -> {
-                    Set<String> seen = new HashSet<>(valuesOf(records));
-                    List<String> missing = Stream.of(values)
-                            .filter(value -> !seen.contains(value))
-                            .toList();
-                    return missing.isEmpty() ? null : "without " + Difference.shown(missing);
-                },
-                storiesOf(List.of(values), false));
+                "with each of " + Difference.shown(given.texts()),
+                records -> listed("without ", given.filter(records, false)),
+                records -> storiesOf(records, given.plain(given.texts()), false),
+                records -> given.mismatchOf(records, given.filter(records, false), List.of()));
     }
 
     /**
      * Verifies that none of these values occurs. With {@link #eventually()} it passes at the first check that finds
      * none of them, which does not prove that none arrives later.
      */
-    public TopicAssert doesNotContainValues(String... values) {
+    public TopicAssert doesNotContainValues(@Nullable String @Nullable ... values) {
+        GivenValues given = GivenValues.of(values);
         return checkRecords(
                 "values",
-                "without any of " + Difference.shown(List.of(values)),
-                records -> {
-                    Set<String> seen = new HashSet<>(valuesOf(records));
-                    List<String> there =
-                            Stream.of(values).filter(seen::contains).toList();
-                    return there.isEmpty() ? null : "with " + Difference.shown(there);
-                },
-                storiesOf(List.of(), false));
+                "without any of " + Difference.shown(given.texts()),
+                records -> listed("with ", given.filter(records, true)),
+                records -> storiesOf(records, List.of(), false),
+                records -> given.mismatchOf(records, List.of(), given.filter(records, true)));
     }
 
     /** Verifies that no value occurs more than once. Values are compared by their bytes. */
@@ -308,18 +301,22 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
         return checkRecords(
                 "values",
                 "each of them once",
-                records -> {
-                    Set<Optional<ByteBuffer>> seen = new HashSet<>();
-                    List<String> twice = records.stream()
-                            .filter(record -> !seen.add(
-                                    Optional.ofNullable(record.value()).map(ByteBuffer::wrap)))
-                            .map(TopicAssert::valueOf)
-                            .toList();
-                    return twice.isEmpty() ? null : "more than once: " + Difference.shown(twice);
-                },
-                (stories, records) -> storiesOf(
-                                valuesOf(records.inOrder()).stream().distinct().toList(), true)
-                        .apply(stories, records));
+                records -> listed("more than once: ", repeatedIn(records)),
+                records -> storiesOf(
+                        records, valuesOf(records.inOrder()).stream().distinct().toList(), true),
+                records -> new Mismatch.Values(actual.name(), records.count(), List.of(), repeatedIn(records)));
+    }
+
+    private static List<String> repeatedIn(TopicRecords records) {
+        Set<Optional<ByteBuffer>> seen = new HashSet<>();
+        return records.inOrder().stream()
+                .filter(record -> !seen.add(Optional.ofNullable(record.value()).map(ByteBuffer::wrap)))
+                .map(TopicAssert::valueOf)
+                .toList();
+    }
+
+    private static @Nullable String listed(String label, List<String> values) {
+        return values.isEmpty() ? null : label + Difference.shown(values);
     }
 
     /**
@@ -336,11 +333,11 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
                 }));
     }
 
-    private static SortedMap<String, List<String>> byKey(List<ReplicaRecord> records) {
+    private static SortedMap<String, List<String>> byKey(List<ReplicaRecord> records, GivenValues given) {
         SortedMap<String, List<String>> values = new TreeMap<>();
         records.forEach(
                 record -> values.computeIfAbsent(String.valueOf(RecordText.exactKey(record)), key -> new ArrayList<>())
-                        .add(valueOf(record)));
+                        .add(given.textOf(RecordText.exactValue(record))));
         return values;
     }
 
@@ -354,8 +351,12 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
 
     /** Checks an expectation on the records. The check returns null if it is met, and the actual value otherwise. */
     private TopicAssert checkRecords(
-            String what, String expected, Function<List<ReplicaRecord>, @Nullable String> check, Telling telling) {
-        return checkTopic(what, expected, Integer.MAX_VALUE, records -> check.apply(records.inOrder()), telling);
+            String what,
+            String expected,
+            Function<TopicRecords, @Nullable String> check,
+            Telling telling,
+            Function<TopicRecords, @Nullable Mismatch> mismatch) {
+        return checkTopic(what, expected, Integer.MAX_VALUE, check, telling, mismatch);
     }
 
     private TopicAssert checkTopic(
@@ -363,7 +364,8 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
             String expected,
             int mostKept,
             Function<TopicRecords, @Nullable String> check,
-            Telling telling) {
+            Telling telling,
+            Function<TopicRecords, @Nullable Mismatch> mismatch) {
         isNotNull();
         return check(
                 subject(() -> look(mostKept)),
@@ -374,7 +376,8 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
                             String other = check.apply(records);
                             return other == null ? new Met() : new NotYet(other);
                         },
-                        state -> told(telling, (TopicRecords) state)));
+                        state -> told(telling, (TopicRecords) state),
+                        mismatch));
     }
 
     String qualified(String what) {
@@ -387,23 +390,21 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
 
     /** Returns a sentence for each write to the topic whose records cannot be read. */
     String lostWrites(TopicRecords records) {
-        return told((stories, same) -> stories.ofLostWrites(), records);
+        return told(same -> new RecordStories(actual).ofLostWrites(), records);
     }
 
     /** Chooses the stories for the message of a failure. */
-    private interface Telling extends BiFunction<RecordStories, TopicRecords, List<String>> {}
+    private interface Telling extends Function<TopicRecords, List<String>> {}
 
     /** @param isAll true if no other values are expected */
-    private static Telling storiesOf(List<String> expected, boolean isAll) {
-        return (stories, records) -> {
-            List<String> seen = valuesOf(records.inOrder());
-            Set<String> distinct = new HashSet<>(seen);
-            List<String> told = new ArrayList<>(stories.ofMissing(
-                    expected.stream().filter(value -> !distinct.contains(value)).toList()));
-            told.addAll(
-                    stories.ofRepeated(records.byPartition(), isAll ? Difference.without(seen, expected) : List.of()));
-            return told;
-        };
+    private List<String> storiesOf(TopicRecords records, List<String> expected, boolean isAll) {
+        RecordStories stories = new RecordStories(actual);
+        List<String> seen = valuesOf(records.inOrder());
+        Set<String> distinct = new HashSet<>(seen);
+        List<String> told = new ArrayList<>(stories.ofMissing(
+                expected.stream().filter(value -> !distinct.contains(value)).toList()));
+        told.addAll(stories.ofRepeated(records.byPartition(), isAll ? Difference.without(seen, expected) : List.of()));
+        return told;
     }
 
     /** Tells nothing about a part of the records, because the stories could be about the others. */
@@ -411,7 +412,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
         try {
             return actual.cluster().isClosed() || selection.isPartial()
                     ? ""
-                    : String.join("\n", telling.apply(new RecordStories(actual), records));
+                    : String.join("\n", telling.apply(records));
         } catch (RuntimeException e) {
             return "The history of these records cannot be read: " + e;
         }
@@ -425,7 +426,8 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
                 actual.cluster(),
                 () -> actual.exists() || !wanted ? Optional.of(actual.exists()) : Optional.empty(),
                 Absence.ofTopic(actual.cluster(), actual.name()),
-                seen -> null);
+                seen -> null,
+                actual.name());
         return check(
                 subject,
                 new Expectation<>(
@@ -441,7 +443,8 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
                 actual.cluster(),
                 look,
                 Absence.ofTopic(actual.cluster(), actual.name()),
-                seen -> Subject.deletedSince(actual.cluster(), seen.partitions().get(0)));
+                seen -> Subject.deletedSince(actual.cluster(), seen.partitions().get(0)),
+                actual.name());
     }
 
     Optional<TopicRecords> look(int mostKept) {

@@ -1,6 +1,8 @@
 package io.tidemark.assertions;
 
+import io.tidemark.account.Mismatch;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.diagnosis.FailedAssertions;
 import io.tidemark.secrets.Secrets;
 import io.tidemark.state.RecordText;
 import java.time.Duration;
@@ -67,12 +69,19 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Ab
         if (unmet != null) {
             String message = RecordText.shown(unmet.message());
             String shown = Secrets.UNKNOWN.hide(message);
-            throw failure(
+            AssertionError error = failure(
                     "%s",
                     shown.equals(message)
                             ? shown
                             : shown
                                     + "\nSecrets were compared, and are hidden here. The difference may be in one of them.");
+            @SuppressWarnings("unchecked") // The subject has read it.
+            S state = (S) unmet.state();
+            Mismatch found = state == null
+                    ? new Mismatch.Absent(subject.topic())
+                    : expectation.mismatch().apply(state);
+            throw FailedAssertions.note(
+                    subject.cluster(), error, found == null ? new Mismatch.State(subject.topic()) : found);
         }
         return myself;
     }

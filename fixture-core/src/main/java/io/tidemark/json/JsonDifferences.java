@@ -2,6 +2,7 @@ package io.tidemark.json;
 
 import io.tidemark.html.Html;
 import io.tidemark.json.JsonValue.JsonArray;
+import io.tidemark.json.JsonValue.JsonEither;
 import io.tidemark.json.JsonValue.JsonObject;
 import io.tidemark.json.JsonValue.JsonString;
 import io.tidemark.secrets.SecretRule;
@@ -48,7 +49,12 @@ public final class JsonDifferences {
     }
 
     private void compare(String path, JsonValue expected, JsonValue actual) {
-        if (expected instanceof JsonObject wanted && actual instanceof JsonObject found) {
+        if (actual instanceof JsonEither either) {
+            boolean isLikeStored = matching.matches(expected, either.stored())
+                    || (expected.getClass().isInstance(either.stored())
+                            && !expected.getClass().isInstance(either.meant()));
+            compare(path, expected, isLikeStored ? either.stored() : either.meant());
+        } else if (expected instanceof JsonObject wanted && actual instanceof JsonObject found) {
             compareFields(path, wanted, found);
         } else if (expected instanceof JsonArray wanted && actual instanceof JsonArray found) {
             compareElements(path, wanted.elements(), found.elements());

@@ -1,6 +1,7 @@
 package io.tidemark.json;
 
 import io.tidemark.json.JsonValue.JsonArray;
+import io.tidemark.json.JsonValue.JsonEither;
 import io.tidemark.json.JsonValue.JsonLiteral;
 import io.tidemark.json.JsonValue.JsonObject;
 import java.math.BigDecimal;
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record JsonMatching(boolean ignoresExtraFields, boolean ignoresArrayOrder) {
     public boolean matches(JsonValue expected, JsonValue actual) {
+        if (actual instanceof JsonEither either) {
+            return matches(expected, either.meant()) || matches(expected, either.stored());
+        }
         if (expected instanceof JsonObject wanted && actual instanceof JsonObject found) {
             return (ignoresExtraFields
                             || wanted.fields().size() == found.fields().size())

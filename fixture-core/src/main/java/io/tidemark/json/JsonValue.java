@@ -40,6 +40,19 @@ public sealed interface JsonValue {
         }
     }
 
+    /**
+     * A value of a record that a test may write in two ways. {@link JsonReader} never returns one.
+     *
+     * @param stored for example the milliseconds of a timestamp of Avro
+     * @param meant for example the same time as text
+     */
+    record JsonEither(JsonValue stored, JsonValue meant) implements JsonValue {
+        @Override
+        public String toString() {
+            return meant.toString();
+        }
+    }
+
     /** A number as it is written, or {@code true}, {@code false} or {@code null}. */
     record JsonLiteral(String text) implements JsonValue {
         @Override

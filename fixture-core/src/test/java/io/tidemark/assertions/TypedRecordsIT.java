@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -98,6 +99,28 @@ class TypedRecordsIT {
                 .containsExactly(
                         tuple(0, null, new Bill("a", 30), false, Instant.ofEpochSecond(7), "t-1"),
                         tuple(1, "a", null, true, Instant.ofEpochSecond(7), null)));
+    }
+
+    @Test
+    void nullMatchesOnlyATombstone() {
+        String none = null;
+        send(0, "text", "null");
+        assertThat(topic).doesNotContainValues(none).jsonValues().doesNotContain(none);
+        assertThatThrownBy(() -> assertThat(topic).hasValues((String[]) null))
+                .hasMessageContainingAll("[<tombstone>]", "[null]");
+
+        send(0, "a", "1");
+        send(0, "a", null);
+        assertThat(topic)
+                .hasValuesOfKey("a", "1", null)
+                .hasValuesOfKey("a", "1", "null")
+                .hasValues(null, "null", "1")
+                .containsValues(none)
+                .hasValuesByKey(Map.of("a", Arrays.asList("1", null), "text", List.of("null")))
+                .jsonValues()
+                .containsExactlyInAnyOrder("null", null, "1");
+        assertThatThrownBy(() -> assertThat(topic).doesNotContainValues(none))
+                .hasMessageContaining("with [<tombstone>]");
     }
 
     @Test

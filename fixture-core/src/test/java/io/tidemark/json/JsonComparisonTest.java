@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.text.ParseException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -39,6 +42,10 @@ class JsonComparisonTest {
         JsonMatching matching = new JsonMatching(!mode.equals("whole"), mode.equals("loose"));
 
         assertThat(matching.matches(json(expected), json(actual))).isEqualTo(differences == null);
+        if (differences == null) {
+            assertThat(new JsonIndex(List.of(json(actual)), matching).candidatesOf(json(expected)))
+                    .containsExactly(0);
+        }
         assertThat(String.join(
                         "; ",
                         JsonDifferences.between(json(expected), json(actual), matching)
@@ -79,6 +86,29 @@ class JsonComparisonTest {
 
             assertThat(pairing.missing()).hasSize(5 - maxPairs(0, 0, fits)).hasSameSizeAs(pairing.unexpected());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 4000", "true, 4000", "false, 3", "true, 3"})
+    void eachOfManyValuesIsComparedOnce(boolean isLoose, int distinct) throws Exception {
+        JsonMatching matching = new JsonMatching(isLoose, isLoose);
+        List<JsonValue> expected = new ArrayList<>();
+        List<JsonValue> actual = new ArrayList<>();
+        for (int index = 0; index < 4_000; index++) {
+            expected.add(json("{'type':'bill','ids':[" + index % distinct + "]}"));
+            actual.add(json("{'ids':[" + index % distinct + ".0],'type':'bill'" + (isLoose ? ",'more':1}" : "}")));
+        }
+        Collections.shuffle(actual, new Random(1));
+        AtomicInteger comparisons = new AtomicInteger();
+
+        Pairing<JsonValue, JsonValue> pairing = Pairing.of(
+                expected,
+                actual,
+                (one, other) -> comparisons.incrementAndGet() > 0 && matching.matches(one, other),
+                new JsonIndex(actual, matching)::candidatesOf);
+
+        assertThat(pairing.isComplete()).isTrue();
+        assertThat(comparisons).hasValue(4_000);
     }
 
     private static int maxPairs(int left, int taken, BiPredicate<Integer, Integer> fits) {
