@@ -2,44 +2,124 @@ package io.tidemark.gallery;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.exactlyonce.ExactlyOnce;
+import io.tidemark.gallery.spring.LastVersionApplication;
+import io.tidemark.spring.SpringBootPipeline;
+import java.io.File;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Measures default verdicts on correct applications, whose clients have Kafka's default timing. */
+/**
+ * Measures verdicts on correct applications with Kafka's default timing, beside those of a release. Each runs in a new JVM. The
+ * calls are those that the release has, and a setting makes them run as {@code verify()} does.
+ */
 public final class VerdictBenchmark {
+    private static final Path CHECKOUT = Path.of("..", "..").toAbsolutePath().normalize();
+    private static final Path RESULTS = Path.of("target", "benchmark");
+
     private VerdictBenchmark() {}
 
-    /** @param arguments the number of instances, 1 by default */
+    /** @param arguments the compiled checkout of the release, and then the applications: GUIDE, SPRING_STREAMS or pairs */
     public static void main(String[] arguments) throws Exception {
-        measure(arguments.length == 0 ? 1 : Integer.parseInt(arguments[0]));
-    }
-
-    private static void measure(int instances) throws Exception {
-        System.out.println("| application, " + instances
-                + " instance(s) | described | without a description | described, 2,000 records |\n|---|---|---|---|");
-        for (Pair pair : Pair.chosen().toList()) {
+        Files.createDirectories(RESULTS);
+        System.out.println("| application | this checkout | the release | ratio |\n|---|---|---|---|");
+        for (String application : List.of(arguments).subList(1, arguments.length)) {
+            double own = seconds(application, CHECKOUT, application);
+            double released = seconds(application, Path.of(arguments[0]), application + "-released");
             System.out.printf(
-                    Locale.ROOT,
-                    "| %s | %.1f s | %.1f s | %.1f s |%n",
-                    pair,
-                    seconds(pair, instances, pair::test),
-                    seconds(pair, instances, (cluster, database) -> pair.undescribed(cluster)),
-                    seconds(pair, instances, (cluster, database) -> pair.test(cluster, database)
-                            .records(2_000)));
+                    Locale.ROOT, "| %s | %.1f s | %.1f s | %.2f |%n", application, own, released, own / released);
         }
     }
 
-    private static double seconds(Pair pair, int instances, BiFunction<Cluster, Database, ExactlyOnce> test)
-            throws Exception {
-        try (Database database = new Database();
-                Cluster cluster = pair.start(Cluster.builder().brokers(3).seed(1), 2)) {
-            long startNanos = System.nanoTime();
-            test.apply(cluster, database)
-                    .pipeline(instances, pair.application.pipeline(pair.ledgerUrl(database), false, Map.of()))
-                    .verdict()
-                    .assertHolds();
-            return (System.nanoTime() - startNanos) / 1e9;
+    private static double seconds(String application, Path checkout, String name) throws Exception {
+        Path result = RESULTS.resolve(name + ".txt");
+        Path log = RESULTS.resolve(name + ".log");
+        List<String> command = new ArrayList<>(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        command.addAll(List.of(
+                "-Dtidemark.verdict.strict=true",
+                "-cp",
+                classPathOf(checkout),
+                One.class.getName(),
+                application,
+                result.toString()));
+        if (new ProcessBuilder(command)
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start()
+                        .waitFor()
+                != 0) {
+            throw new IllegalStateException(
+                    "The verdict on " + application + " has failed; see " + log.toAbsolutePath());
+        }
+        return Double.parseDouble(Files.readString(result));
+    }
+
+    /** Keeps the libraries and the applications, and takes Tidemark's classes from a checkout. */
+    private static String classPathOf(Path checkout) {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(Path::of)
+                .map(entry -> entry.startsWith(CHECKOUT)
+                                && entry.getParent().endsWith("target")
+                                && !entry.endsWith("test-classes")
+                        ? checkout.resolve(CHECKOUT.relativize(entry.resolveSibling("classes")))
+                        : entry)
+                .map(Path::toString)
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /** Runs one verdict, and writes its seconds to a file. The start of the cluster does not count. */
+    public static final class One {
+        private One() {}
+
+        public static void main(String[] arguments) throws Exception {
+            try (Database database = new Database();
+                    Cluster cluster =
+                            Pair.TRANSACTIONS.start(Cluster.builder().brokers(3).seed(1), 2)) {
+                ExactlyOnce test = testOf(arguments[0], cluster, database);
+                long startNanos = System.nanoTime();
+                System.out.println(test.verdict().assertHolds().report());
+                Files.writeString(Path.of(arguments[1]), Double.toString((System.nanoTime() - startNanos) / 1e9));
+            }
+            System.exit(0);
+        }
+
+        private static ExactlyOnce testOf(String application, Cluster cluster, Database database) throws Exception {
+            ExactlyOnce orders =
+                    ExactlyOnce.on(cluster).from("orders").inputExample("{\"id\": \"order-${n}\", \"amount\": 30}");
+            if (application.equals("GUIDE")) {
+                JdbcTemplate jdbc = new JdbcTemplate(new DriverManagerDataSource(database.url()));
+                jdbc.execute("drop all objects");
+                jdbc.execute("create table payment(id identity, order_id varchar unique, amount int)");
+                jdbc.execute("create table account(name varchar primary key, balance int) as values ('shop', 0)");
+                return orders.pipeline(
+                        2,
+                        SpringBootPipeline.of(
+                                Class.forName("io.tidemark.gallery.manual.ShopApplication"),
+                                "spring.config.name=none",
+                                "spring.datasource.url=" + database.url()));
+            }
+            if (application.equals("SPRING_STREAMS")) {
+                return orders.atLeastOnce()
+                        .pipeline(
+                                1,
+                                SpringBootPipeline.of(
+                                        LastVersionApplication.class,
+                                        "spring.kafka.streams.application-id=billing",
+                                        "spring.datasource.url=" + database.url()));
+            }
+            Pair pair = Pair.valueOf(application);
+            return pair.undescribed(cluster)
+                    .pipeline(1, pair.application.pipeline(pair.ledgerUrl(database), false, Map.of()));
         }
     }
 }
