@@ -103,7 +103,7 @@
       <!-- For .ci/verdicts benchmark. -->
       <id>bench-verdicts</id>
       <properties>
-        <bench.pairs>TRANSACTIONS|IDEMPOTENT_CONSUMER|SPRING_BATCH|STREAMS_REPARTITION</bench.pairs>
+        <bench.applications>GUIDE</bench.applications>
       </properties>
       <build>
         <plugins>
@@ -120,7 +120,7 @@
                 <configuration>
                   <executable>java</executable>
                   <classpathScope>test</classpathScope>
-                  <commandlineArgs>${argLine} -Xmx512m -Dtidemark.gallery.pairs=${bench.pairs} -classpath %classpath io.tidemark.gallery.VerdictBenchmark</commandlineArgs>
+                  <commandlineArgs>${argLine} -Xmx512m -classpath %classpath io.tidemark.gallery.VerdictBenchmark ${bench.release} ${bench.applications}</commandlineArgs>
                 </configuration>
               </execution>
             </executions>

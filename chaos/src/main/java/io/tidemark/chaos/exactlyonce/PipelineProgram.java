@@ -1,6 +1,7 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.Cluster;
+import io.tidemark.chaos.gateway.BackOffClock;
 import io.tidemark.chaos.gateway.Gateway;
 import io.tidemark.chaos.judge.report.Coverage;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
@@ -39,6 +40,11 @@ record PipelineProgram(Pipeline pipeline) implements Program {
         @Override
         public Optional<RunScope> scope() {
             return Optional.of(run);
+        }
+
+        @Override
+        public Optional<BackOffClock> backOffs() {
+            return gateway == null ? Optional.empty() : gateway.all().backOffs();
         }
 
         @Override

@@ -257,7 +257,7 @@ public final class Gateway {
         return ending.answered();
     }
 
-    Gateways all() {
+    public Gateways all() {
         return all;
     }
 

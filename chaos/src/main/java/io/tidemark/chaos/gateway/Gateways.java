@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -70,6 +71,7 @@ public final class Gateways implements AutoCloseable {
     private volatile @Nullable Throwable failure;
     private volatile boolean isUsed;
     private volatile boolean shortensFetches;
+    private volatile Optional<BackOffClock> backOffs = Optional.empty();
 
     public Gateways(Cluster cluster) {
         this.cluster = cluster;
@@ -178,6 +180,16 @@ public final class Gateways implements AutoCloseable {
     /** Lets brokers answer an empty fetch sooner. A consumer waits for that answer at each seek and when it closes. */
     public void shortenFetches() {
         shortensFetches = true;
+    }
+
+    /** Lets the instances that start from now on shorten their own waits, where their framework allows that. */
+    public void shortenWaits() {
+        backOffs = Optional.of(new BackOffClock(() -> System.nanoTime() / 1_000_000));
+    }
+
+    /** Returns nothing if the instances keep their own timing. Thread-safe. */
+    public Optional<BackOffClock> backOffs() {
+        return backOffs;
     }
 
     boolean shortensFetches() {

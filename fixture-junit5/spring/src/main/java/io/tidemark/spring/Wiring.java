@@ -1,6 +1,7 @@
 package io.tidemark.spring;
 
 import io.tidemark.chaos.exactlyonce.Pipeline;
+import io.tidemark.chaos.judge.run.RoutedConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,6 +45,11 @@ final class Wiring implements BeanPostProcessor, PriorityOrdered {
                 kafkaBeans = new KafkaBeans(kafka, environment);
                 kafkaBeans.watchBinders(beans);
                 beans.registerSingleton(ListenerAddresses.class.getName(), new ListenerAddresses(kafka, beans));
+                RoutedConfig.routesOf(instance.clientConfig())
+                        .backOffs()
+                        .filter(clock -> environment.getProperty(ShortWaits.PROPERTY, Boolean.class, true))
+                        .ifPresent(clock ->
+                                beans.registerSingleton(ShortWaits.class.getName(), new ShortWaits(clock, beans)));
             }
             beans.registerSingleton(
                     Wiring.class.getName(),

@@ -95,6 +95,9 @@ public final class VerdictRun implements AutoCloseable {
     }
 
     public void begin() {
+        if (test.policy().isStrict()) {
+            session.gateways.shortenWaits();
+        }
         instances.startAll();
         if (test.effects() != null) {
             session.gateways.shortenFetches();

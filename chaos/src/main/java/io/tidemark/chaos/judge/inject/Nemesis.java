@@ -2,6 +2,7 @@ package io.tidemark.chaos.judge.inject;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.Chaos;
+import io.tidemark.chaos.gateway.BackOffClock;
 import io.tidemark.chaos.gateway.Gateway;
 import io.tidemark.chaos.judge.observe.Hit;
 import io.tidemark.chaos.judge.observe.Request;
@@ -83,6 +84,7 @@ public final class Nemesis {
             try {
                 traffic.healAll();
             } finally {
+                traffic.gateways().backOffs().ifPresent(BackOffClock::endOutage);
                 chaos.heal();
             }
         }

@@ -1,11 +1,15 @@
 package io.tidemark.chaos.judge.inject;
 
+import io.tidemark.chaos.gateway.BackOffClock;
 import io.tidemark.chaos.judge.observe.Activity;
 import io.tidemark.chaos.judge.observe.Cycle;
 import io.tidemark.chaos.judge.observe.Hit;
+import io.tidemark.logged.CodeLine;
 import io.tidemark.requests.ClientFault;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /** Requests to a service fail for longer than a bounded retry lasts. */
 abstract class Outage extends ServiceFault {
@@ -13,6 +17,15 @@ abstract class Outage extends ServiceFault {
 
     Outage(String words, boolean answersWithError) {
         super(ClientFault.SERVICE_OUTAGE, words, answersWithError);
+    }
+
+    /** Fails this request and the later ones. */
+    abstract void fail(Hit hit, Nemesis nemesis);
+
+    @Override
+    public final void begin(Hit hit, Nemesis nemesis) {
+        nemesis.traffic.gateways().backOffs().ifPresent(clock -> clock.beginOutage(LONGEST));
+        fail(hit, nemesis);
     }
 
     /**
@@ -30,14 +43,39 @@ abstract class Outage extends ServiceFault {
                         || victim.group().leaves() > leaves
                         || nemesis.traffic.of(hit.instance()) != victim
                         || nemesis.workload.isAllOut()
-                        || nemesis.workload.hasEnded());
-        String length = String.format(
-                Locale.ROOT,
-                " for %.1f s, in %d attempts",
-                (System.nanoTime() - startNanos) / 1e9,
-                victim.disturbedRequests() + 1);
+                        || nemesis.workload.hasEnded()
+                        || isOutlasted(hit, nemesis));
+        String length = isOutlasted(hit, nemesis)
+                ? " for " + LONGEST.toSeconds() + " s, counted in the pauses of its back-off"
+                : String.format(
+                        Locale.ROOT,
+                        " for %.1f s, in %d attempts",
+                        (System.nanoTime() - startNanos) / 1e9,
+                        victim.disturbedRequests() + 1);
         // The records that wait for their next attempt may be only in its memory.
         return length + (nemesis.workload.isAllOut() ? "" : nemesis.crashIfOvertaken(hit));
+    }
+
+    /** Returns true if the back-offs have covered the outage, and no other code of the application may be retrying in real time. */
+    private static boolean isOutlasted(Hit hit, Nemesis nemesis) {
+        Set<Thread> held =
+                nemesis.traffic.gateways().backOffs().map(BackOffClock::held).orElse(Set.of());
+        return !held.isEmpty()
+                && nemesis.instances.running().stream().allMatch(life -> {
+                    List<Thread> threads = life.gateway().threads().members();
+                    boolean isAffected = life.instance() == hit.instance()
+                            || nemesis.traffic.of(life.instance()).disturbedRequests() > 0;
+                    return (!isAffected || threads.stream().anyMatch(held::contains))
+                            && threads.stream()
+                                    .filter(thread -> !held.contains(thread))
+                                    .noneMatch(Outage::mayRetry);
+                });
+    }
+
+    private static boolean mayRetry(Thread thread) {
+        return CodeLine.ofApplication(List.of(thread.getStackTrace()), thread.getContextClassLoader())
+                .findAny()
+                .isPresent();
     }
 
     @Override

@@ -14,7 +14,7 @@ final class RepeatedErrors extends Outage {
     }
 
     @Override
-    public void begin(Hit hit, Nemesis nemesis) {
+    void fail(Hit hit, Nemesis nemesis) {
         hit.exchange().fail();
         nemesis.traffic.disturbAll(Toxic.at(hit.step(), Exchange::fail));
     }

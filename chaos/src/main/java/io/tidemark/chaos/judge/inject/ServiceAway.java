@@ -29,7 +29,7 @@ final class ServiceAway extends Outage {
     }
 
     @Override
-    public void begin(Hit hit, Nemesis nemesis) {
+    void fail(Hit hit, Nemesis nemesis) {
         hit.exchange().disconnect();
         nemesis.traffic.disturbAll(
                 Toxic.before(exchange -> exchange.service().equals(hit.step().target()), Exchange::disconnect));

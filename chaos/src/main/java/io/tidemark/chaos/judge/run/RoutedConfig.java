@@ -1,5 +1,6 @@
 package io.tidemark.chaos.judge.run;
 
+import io.tidemark.chaos.gateway.BackOffClock;
 import java.net.InetSocketAddress;
 import java.util.AbstractMap;
 import java.util.Collections;
@@ -30,6 +31,11 @@ public final class RoutedConfig extends AbstractMap<String, String> {
 
         /** Returns the run of the instance; empty if a test has created the instance by hand. */
         default Optional<RunScope> scope() {
+            return Optional.empty();
+        }
+
+        /** Returns nothing if the instance keeps its own timing. */
+        default Optional<BackOffClock> backOffs() {
             return Optional.empty();
         }
 

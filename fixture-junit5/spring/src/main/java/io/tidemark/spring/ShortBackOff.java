@@ -1,0 +1,61 @@
+package io.tidemark.spring;
+
+import io.tidemark.chaos.gateway.BackOffClock;
+import java.util.Set;
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.kafka.support.ExponentialBackOffWithMaxRetries;
+import org.springframework.util.backoff.BackOff;
+import org.springframework.util.backoff.BackOffExecution;
+import org.springframework.util.backoff.ExponentialBackOff;
+import org.springframework.util.backoff.FixedBackOff;
+
+/** A back-off with the same number of attempts, whose pauses a {@link BackOffClock} may shorten. */
+record ShortBackOff(BackOff intended, BackOffClock clock) implements BackOff {
+    /** These read no clock. */
+    private static final Set<Class<?>> KNOWN =
+            Set.of(FixedBackOff.class, ExponentialBackOff.class, ExponentialBackOffWithMaxRetries.class);
+
+    private static final String FIELD = "backOff";
+
+    /** Replaces the back-off of the object at a path of fields. If this version of Spring has none there, the pauses stay. */
+    static void install(Object container, String path, BackOffClock clock) {
+        Object retrier = container;
+        for (String field : path.split("\\.")) {
+            retrier = retrier == null ? null : ByName.field(retrier, field);
+        }
+        if (retrier == null || !(ByName.field(retrier, FIELD) instanceof BackOff found)) {
+            return;
+        }
+        BackOff intended = found instanceof ShortBackOff shared ? shared.intended : found;
+        // Another handler pauses the container, and needs its thread to go on polling.
+        Object handler = ByName.field(retrier, "backOffHandler");
+        if (KNOWN.contains(intended.getClass())
+                && (handler == null || handler.getClass().getName().endsWith("DefaultBackOffHandler"))) {
+            new DirectFieldAccessor(retrier).setPropertyValue(FIELD, new ShortBackOff(intended, clock));
+        }
+    }
+
+    @Override
+    public BackOffExecution start() {
+        BackOffExecution pauses = intended.start();
+        BackOffClock.Retry retry = clock.retry();
+        return new BackOffExecution() {
+            private long nextMs = pauses.nextBackOff();
+
+            @Override
+            public long nextBackOff() {
+                long intendedMs = nextMs;
+                if (intendedMs == STOP) {
+                    return STOP;
+                }
+                nextMs = pauses.nextBackOff();
+                return retry.pauseMs(intendedMs, nextMs == STOP);
+            }
+
+            @Override
+            public String toString() {
+                return pauses.toString();
+            }
+        };
+    }
+}
