@@ -54,7 +54,17 @@
       <artifactId>spring-context</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- Only SpringBootPipeline uses these four. -->
+    <!-- Only SpringBootPipeline uses these six. -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-jdbc</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.mockito</groupId>
+      <artifactId>mockito-core</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>io.tidemark</groupId>
       <artifactId>tidemark-chaos</artifactId>

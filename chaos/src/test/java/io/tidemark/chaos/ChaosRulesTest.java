@@ -34,6 +34,8 @@ class ChaosRulesTest {
                 Map.of(
                         GeneralRules.NO_REFLECTION,
                         Map.of(
+                                "H2Server",
+                                "starts the server of the application's own H2, which is optional",
                                 "RecordingProxy",
                                 RECORDED,
                                 "RecordedConsumer",

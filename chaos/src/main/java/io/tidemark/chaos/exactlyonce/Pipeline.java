@@ -2,7 +2,9 @@ package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.gateway.sql.JdbcUrl;
+import io.tidemark.chaos.judge.run.H2Server;
 import io.tidemark.chaos.judge.run.RoutedConfig;
+import io.tidemark.chaos.judge.run.RunScope;
 import java.io.File;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -204,10 +206,18 @@ public interface Pipeline {
          * {@code //host:port}. It refuses a URL from which the driver has to look the address up: a TNS alias, a named
          * instance without a port, a service file or a DNS SRV record. It also refuses a Unix socket.
          *
-         * @throws IllegalArgumentException if the URL has no host, like that of an embedded database
+         * <p>{@link ExactlyOnce#verify} also accepts the URL of an embedded H2 database. It serves that database over TCP
+         * until the run ends, and one in memory keeps its data until the JVM ends.
+         *
+         * @throws IllegalArgumentException if the URL has no host, like that of another embedded database
          */
         public String jdbcUrl(String name, String url) {
-            String rerouted = JdbcUrl.rerouted(name, url, (host, port) -> addressOf(name, host, port));
+            String served = RoutedConfig.routesOf(clientConfig)
+                    .scope()
+                    .filter(RunScope::isStrict)
+                    .map(scope -> H2Server.serve(scope, H2Server.lasting(url)))
+                    .orElse(url);
+            String rerouted = JdbcUrl.rerouted(name, served, (host, port) -> addressOf(name, host, port));
             RoutedConfig.routesOf(clientConfig).onDatabase(name, rerouted, null, null);
             return rerouted;
         }

@@ -1,6 +1,8 @@
 package io.tidemark.spring;
 
 import java.lang.reflect.Method;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -8,8 +10,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -26,12 +30,47 @@ final class ByName {
 
     /** Returns the simple names of all interfaces of an object. */
     static Set<String> interfacesOf(Object object) {
-        return interfacesOf(ClassUtils.getAllInterfaces(object)).collect(Collectors.toSet());
+        return supertypesOf(object.getClass())
+                .filter(Class::isInterface)
+                .map(ByName::simpleName)
+                .collect(Collectors.toSet());
     }
 
-    private static Stream<String> interfacesOf(Class<?>[] types) {
-        return Stream.of(types)
-                .flatMap(type -> Stream.concat(Stream.of(type.getSimpleName()), interfacesOf(type.getInterfaces())));
+    /** Returns the simple names of all classes and interfaces of an object. */
+    static Set<String> typesOf(Object object) {
+        return supertypesOf(object.getClass()).map(ByName::simpleName).collect(Collectors.toSet());
+    }
+
+    /** Unlike {@code getSimpleName}, this loads no enclosing class, which may need a missing library. */
+    private static String simpleName(Class<?> type) {
+        String name = type.getName();
+        return name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1);
+    }
+
+    /** Returns a type and all that it extends or implements. */
+    static Stream<Class<?>> supertypesOf(Class<?> type) {
+        Stream<Class<?>> direct =
+                Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()));
+        return Stream.concat(Stream.of(type), direct.flatMap(ByName::supertypesOf));
+    }
+
+    /** Returns a new map of the beans that a context has created. It has a {@code FactoryBean} itself, and not its product. */
+    static Map<String, Object> singletonsOf(ConfigurableApplicationContext context) {
+        Map<String, Object> beans = new LinkedHashMap<>();
+        for (String name : context.getBeanFactory().getSingletonNames()) {
+            beans.computeIfAbsent(name, context.getBeanFactory()::getSingleton);
+        }
+        return beans;
+    }
+
+    /** Returns the object behind Spring's proxies. */
+    static Object targetOf(Object bean) {
+        Object target = AopProxyUtils.getSingletonTarget(bean);
+        return target == null ? bean : targetOf(target);
+    }
+
+    static void setField(Object object, String name, @Nullable Object value) {
+        new DirectFieldAccessor(object).setPropertyValue(name, value);
     }
 
     /** Returns the result of a method; null if the object has no such method. */

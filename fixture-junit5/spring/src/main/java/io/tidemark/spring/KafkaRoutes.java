@@ -46,10 +46,10 @@ final class KafkaRoutes {
     private final Map<String, Boolean> listening = new HashMap<>();
     private final Set<Set<String>> warned = new HashSet<>();
 
-    KafkaRoutes(Pipeline.Instance instance, Map<String, String> testProperties, Set<String> direct) {
+    KafkaRoutes(Pipeline.Instance instance, List<Map<?, ?>> testProperties, Set<String> direct) {
         this.instance = instance;
         this.direct = direct;
-        for (Map<?, ?> properties : List.<Map<?, ?>>of(testProperties, System.getProperties())) {
+        for (Map<?, ?> properties : testProperties) {
             properties.forEach((key, value) -> {
                 if (!MAIN_CLUSTER.matcher(key.toString()).matches() && isAddress(value) && !isOwn(value)) {
                     namedByTest.addAll(addressesIn(value));

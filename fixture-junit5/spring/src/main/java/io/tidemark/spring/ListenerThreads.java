@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.springframework.boot.SpringApplication;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.kafka.event.ConsumerStartingEvent;
 import org.springframework.kafka.event.ConsumerStoppedEvent;
 import org.springframework.kafka.event.ConsumerStoppingEvent;
@@ -22,9 +22,9 @@ final class ListenerThreads implements ApplicationListener<KafkaEvent> {
     private record Listener(Thread thread, MessageListenerContainer parent, CountDownLatch stopped) {}
 
     /** Returns what a kill runs before it closes the context. */
-    static Runnable watch(SpringApplication application, long patienceMs) {
+    static Runnable watch(ConfigurableApplicationContext context, long patienceMs) {
         ListenerThreads threads = new ListenerThreads();
-        application.addListeners(threads);
+        context.addApplicationListener(threads);
         return () -> threads.end(patienceMs);
     }
 

@@ -1,5 +1,7 @@
 package io.tidemark.spring;
 
+import io.tidemark.chaos.judge.run.LocalUrls;
+import java.net.URL;
 import java.util.AbstractMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -38,6 +40,10 @@ final class RoutedProperties {
             ".*(bootstrap(servers?|address(es)?)|kafka(servers?|hosts?|url|address|.*(broker(s|list)?|bootstrap)))\\d*");
     private static final Pattern URL = Pattern.compile("(?!spring(flyway|liquibase)).*ur[il]s?\\d*");
 
+    /** Schemas, telemetry and discovery are no steps of an application, and an issuer or an origin is compared as text. */
+    private static final Pattern NO_SERVICE = Pattern.compile(
+            "(management|otel|eureka|springcloudconfig|springdoc|tidemark).*|.*(schemaregistry|apicurio|issuer|origins).*");
+
     private final ConfigurableEnvironment environment;
     private final KafkaRoutes kafka;
     private final ServiceRoutes services;
@@ -69,7 +75,8 @@ final class RoutedProperties {
         for (PropertySource<?> source : withoutViews.getPropertySources()) {
             if (source instanceof EnumerablePropertySource<?> listed
                     && source.getSource() != overrides
-                    && Stream.of(listed.getPropertyNames()).anyMatch(this::mayHaveAddress)) {
+                    && Stream.of(listed.getPropertyNames())
+                            .anyMatch(key -> mayHaveAddress(key) || mayHaveService(listed, key))) {
                 // Spring Boot recognizes environment variables by the class of the source and the end of its name.
                 String name = "Tidemark-" + source.getName();
                 environment
@@ -116,6 +123,14 @@ final class RoutedProperties {
                 || URL.matcher(uniform).matches();
     }
 
+    /** The variables of the machine are left alone: they name its proxies and its build server. */
+    private boolean mayHaveService(PropertySource<?> source, String key) {
+        return services.findsServices()
+                && !(source instanceof SystemEnvironmentPropertySource)
+                && String.valueOf(source.getProperty(key)).contains("http://")
+                && !NO_SERVICE.matcher(uniform(key)).matches();
+    }
+
     private Object rerouted(String key, Object value) {
         String uniform = uniform(key);
         String other = requested.get(uniform);
@@ -160,6 +175,14 @@ final class RoutedProperties {
         @Override
         public @Nullable Object get(Object key) {
             Object value = keys.contains(key) ? source.getProperty(key.toString()) : null;
+            if (value != null
+                    && mayHaveService(source, key.toString())
+                    && !requested.containsKey(uniform(key.toString()))) {
+                String url = withoutViews.resolvePlaceholders(value.toString()).strip();
+                if (LocalUrls.isService(url)) {
+                    return services.reroutedIfPossible(LocalUrls.nameOf(key.toString()), url);
+                }
+            }
             return value != null && mayHaveAddress(key.toString()) ? rerouted(key.toString(), value) : value;
         }
 

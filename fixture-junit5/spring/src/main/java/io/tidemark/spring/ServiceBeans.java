@@ -2,6 +2,9 @@ package io.tidemark.spring;
 
 import io.tidemark.chaos.judge.run.RoutedConfig;
 import java.net.InetSocketAddress;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,10 +21,26 @@ final class ServiceBeans {
 
     private final ServiceRoutes routes;
     private final String databaseName;
+    private final @Nullable SharedDatabases databases;
 
-    ServiceBeans(ServiceRoutes routes, String databaseName) {
+    /** The URL and the user of a data source. */
+    record Login(
+            String url, @Nullable String user, @Nullable String password) {
+        Connection connect() throws SQLException {
+            return DriverManager.getConnection(url, user, password);
+        }
+
+        /** Returns no password. */
+        @Override
+        public String toString() {
+            return "a login";
+        }
+    }
+
+    ServiceBeans(ServiceRoutes routes, String databaseName, @Nullable SharedDatabases databases) {
         this.routes = routes;
         this.databaseName = databaseName;
+        this.databases = databases;
     }
 
     void reroute(String name, Object bean) {
@@ -48,23 +67,36 @@ final class ServiceBeans {
 
     /** Tells the test the URL and the login of each data source that a context has created. */
     static void announce(ConfigurableApplicationContext context, RoutedConfig.Routes routes) {
-        String databaseName = context.getEnvironment().getProperty("spring.datasource.name", "database");
         for (String bean : context.getBeanNamesForType(DataSource.class, false, false)) {
-            forEachPool(
-                    bean.equals("dataSource") ? databaseName : bean,
+            forEachLogin(
+                    context,
+                    bean,
                     context.getBeanFactory().getSingleton(bean),
-                    (name, source) -> {
-                        // Tomcat's pool tells its password only there.
-                        Object login = Objects.requireNonNullElse(read(source, "PoolProperties"), source);
-                        if (read(source, "JdbcUrl", "Url", "URL") instanceof String url) {
-                            routes.onDatabase(
-                                    name,
-                                    url,
-                                    Objects.toString(read(login, "Username", "User"), null),
-                                    Objects.toString(read(login, "Password"), null));
-                        }
-                    });
+                    (name, login) -> routes.onDatabase(name, login.url(), login.user(), login.password()));
         }
+    }
+
+    /** Visits the logins of a bean's pools, with their names in findings. */
+    static void forEachLogin(
+            ConfigurableApplicationContext context,
+            String beanName,
+            @Nullable Object bean,
+            BiConsumer<String, Login> visit) {
+        String databaseName = context.getEnvironment().getProperty("spring.datasource.name", "database");
+        forEachPool(beanName.equals("dataSource") ? databaseName : beanName, bean, (name, source) -> {
+            if (read(source, "JdbcUrl", "Url", "URL") instanceof String url) {
+                visit.accept(name, loginOf(source, url));
+            }
+        });
+    }
+
+    private static Login loginOf(Object source, String url) {
+        // Tomcat's pool tells its password only there.
+        Object login = Objects.requireNonNullElse(read(source, "PoolProperties"), source);
+        return new Login(
+                url,
+                Objects.toString(read(login, "Username", "User"), null),
+                Objects.toString(read(login, "Password"), null));
     }
 
     /** Returns the first of these properties that a data source tells. */
@@ -81,18 +113,19 @@ final class ServiceBeans {
     }
 
     private void rerouteDataSource(String name, Object source) {
-        try {
-            for (String property : List.of("JdbcUrl", "Url", "URL")) {
-                if (ByName.read(source, "get" + property) instanceof String url) {
-                    String other = routes.reroutedIfPossible(name, url);
+        for (String property : List.of("JdbcUrl", "Url", "URL")) {
+            if (read(source, property) instanceof String url) {
+                String shared = databases == null ? url : databases.urlOf(name, loginOf(source, url));
+                try {
+                    String other = routes.reroutedIfPossible(name, shared);
                     if (!other.equals(url)) {
                         ByName.call(source, "set" + property, other);
                     }
-                    return;
+                } catch (RuntimeException e) {
+                    routes.leave(name, "Its data source takes no other URL, as when a pool has started." + CURE);
                 }
+                return;
             }
-        } catch (RuntimeException e) {
-            routes.leave(name, "Its data source takes no other URL, as when a pool has started." + CURE);
         }
     }
 

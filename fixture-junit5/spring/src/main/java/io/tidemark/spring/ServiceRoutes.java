@@ -1,7 +1,9 @@
 package io.tidemark.spring;
 
 import io.tidemark.chaos.gateway.sql.JdbcUrl;
+import io.tidemark.chaos.judge.run.H2Server;
 import java.net.InetSocketAddress;
+import java.net.URL;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -29,6 +31,7 @@ final class ServiceRoutes {
             "mongodb", 27017, "bolt", 7687);
 
     private final Router router;
+    private final boolean findsServices;
     private final Set<String> finalAddresses = ConcurrentHashMap.newKeySet();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
@@ -38,9 +41,15 @@ final class ServiceRoutes {
         InetSocketAddress addressOf(String name, String host, int port);
     }
 
-    ServiceRoutes(Router router, Set<String> direct) {
+    /** @param findsServices true if embedded databases and local HTTP services are rerouted too */
+    ServiceRoutes(Router router, Set<String> direct, boolean findsServices) {
+        this.findsServices = findsServices;
         this.router = router;
         finalAddresses.addAll(direct);
+    }
+
+    boolean findsServices() {
+        return findsServices;
     }
 
     static boolean isDatabaseUrl(String text) {
@@ -105,6 +114,10 @@ final class ServiceRoutes {
 
     /** An application may use a service that has no TCP address, such as an embedded database. */
     String reroutedIfPossible(String name, String text) {
+        if (findsServices && H2Server.isEmbedded(text)) {
+            // Its data source is rerouted later, because Spring Boot derives the driver and the user from this URL.
+            return text;
+        }
         try {
             return rerouted(name, text);
         } catch (IllegalArgumentException e) {

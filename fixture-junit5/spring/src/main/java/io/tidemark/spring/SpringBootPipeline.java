@@ -4,6 +4,7 @@ import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.exactlyonce.Pipeline;
 import io.tidemark.chaos.exactlyonce.RunningApplication;
 import io.tidemark.chaos.judge.run.RoutedConfig;
+import io.tidemark.chaos.judge.run.RunScope;
 import io.tidemark.chaos.judge.run.Serializers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,13 +13,17 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.SpringApplication;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.MutablePropertySources;
 import org.springframework.util.FileSystemUtils;
 
 /**
@@ -30,8 +35,9 @@ import org.springframework.util.FileSystemUtils;
  * under the name {@code payments}. Addresses that {@code tidemark.direct} lists as {@code host:port} stay as they are.
  *
  * <pre>{@code
- * ExactlyOnce.on(cluster).from("orders").toSink(ledger::entries).group("ledger")
- *         .pipeline(2, SpringBootPipeline.of(LedgerApplication.class, "spring.datasource.url=" + url));
+ * ExactlyOnce.on(cluster).from("orders").inputExample("order-${n}")
+ *         .pipeline(2, SpringBootPipeline.ofTest(this))
+ *         .verify();
  * }</pre>
  */
 @ApiStatus.Stable
@@ -39,28 +45,75 @@ public final class SpringBootPipeline implements Pipeline, RunningApplication {
     /** How long a killed context waits for running work, in each phase of its shutdown. Spring's default is 30 s. */
     private static final long KILLED_PHASE_MS = 500;
 
+    /** A test writes its input before the consumers have joined their group. */
+    private static final Map<String, Object> DEFAULTS =
+            Map.of("spring.kafka.consumer.auto-offset-reset", "earliest", "spring.main.banner-mode", "off");
+
+    private static final String SHARED = "tidemark.shared";
+
     private final Class<?> application;
     private final Map<String, String> properties;
     private final Instance instance;
+    private final @Nullable OfTest test;
+    private volatile Runnable endListeners = () -> {};
+    private volatile Runnable noteMockCalls = () -> {};
     private volatile @Nullable Running running;
 
-    private record Running(
-            ConfigurableApplicationContext context, BooleanSupplier hasFailed, Runnable endListeners, Path state) {}
+    private record Running(ConfigurableApplicationContext context, BooleanSupplier hasFailed, Path state) {}
 
-    private SpringBootPipeline(Class<?> application, Map<String, String> properties, Instance instance) {
+    private record OfTest(ConfigurableApplicationContext context, Consumer<ApplicationContext> atStart) {}
+
+    /** @param application the class of the application, or that of the test */
+    private SpringBootPipeline(
+            Class<?> application, Map<String, String> properties, Instance instance, @Nullable OfTest test) {
         this.application = application;
         this.properties = properties;
         this.instance = instance;
+        this.test = test;
     }
 
     /**
-     * Returns a factory for the instances of an application.
+     * Returns a factory for instances that start from the configuration of a running {@code @SpringBootTest}. They have its
+     * profiles, imports and properties, and use its containers and databases, with the rows that these have now. Each has
+     * its own mock beans, which are stubbed like those of the test.
+     *
+     * <p>The listeners and scheduled tasks of the test's own context are paused from the first start until the run ends.
+     *
+     * @param test the instance of the test class: {@code this}
+     * @param properties as for {@link #of}; they override those of the test. {@code tidemark.shared} lists the names of further
+     *     beans that the instances take from the test's context, such as a fake server
+     * @throws IllegalArgumentException if Spring runs no context for the test
+     * @throws IllegalStateException if the test method runs in a transaction
+     */
+    public static Factory ofTest(Object test, String... properties) {
+        return ofTest(test, context -> {}, properties);
+    }
+
+    /**
+     * Returns a factory like {@link #ofTest(Object, String...)}.
+     *
+     * @param atStart gets the context at each start, before its listeners start, for example to fill a fake
+     */
+    public static Factory ofTest(Object test, Consumer<ApplicationContext> atStart, String... properties) {
+        Class<?> testClass = test instanceof Class<?> given ? given : test.getClass();
+        Map<String, String> byKey = byKey(testClass, properties);
+        OfTest running = new OfTest(TestSetup.contextOf(testClass), atStart);
+        return instance -> new SpringBootPipeline(testClass, byKey, instance, running);
+    }
+
+    /**
+     * Returns a factory for the instances of an application, in a test without {@code @SpringBootTest}.
      *
      * @param application the class with {@code @SpringBootApplication}
      * @param properties each as {@code key=value}; they override the application's files. A value may use the
      *     placeholders {@code tidemark.instance}, {@code tidemark.input}, {@code tidemark.output} and {@code tidemark.group}
      */
     public static Factory of(Class<?> application, String... properties) {
+        Map<String, String> byKey = byKey(application, properties);
+        return instance -> new SpringBootPipeline(application, byKey, instance, null);
+    }
+
+    private static Map<String, String> byKey(Class<?> application, String[] properties) {
         Map<String, String> byKey = new LinkedHashMap<>();
         for (int i = 0; i < properties.length; i++) {
             String[] parts = properties[i].replaceFirst("^--", "").split("=", 2);
@@ -70,32 +123,88 @@ public final class SpringBootPipeline implements Pipeline, RunningApplication {
             }
             byKey.put(parts[0].strip(), parts[1].strip());
         }
-        return instance -> new SpringBootPipeline(application, byKey, instance);
+        return byKey;
     }
 
     @Override
     public void start() {
-        SpringApplication boot = new SpringApplication(application);
-        boot.setMainApplicationClass(application);
-        boot.setRegisterShutdownHook(false);
-        // A test writes its input before the consumers have joined their group.
-        boot.setDefaultProperties(
-                Map.of("spring.kafka.consumer.auto-offset-reset", "earliest", "spring.main.banner-mode", "off"));
-        boot.addInitializers(context -> {
-            reroute(context.getEnvironment());
-            Wiring.addTo(context, instance, instance::addressOf, properties);
-        });
-        Runnable endListeners = ByName.isPresent("org.springframework.kafka.event.KafkaEvent")
-                ? ListenerThreads.watch(boot, KILLED_PHASE_MS)
-                : () -> {};
+        RoutedConfig.Routes routes = RoutedConfig.routesOf(instance.clientConfig());
         Path state = newFolder();
         try {
-            ConfigurableApplicationContext context = boot.run(arguments(state));
-            running = new Running(context, StoppedListeners.in(context), endListeners, state);
-            ServiceBeans.announce(context, RoutedConfig.routesOf(instance.clientConfig()));
+            ConfigurableApplicationContext context = test == null
+                    ? startApplication(routes.scope(), state)
+                    : startLike(
+                            test,
+                            routes.scope()
+                                    .orElseThrow(
+                                            () -> new IllegalStateException(
+                                                    "SpringBootPipeline.ofTest needs an instance from ExactlyOnce or TestedApplication")),
+                            state);
+            running = new Running(context, StoppedListeners.in(context), state);
+            ServiceBeans.announce(context, routes);
         } catch (RuntimeException | Error e) {
             FileSystemUtils.deleteRecursively(state.toFile());
             throw e;
+        }
+    }
+
+    private ConfigurableApplicationContext startApplication(Optional<RunScope> run, Path state) {
+        SharedDatabases databases = run.filter(RunScope::isStrict)
+                .map(scope -> scope.part(
+                        SharedDatabases.class,
+                        List.of(application, instance.input()),
+                        () -> new SharedDatabases(scope)))
+                .orElse(null);
+        SpringApplication boot = new SpringApplication(application);
+        boot.setMainApplicationClass(application);
+        boot.setRegisterShutdownHook(false);
+        boot.setDefaultProperties(DEFAULTS);
+        boot.addInitializers(context -> {
+            reroute(context.getEnvironment());
+            wire(context, List.of(properties, System.getProperties()), databases);
+        });
+        String[] arguments = overrides(state).entrySet().stream()
+                .map(one -> "--" + one.getKey() + "=" + one.getValue())
+                .toArray(String[]::new);
+        return databases == null ? boot.run(arguments) : databases.start(() -> boot.run(arguments));
+    }
+
+    private ConfigurableApplicationContext startLike(OfTest test, RunScope scope, Path state) {
+        String shared =
+                properties.getOrDefault(SHARED, test.context().getEnvironment().getProperty(SHARED, ""));
+        TestSetup setup = scope.part(
+                TestSetup.class,
+                application,
+                () -> new TestSetup(application, test.context(), scope.cluster(), shared));
+        SharedDatabases databases =
+                scope.part(SharedDatabases.class, application, () -> new SharedDatabases(scope).of(test.context()));
+        Map<String, Object> all = setup.propertiesOf(instance);
+        all.putAll(overrides(state));
+        ConfigurableApplicationContext started = setup.start(
+                instance.input(),
+                context -> {
+                    MutablePropertySources sources = context.getEnvironment().getPropertySources();
+                    MapPropertySource ofTest = new MapPropertySource("Tidemark instance", all);
+                    sources.addFirst(ofTest);
+                    sources.addLast(new MapPropertySource("Tidemark defaults", DEFAULTS));
+                    reroute(context.getEnvironment());
+                    // The initializers of the test come later, and put their properties first.
+                    context.addBeanFactoryPostProcessor(beans -> {
+                        sources.addFirst(ofTest);
+                        reroute(context.getEnvironment());
+                    });
+                    wire(context, List.of(properties, setup.otherClusters()), databases);
+                },
+                test.atStart());
+        noteMockCalls = setup.watchMocks(started);
+        return started;
+    }
+
+    private void wire(
+            ConfigurableApplicationContext context, List<Map<?, ?>> ofTest, @Nullable SharedDatabases databases) {
+        Wiring.addTo(context, instance, instance::addressOf, ofTest, databases);
+        if (ByName.isPresent("org.springframework.kafka.event.KafkaEvent")) {
+            endListeners = ListenerThreads.watch(context, KILLED_PHASE_MS);
         }
     }
 
@@ -107,7 +216,7 @@ public final class SpringBootPipeline implements Pipeline, RunningApplication {
         }
     }
 
-    private String[] arguments(Path state) {
+    private Map<String, Object> overrides(Path state) {
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("tidemark.instance", instance.number());
         all.put("tidemark.input", instance.input());
@@ -115,11 +224,9 @@ public final class SpringBootPipeline implements Pipeline, RunningApplication {
         all.put("tidemark.group", instance.group());
         // Instances on one machine cannot share these.
         all.put("server.port", 0);
-        all.put("spring.kafka.streams.state-dir", state);
+        all.put("spring.kafka.streams.state-dir", state.toString());
         all.putAll(properties);
-        return all.entrySet().stream()
-                .map(one -> "--" + one.getKey() + "=" + one.getValue())
-                .toArray(String[]::new);
+        return all;
     }
 
     /** Overrides Spring Boot's own properties for Kafka, and the management port. */
@@ -179,6 +286,8 @@ public final class SpringBootPipeline implements Pipeline, RunningApplication {
         running = null;
         if (ending != null) {
             try {
+                noteMockCalls.run();
+                noteMockCalls = () -> {};
                 ending.context().close();
             } finally {
                 FileSystemUtils.deleteRecursively(ending.state().toFile());
@@ -196,7 +305,7 @@ public final class SpringBootPipeline implements Pipeline, RunningApplication {
         }
         try {
             if (ending != null) {
-                ending.endListeners().run();
+                endListeners.run();
             }
         } finally {
             stop();

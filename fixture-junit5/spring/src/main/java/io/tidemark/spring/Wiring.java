@@ -27,18 +27,27 @@ final class Wiring implements BeanPostProcessor, PriorityOrdered {
         this.details = details;
     }
 
-    /** Takes effect when the files of {@code @PropertySource} have been read, before the application has a bean. */
+    /**
+     * Takes effect when the files of {@code @PropertySource} have been read, before the application has a bean.
+     *
+     * @param testProperties the properties in which the test may name a second cluster
+     * @param databases null if embedded databases, schemas and HTTP services are left alone
+     */
     static void addTo(
             ConfigurableApplicationContext context,
             Pipeline.Instance instance,
             ServiceRoutes.Router router,
-            Map<String, String> testProperties) {
+            List<Map<?, ?>> testProperties,
+            @Nullable SharedDatabases databases) {
+        if (databases != null) {
+            databases.addTo(context);
+        }
         context.addBeanFactoryPostProcessor(beans -> {
             ConfigurableEnvironment environment = context.getEnvironment();
             Set<String> direct = directAddresses(environment);
             String databaseName = environment.getProperty("spring.datasource.name", "database");
             KafkaRoutes kafka = new KafkaRoutes(instance, testProperties, direct);
-            ServiceRoutes services = new ServiceRoutes(router, direct);
+            ServiceRoutes services = new ServiceRoutes(router, direct, databases != null);
             new RoutedProperties(environment, kafka, services).reroute(databaseName);
             KafkaBeans kafkaBeans = null;
             if (ByName.isPresent("org.springframework.kafka.core.KafkaAdmin")) {
@@ -55,7 +64,7 @@ final class Wiring implements BeanPostProcessor, PriorityOrdered {
                     Wiring.class.getName(),
                     new Wiring(
                             kafkaBeans,
-                            new ServiceBeans(services, databaseName),
+                            new ServiceBeans(services, databaseName, databases),
                             new RoutedDetails(kafka, services, databaseName, beans)));
         });
     }

@@ -6,8 +6,10 @@ import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.core.env.MapPropertySource;
@@ -23,6 +25,10 @@ final class WiredContext extends AnnotationConfigApplicationContext {
     final Map<String, Object> file = new HashMap<>();
     final Map<String, String> fromTest = new HashMap<>();
     final Map<String, String> login = new HashMap<>();
+
+    @Nullable
+    SharedDatabases databases;
+
     String input = "orders";
 
     /** Returns a type by its name in Spring Boot 3 or 4. */
@@ -65,7 +71,8 @@ final class WiredContext extends AnnotationConfigApplicationContext {
                     routes.add(name + " " + port);
                     return InetSocketAddress.createUnresolved(host, port + 1);
                 },
-                fromTest);
+                List.of(fromTest, System.getProperties()),
+                databases);
         refresh();
     }
 

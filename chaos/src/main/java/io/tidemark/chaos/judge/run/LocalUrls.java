@@ -1,0 +1,40 @@
+package io.tidemark.chaos.judge.run;
+
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Recognizes the HTTP services on this machine among the settings of an application. */
+public final class LocalUrls {
+    private static final Pattern LOCAL = Pattern.compile(
+            "http://(?:[^/?#@]*@)?(?<host>localhost|127\\.0\\.0\\.1|\\[::1]):(?<port>\\d{1,5})(?:[/?#][^,\\s]*)?");
+
+    private LocalUrls() {}
+
+    /**
+     * Returns true for a plain HTTP URL on this machine whose port is in use. Any other local URL is data, such as a link
+     * in an event, and has to stay the same at each start.
+     */
+    public static boolean isService(String text) {
+        Matcher url = LOCAL.matcher(text);
+        if (!url.matches()) {
+            return false;
+        }
+        // Unlike a connection, this does not disturb whatever listens there.
+        try (ServerSocket probe = new ServerSocket()) {
+            probe.setReuseAddress(false);
+            probe.bind(new InetSocketAddress(url.group("host"), Integer.parseInt(url.group("port"))));
+            return false;
+        } catch (IOException | IllegalArgumentException e) {
+            return e instanceof BindException;
+        }
+    }
+
+    /** Returns the name of the service whose address a setting has: {@code payments} for {@code payments.base-url}. */
+    public static String nameOf(String key) {
+        return key.replaceFirst("(?i)(?<=.)[._-]((jdbc|base)[._-]?)?ur[il]$", "");
+    }
+}

@@ -1,0 +1,78 @@
+package io.tidemark.spring;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.mockito.ArgumentMatcher;
+import org.mockito.ArgumentMatchers;
+import org.mockito.MockingDetails;
+import org.mockito.Mockito;
+import org.mockito.invocation.Invocation;
+import org.mockito.invocation.MatchableInvocation;
+import org.mockito.stubbing.Stubbing;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.ReflectionUtils;
+
+/** Stubs the mocks and spies of each instance as the test has stubbed its own, and notes their calls. Loaded only with Mockito. */
+final class MockBeans {
+    private MockBeans() {}
+
+    /** Returns the mocks and spies of a context by the names of their beans. */
+    private static Map<String, Object> in(ConfigurableApplicationContext context) {
+        Map<String, Object> mocks = ByName.singletonsOf(context);
+        mocks.replaceAll((name, bean) -> ByName.targetOf(bean));
+        mocks.values().removeIf(bean -> !Mockito.mockingDetails(bean).isMock());
+        return mocks;
+    }
+
+    static void stubLike(ConfigurableApplicationContext test, ConfigurableApplicationContext instance) {
+        in(test).forEach((name, original) -> {
+            Object mock = instance.containsBean(name) ? ByName.targetOf(instance.getBean(name)) : original;
+            if (!mock.equals(original) && Mockito.mockingDetails(mock).isMock()) {
+                // What a configuration class stubs has been stubbed again, and may refer to the beans of its context.
+                Set<String> repeated = Mockito.mockingDetails(mock).getStubbings().stream()
+                        .map(MockBeans::placeOf)
+                        .collect(Collectors.toSet());
+                Mockito.mockingDetails(original).getStubbings().stream()
+                        .filter(stubbing -> !repeated.contains(placeOf(stubbing)))
+                        .forEach(stubbing -> copy(stubbing, mock));
+            }
+        });
+    }
+
+    private static String placeOf(Stubbing stubbing) {
+        return stubbing.getInvocation().getLocation().toString();
+    }
+
+    private static void copy(Stubbing stubbing, Object mock) {
+        Method method = stubbing.getInvocation().getMethod();
+        ReflectionUtils.makeAccessible(method);
+        Object stubbed = Mockito.lenient().doAnswer(stubbing).when(mock);
+        for (ArgumentMatcher<?> matcher : ((MatchableInvocation) stubbing).getMatchers()) {
+            var unused = ArgumentMatchers.argThat(matcher);
+        }
+        ReflectionUtils.invokeMethod(method, stubbed, stubbing.getInvocation().getRawArguments());
+    }
+
+    /** Returns a function that names the methods of mocks that were called from now on. What a spy really does passes the proxy. */
+    static Supplier<List<String>> watch(ConfigurableApplicationContext instance) {
+        List<MockingDetails> mocks =
+                in(instance).values().stream().map(Mockito::mockingDetails).toList();
+        int before = mocks.stream()
+                .flatMap(mock -> mock.getInvocations().stream())
+                .mapToInt(Invocation::getSequenceNumber)
+                .max()
+                .orElse(-1);
+        return () -> mocks.stream()
+                .flatMap(mock -> mock.getInvocations().stream()
+                        .filter(call -> call.getSequenceNumber() > before && (!mock.isSpy() || call.stubInfo() != null))
+                        .map(call ->
+                                mock.getMockCreationSettings().getTypeToMock().getSimpleName() + "."
+                                        + call.getMethod().getName()))
+                .distinct()
+                .toList();
+    }
+}

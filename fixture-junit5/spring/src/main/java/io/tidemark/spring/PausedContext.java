@@ -1,0 +1,147 @@
+package io.tidemark.spring;
+
+import io.tidemark.chaos.judge.run.Waits;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.Lifecycle;
+import org.springframework.context.Phased;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.config.FixedDelayTask;
+import org.springframework.scheduling.config.FixedRateTask;
+import org.springframework.scheduling.config.ScheduledTask;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.scheduling.config.Task;
+import org.springframework.scheduling.config.TriggerTask;
+
+/** A context that neither consumes nor runs scheduled work until this is closed. The test can still call its beans. */
+final class PausedContext implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(PausedContext.class);
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    /** Spring's components that take up work by themselves. Its others, such as connection factories, serve the test too. */
+    private static final Set<String> WORKERS = Set.of(
+            "MessageListenerContainer",
+            "StreamsBuilderFactoryBean",
+            "InputBindingLifecycle",
+            "AbstractPollingEndpoint",
+            "MessageProducerSupport",
+            "TaskScheduler",
+            "SchedulerFactoryBean");
+
+    private final ConfigurableApplicationContext context;
+    private final Deque<Runnable> resumptions = new ArrayDeque<>();
+
+    PausedContext(ConfigurableApplicationContext context) {
+        this.context = context;
+    }
+
+    /** @param servers the names of the beans that the instances need */
+    void pause(Set<String> servers) {
+        Map<String, Lifecycle> workers = new LinkedHashMap<>();
+        List<Object> producers = new ArrayList<>();
+        ByName.singletonsOf(context).forEach((name, bean) -> {
+            Set<String> types = ByName.typesOf(bean);
+            if (servers.contains(name)) {
+                return;
+            }
+            if (bean instanceof ScheduledAnnotationBeanPostProcessor scheduled) {
+                cancel(scheduled);
+            } else if (types.contains("DefaultKafkaProducerFactory")) {
+                producers.add(bean);
+            } else if (bean instanceof Lifecycle
+                    && ByName.read(bean, "getListenerContainers") instanceof Collection<?> all) {
+                all.forEach(container -> workers.put(name + "." + workers.size(), (Lifecycle) container));
+            } else if (bean instanceof Lifecycle worker
+                    && (!Collections.disjoint(types, WORKERS) || !isOfSpring(bean))) {
+                workers.put(name, worker);
+            }
+        });
+        workers.entrySet().stream()
+                .sorted(Comparator.comparingLong(
+                        one -> one.getValue() instanceof Phased phased ? -(long) phased.getPhase() : 0))
+                .forEach(one -> stop(one.getKey(), one.getValue()));
+        // An instance with the same transactional id fences the producers that a factory keeps.
+        producers.forEach(factory -> resumptions.push(() -> ByName.call(factory, "reset")));
+    }
+
+    private static boolean isOfSpring(Object bean) {
+        return Stream.<Class<?>>iterate(ByName.targetOf(bean).getClass(), Objects::nonNull, Class::getSuperclass)
+                .anyMatch(type -> type.getName().startsWith("org.springframework."));
+    }
+
+    private void stop(String name, Lifecycle worker) {
+        if (!worker.isRunning()) {
+            return;
+        }
+        resumptions.push(worker::start);
+        if (worker instanceof SmartLifecycle smart) {
+            CompletableFuture<Boolean> stopped = new CompletableFuture<>();
+            smart.stop(() -> stopped.complete(true));
+            if (!new Waits(() -> {}).until(PATIENCE, stopped::isDone)) {
+                throw new IllegalStateException(
+                        "The bean [" + name + "] of the test's context has not stopped within " + PATIENCE.toSeconds()
+                                + " s, so it would work beside the instances. Let its work end before the verdict");
+            }
+        } else {
+            worker.stop();
+        }
+    }
+
+    /** Also reaches the tasks on an executor that cannot be paused. */
+    private void cancel(ScheduledAnnotationBeanPostProcessor scheduled) {
+        ScheduledTaskRegistrar registrar =
+                (ScheduledTaskRegistrar) Objects.requireNonNull(ByName.field(scheduled, "registrar"));
+        for (ScheduledTask task : scheduled.getScheduledTasks()) {
+            Supplier<@Nullable ScheduledTask> again = repetitionOf(task.getTask(), registrar);
+            if (again != null && ByName.field(task, "future") instanceof Future<?> future && !future.isCancelled()) {
+                task.cancel(false);
+                // The context cancels the old task when it is closed, and so does the next verdict.
+                resumptions.push(() ->
+                        ByName.setField(task, "future", ByName.field(Objects.requireNonNull(again.get()), "future")));
+            }
+        }
+    }
+
+    private static @Nullable Supplier<@Nullable ScheduledTask> repetitionOf(
+            Task task, ScheduledTaskRegistrar registrar) {
+        if (task instanceof FixedDelayTask delayed) {
+            return () -> registrar.scheduleFixedDelayTask(delayed);
+        }
+        if (task instanceof FixedRateTask regular) {
+            return () -> registrar.scheduleFixedRateTask(regular);
+        }
+        return task instanceof TriggerTask triggered ? () -> registrar.scheduleTriggerTask(triggered) : null;
+    }
+
+    @Override
+    public void close() {
+        while (!resumptions.isEmpty() && context.isActive()) {
+            try {
+                resumptions.pop().run();
+            } catch (RuntimeException e) {
+                LOG.warn(
+                        "A bean of the test's context does not start again after the verdict. If later tests need it, add @DirtiesContext to the method of the verdict",
+                        e);
+            }
+        }
+    }
+}

@@ -1,0 +1,2 @@
+create table payment(id varchar, price varchar);
+create table tariff(name varchar primary key);

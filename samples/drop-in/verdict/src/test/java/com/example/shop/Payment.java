@@ -1,0 +1,10 @@
+package com.example.shop;
+
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+
+@Entity
+class Payment {
+    @Id
+    String id;
+}
