@@ -187,6 +187,13 @@
                   <version>2.25.4</version>
                 </artifactItem>
                 <artifactItem>
+                  <!-- For the asynchronous loggers of Log4j. -->
+                  <groupId>com.lmax</groupId>
+                  <artifactId>disruptor</artifactId>
+                  <version>4.0.0</version>
+                  <destFileName>log4j-disruptor.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
                   <groupId>org.slf4j</groupId>
                   <artifactId>slf4j-simple</artifactId>
                   <version>${slf4j.version}</version>

@@ -11,7 +11,9 @@ public record Cause(Weight weight, When when, String text) {
         /** A healthy application rarely does this. */
         UNUSUAL("likely cause"),
         /** Healthy applications do this too, so it is shown only if there is nothing better. */
-        HINT("possible cause");
+        HINT("possible cause"),
+        /** An error after which the application has gone on to later input. Tests provoke these, so it comes last and hides nothing. */
+        PASSED("earlier error");
 
         private final String subject;
 

@@ -26,6 +26,9 @@ public final class Diagnosis {
 
     private final List<Cause> found = new ArrayList<>();
 
+    /** How many of the first causes are logged errors. */
+    private int loggedCount;
+
     private Diagnosis(Failure failure) {
         this.failure = failure;
         this.isIdle = failure.deliveries().findAny().isEmpty();
@@ -54,14 +57,14 @@ public final class Diagnosis {
         TopicCauses topics = new TopicCauses(facts, failure);
         OutputCauses outputs = new OutputCauses(facts, failure);
 
-        all.found.addAll(ofErrors(facts, failure, errors, ofServices));
+        all.addErrors(facts, logged, ofServices);
 
         all.add(Kind.EXCESS, surplus::uncommitted);
         all.add(Kind.LACK, producers::lostWrites);
         all.add(Kind.OTHER, groups::slowPolls);
         all.add(Kind.OTHER, surplus::leftovers);
         all.add(Kind.OTHER, logged::afterRecords);
-        all.add(Kind.OTHER, surplus::redelivered);
+        all.add(Kind.OTHER, () -> surplus.redelivered(logged));
         all.add(Kind.OTHER, () -> ClientCauses.errors(facts));
         all.add(Kind.LACK, () -> ClientCauses.throttled(facts.account));
         all.add(Kind.LACK, topics::unknown);
@@ -74,19 +77,21 @@ public final class Diagnosis {
         all.add(Kind.LACK, consumers::skipped);
         all.add(Kind.EXCESS, () -> producers.duplicates(failure.symptom));
         all.add(Kind.OTHER, producers::overtakenRetries);
-        all.add(Kind.OTHER, topics::deadLetters);
+        all.add(Kind.OTHER, () -> topics.deadLetters(new Progress(facts, failure)));
         all.add(Kind.OTHER, () -> producers.spreadRecords(failure.symptom));
         // After a harm, these would only describe its results.
         if (!all.hasHarm()) {
             all.add(Kind.LACK, () -> producers.failedInClient(failure));
             all.add(Kind.LACK, () -> producers.neverSent(failure));
-            all.add(Kind.LACK, groups::idleMembers);
+            all.add(Kind.LACK, () -> groups.idleMembers(logged));
             all.add(Kind.LACK, consumers::unreadPartitions);
             all.add(Kind.LACK, consumers::neverFetched);
             all.add(Kind.LACK, topics::unnoticed);
             all.add(Kind.LACK, topics::empty);
-            all.add(Kind.LACK, consumers::behind);
-            all.add(Kind.LACK, outputs::neverCame);
+            if (!logged.namesTheEnd()) {
+                all.add(Kind.LACK, consumers::behind);
+                all.add(Kind.LACK, outputs::neverCame);
+            }
         }
         all.add(Kind.LACK, () -> groups.sharedRecords(failure));
         all.add(Kind.EXCESS, surplus::severalGroups);
@@ -103,17 +108,23 @@ public final class Diagnosis {
             Facts facts, Failure failure, List<LoggedError> errors, List<ServiceErrors.Report> ofServices) {
         Diagnosis all = new Diagnosis(failure);
         if (failure.symptom.kind() != Kind.UNRELATED) {
-            LoggedCauses logged = new LoggedCauses(facts, failure, errors);
-            all.add(Kind.OTHER, logged::ofProcessing);
-            all.add(Kind.LACK, () -> ofServices.stream()
-                    .map(report -> new Cause(report.weight(), facts.account.now(), report.text())));
-            all.add(Kind.LACK, logged::skippedRecords);
+            all.addErrors(facts, new LoggedCauses(facts, failure, errors), ofServices);
         }
         return all.found;
     }
 
+    private void addErrors(Facts facts, LoggedCauses logged, List<ServiceErrors.Report> ofServices) {
+        add(Kind.OTHER, logged::ofProcessing);
+        add(Kind.LACK, logged::skippedRecords);
+        add(Kind.OTHER, logged::earlier);
+        loggedCount = found.size();
+        add(Kind.LACK, () -> ofServices.stream()
+                .map(report -> new Cause(report.weight(), facts.account.now(), report.text())));
+    }
+
+    /** Logged errors do not count, because the test may have provoked them. */
     private boolean hasHarm() {
-        return found.stream().anyMatch(cause -> cause.weight() == Cause.Weight.HARM);
+        return found.stream().skip(loggedCount).anyMatch(cause -> cause.weight() == Cause.Weight.HARM);
     }
 
     /**

@@ -9,6 +9,7 @@ import io.tidemark.names.FixtureClients;
 import io.tidemark.waiting.Wait;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -39,15 +40,18 @@ public final class Failure {
     /** The ids of the clients that have a connection. */
     final Set<String> connected;
 
+    final Map<String, Long> failedSends;
+
     private final Facts facts;
     private final Supplier<Account> later;
     private final List<Delivery> deliveries;
 
     /** @param later returns the account as it is now */
-    public Failure(Symptom symptom, When testStart, Set<String> connected, Facts facts, Supplier<Account> later) {
+    public Failure(Symptom symptom, When testStart, Moment moment, Facts facts, Supplier<Account> later) {
         this.symptom = symptom;
         this.testStart = testStart;
-        this.connected = connected;
+        this.connected = moment.connected();
+        this.failedSends = moment.failedSends();
         this.facts = facts;
         this.later = later;
         this.deliveries = facts.account.deliveries().stream()

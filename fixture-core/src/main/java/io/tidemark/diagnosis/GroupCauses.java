@@ -97,8 +97,9 @@ final class GroupCauses {
                 .isPresent();
     }
 
-    Stream<Cause> idleMembers() {
+    Stream<Cause> idleMembers(LoggedCauses logged) {
         return groups.stream()
+                .filter(group -> !logged.hasFailedIn(group.state().groupId()))
                 .filter(group -> !group.state().state().endsWith("Rebalance"))
                 .flatMap(subscribed -> {
                     GroupState group = subscribed.state();

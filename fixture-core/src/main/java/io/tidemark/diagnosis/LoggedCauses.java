@@ -2,12 +2,16 @@ package io.tidemark.diagnosis;
 
 import io.tidemark.account.Delivery;
 import io.tidemark.account.When;
+import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.logged.LoggedError;
 import io.tidemark.state.ReplicaRecord;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Quotes the errors that the application has logged, with the records at which they happened. */
@@ -19,14 +23,72 @@ final class LoggedCauses {
     private final Failure failure;
     private final List<LoggedError> errors;
 
+    /** The errors after which the application and the test have gone on. */
+    private final List<LoggedError> passed;
+
     LoggedCauses(Facts facts, Failure failure, List<LoggedError> errors) {
         this.facts = facts;
         this.failure = failure;
         // A record that this cluster lacks belongs to the application of another one.
         this.errors = errors.stream()
+                .filter(error -> whenOf(error).isBefore(facts.account.now()))
                 .filter(error -> error.place() == null
                         || facts.logs.containsKey(error.place().partition()))
                 .toList();
+        Progress progress = new Progress(facts, failure);
+        this.passed = this.errors.stream()
+                .filter(error -> recordOf(error)
+                        .filter(place -> progress.hasPassed(place.partition(), place.offset(), whenOf(error)))
+                        .isPresent())
+                .toList();
+    }
+
+    private static When whenOf(LoggedError error) {
+        return new When(0, error.nanos());
+    }
+
+    /** Returns the record that an error names, or else the last one at which it can have happened. */
+    private Optional<LoggedError.Place> recordOf(LoggedError error) {
+        return Optional.ofNullable(error.place()).or(() -> deliveryBefore(error)
+                .map(sent -> new LoggedError.Place(sent.partition(), sent.endOffset() - 1)));
+    }
+
+    /** Returns true if the application has failed at this record, and has gone on. */
+    boolean hasPassed(TopicPartition partition, long offset) {
+        return passed.stream()
+                .flatMap(error -> recordOf(error).stream())
+                .anyMatch(new LoggedError.Place(partition, offset)::equals);
+    }
+
+    /** Returns true if a group has failed at a record, which shows that it gets its input. */
+    boolean hasFailedIn(String groupId) {
+        return errors.stream().flatMap(error -> recordOf(error).stream()).anyMatch(place -> facts.deliveries(
+                        place.partition())
+                .anyMatch(sent -> sent.groupId().equals(groupId) && sent.covers(place.offset())));
+    }
+
+    /** Returns true if an error names the record at which the work of the application has ended. */
+    boolean namesTheEnd() {
+        return Stream.concat(of(LoggedError.Kind.PROCESSING), of(LoggedError.Kind.SKIPPED))
+                .anyMatch(error -> error.place() != null);
+    }
+
+    /** Finds the errors after which the application has gone on, the newest first. */
+    Stream<Cause> earlier() {
+        Set<String> told = errors.stream()
+                .filter(error -> !passed.contains(error))
+                .map(LoggedError::quote)
+                .collect(Collectors.toCollection(HashSet::new));
+        List<LoggedError> newestFirst = new ArrayList<>(passed);
+        Collections.reverse(newestFirst);
+        return newestFirst.stream()
+                .filter(error -> error.kind() != LoggedError.Kind.UNREADABLE && told.add(error.quote()))
+                .map(error -> new Cause(
+                        Cause.Weight.PASSED,
+                        facts.account.now(),
+                        "The application has "
+                                + (error.kind() == LoggedError.Kind.PROCESSING ? "failed" : "logged an error")
+                                + tell(error) + ". It has gone on since"));
     }
 
     /** Finds errors of listeners, serdes and stream threads. */
@@ -50,7 +112,6 @@ final class LoggedCauses {
     /** Finds errors that name no part of Kafka, as in the application's own poll loop, and that came right after a record. */
     Stream<Cause> afterRecords() {
         return of(LoggedError.Kind.OTHER)
-                .filter(error -> deliveryBefore(error).isPresent())
                 .map(error -> Cause.unusual(facts.account.now(), "The application has logged an error" + tell(error)));
     }
 
@@ -62,13 +123,21 @@ final class LoggedCauses {
     }
 
     private Stream<LoggedError> of(LoggedError.Kind kind) {
-        // What a thread logs after its first error is mostly a result of it.
-        Set<String> threads = new HashSet<>();
-        return errors.stream().filter(error -> error.kind() == kind && threads.add(error.thread()));
+        // What a thread logs after an error is mostly a result of it, unless it is about another record.
+        Set<Object> told = new HashSet<>();
+        return errors.stream()
+                .filter(error -> error.kind() == kind
+                        && (kind != LoggedError.Kind.OTHER || recordOf(error).isPresent())
+                        && !passed.contains(error)
+                        && told.add(error.quote()))
+                .filter(error -> {
+                    boolean isAtNewRecord = error.place() != null && told.add(error.place());
+                    return told.add(error.thread()) || isAtNewRecord;
+                });
     }
 
     private String tell(LoggedError error) {
-        return (new When(0, error.nanos()).isBefore(failure.testStart) ? " before the first test" : "")
+        return (whenOf(error).isBefore(failure.testStart) ? " before the first test" : "")
                 + placeOf(error) + ": " + withoutPeriod(error.quote())
                 + (error.context().isEmpty() ? "" : ". It was reported as " + withoutPeriod(error.context()))
                 + " (thread " + Words.client(error.thread()) + ")";
@@ -93,7 +162,7 @@ final class LoggedCauses {
     }
 
     private Optional<Delivery> deliveryBefore(LoggedError error) {
-        When logged = new When(0, error.nanos());
+        When logged = whenOf(error);
         return failure.deliveries()
                 .filter(sent -> sent.when().isBefore(logged) && sent.when().msUntil(logged) < RIGHT_AFTER_MS)
                 .reduce((earlier, later) -> later);

@@ -42,7 +42,7 @@ final class OutputCauses {
         List<Write> waiting = written.stream()
                 .filter(write -> write.when().msUntil(account.now()) < WITHOUT_WAITING_MS
                         && !read.contains(write.partition().topic())
-                        && !failure.symptom.names(write.partition().topic())
+                        && !failure.symptom.isAbout(write.partition().topic())
                         && !failure.symptom.names(write.partition().toString()))
                 .limit(Diagnosis.MOST_EXAMINED)
                 .toList();
@@ -106,6 +106,9 @@ final class OutputCauses {
 
     /** An application often has listeners for which a test sends nothing, so only the test's own interest counts. */
     private boolean isAwaited(String topic, Delivery input) {
+        if (!failure.symptom.topic().isEmpty()) {
+            return failure.symptom.isAbout(topic);
+        }
         return failure.symptom.names(topic)
                 || account.positions().keySet().stream()
                         .filter(reader -> reader.partition().topic().equals(topic)
@@ -140,6 +143,7 @@ final class OutputCauses {
                 .filter(write -> input.when().isBefore(write.when()))
                 .map(write -> write.partition().topic())
                 .filter(topic -> !topic.equals(awaited)
+                        && !TopicCauses.isForDeadLetters(topic)
                         && !topic.equals(input.partition().topic()))
                 .toList();
         if (!others.isEmpty()) {

@@ -190,7 +190,7 @@ final class ProducerCauses {
                                 .allMatch(write -> write.isAcknowledged()
                                         && write.transactionalId().isEmpty()
                                         && failure.testStart.isBefore(write.when())))
-                .flatMap(client -> Stream.of(FailedSends.of(client.id()))
+                .flatMap(client -> Stream.of(failure.failedSends.getOrDefault(client.id(), 0L))
                         .filter(count -> count > 0)
                         .map(count -> Cause.unusual(
                                 client.lastSeen(),

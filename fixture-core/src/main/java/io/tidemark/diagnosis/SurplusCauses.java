@@ -44,13 +44,13 @@ final class SurplusCauses {
         return facts.valid(delivery.partition(), delivery.fromOffset(), delivery.endOffset());
     }
 
-    Stream<Cause> redelivered() {
+    Stream<Cause> redelivered(LoggedCauses logged) {
         return facts.applicationLogs()
                 .flatMap(log -> byReader(log).stream())
-                .flatMap(sent -> lastRepetition(sent).stream());
+                .flatMap(sent -> lastRepetition(sent, logged).stream());
     }
 
-    private Optional<Cause> lastRepetition(List<Delivery> sent) {
+    private Optional<Cause> lastRepetition(List<Delivery> sent, LoggedCauses logged) {
         for (int i = sent.size() - 1; i > 0; i--) {
             Delivery again = sent.get(i);
             List<ReplicaRecord> repeated = facts.valid(
@@ -72,7 +72,13 @@ final class SurplusCauses {
                             .noneMatch(commit -> commit.groupId().equals(again.groupId())
                                     && commit.partition().equals(again.partition())
                                     && commit.offset() > again.fromOffset());
-            if (all.size() > 1 && (isStuck || failure.symptom.kind() != Symptom.Kind.LACK)) {
+            Symptom.Kind kind = failure.symptom.kind();
+            if (all.size() > 1
+                    && (isStuck
+                            || kind == Symptom.Kind.EXCESS
+                            || (kind == Symptom.Kind.OTHER
+                                    && !logged.hasPassed(
+                                            again.partition(), repeated.get(0).offset())))) {
                 return Optional.of(new Cause(
                         isStuck ? Cause.Weight.HARM : Cause.Weight.UNUSUAL,
                         again.when(),

@@ -1,40 +1,20 @@
 package io.tidemark.diagnosis;
 
+import io.tidemark.account.Mismatch;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * What the failure of a test says about its kind. Assertion libraries give that only as text. It chooses among findings, and never
- * decides the result of a test.
+ * What has failed in a test. It chooses among findings, and never decides the result of a test.
  *
- * @param message the exception with its causes, without their stack frames
+ * @param topic the topic that an assertion of Tidemark has checked; otherwise empty
+ * @param message the values that such an assertion has missed or not expected; otherwise the text of the failure
+ * @param counts the numbers, or the sizes of the lists, that the assertion has compared
+ * @param isAboutOffsets true if offsets, commits or lag may matter
  */
-public record Symptom(Kind kind, String message) {
-    private static final int LONGEST_MESSAGE = 20_000;
-
-    /** The expected and the actual number, as JUnit, AssertJ, Hamcrest, TestNG and Tidemark print them. */
-    private static final Pattern COUNTS =
-            Pattern.compile("(?is)(?:\\bexpected\\b|to be:)[^\\d\"]{0,20}?(?<![\\w.-])(\\d{1,18})L?(?![\\w.-])"
-                    + "\\D{0,40}?\\bbut\\b[^\\d\"]{0,20}?(?<![\\w.-])(\\d{1,18})L?(?![\\w-]|\\.\\d)");
-
-    /** Two lists of plain values. JUnit 4 puts brackets around the part in which two texts differ, but no space before them. */
-    private static final Pattern LISTS =
-            Pattern.compile("expected: <?\\[([^\\[\\]{}]*)]>?\\s+but was: <?\\[([^\\[\\]{}]*)]");
-
-    private static final Pattern NOTHING_CAME =
-            Pattern.compile("(?i)Time[d ]*out|NoSuchElementException|IndexOutOfBounds|NullPointerException"
-                    + "|No records found|but (?:it )?was:?\\s*<?(?:null|false|\\[])|not (?:to be )?<?(?:null|empty)|to be true but"
-                    + "|actual:\\s*\\[]|not invoked|TooFewActualInvocations|was never sent");
-    private static final Pattern ELEMENTS_LACK = Pattern.compile("could not find|elements were not found");
-    private static final Pattern TOO_MANY = Pattern.compile(
-            "(?i)TooManyActualInvocations|NeverWantedButInvoked|More than one record|were (?:not |un)expected|Expecting empty but");
-    private static final Pattern OF_OFFSETS = Pattern.compile("(?i)offset|commit|\\blags?\\b");
-    private static final Pattern UNRELATED =
-            Pattern.compile("(?m)^(?:Caused by: )?java\\.(?:nio\\.file\\.\\w+Exception|io\\.FileNotFoundException"
-                    + "|lang\\.(?:ClassNotFoundException|NoClassDefFoundError|ArithmeticException))\\b");
-
+public record Symptom(Kind kind, String topic, String message, Optional<Counts> counts, boolean isAboutOffsets) {
     /** The kinds of failure. */
     public enum Kind {
         /** The test has waited in vain, or has found less than it expects. */
@@ -52,50 +32,46 @@ public record Symptom(Kind kind, String message) {
 
     /** @param trace the printed stack trace */
     public static Symptom of(String trace) {
-        String lines = trace.lines()
-                .takeWhile(line -> !line.startsWith("\tSuppressed: "))
-                .filter(line -> !line.matches("\\s+(at |\\.\\.\\. \\d+ ).*"))
-                .collect(Collectors.joining("\n"));
-        String message = lines.substring(0, Math.min(lines.length(), LONGEST_MESSAGE));
-        return new Symptom(kindOf(message), message);
+        return SymptomText.read(trace);
     }
 
-    private static Kind kindOf(String message) {
-        if (UNRELATED.matcher(message).find()) {
-            return Kind.UNRELATED;
+    public static Symptom of(Mismatch mismatch) {
+        String topic = mismatch.topic();
+        if (mismatch instanceof Mismatch.Count count) {
+            return new Symptom(
+                    count.actual() < count.expected() ? Kind.LACK : Kind.EXCESS,
+                    topic,
+                    "",
+                    Optional.of(new Counts(count.expected(), count.actual())),
+                    topic.isEmpty());
+        } else if (mismatch instanceof Mismatch.Values values) {
+            return ofValues(values);
+        } else if (mismatch instanceof Mismatch.Rejected rejected) {
+            Symptom ofTest = of(rejected.ofList().toString());
+            boolean isEmpty = rejected.actual() == 0 && ofTest.kind != Kind.UNRELATED;
+            return new Symptom(isEmpty ? Kind.LACK : ofTest.kind, topic, ofTest.message, ofTest.counts, false);
         }
-        // The count of a latch is expected to be 0, and is higher if records lack.
-        Optional<Counts> counts = countsIn(message).filter(both -> both.expected() != both.actual());
-        if (counts.isPresent()) {
-            return counts.get().expected() == 0
-                    ? Kind.OTHER
-                    : counts.get().actual() < counts.get().expected() ? Kind.LACK : Kind.EXCESS;
-        }
-        boolean lacks = ELEMENTS_LACK.matcher(message).find();
-        if (TOO_MANY.matcher(message).find()) {
-            return lacks ? Kind.OTHER : Kind.EXCESS;
-        }
-        return lacks || NOTHING_CAME.matcher(message).find() ? Kind.LACK : Kind.OTHER;
+        boolean isAbsent = mismatch instanceof Mismatch.Absent;
+        return new Symptom(
+                isAbsent ? Kind.LACK : Kind.OTHER, topic, "", Optional.empty(), !isAbsent || topic.isEmpty());
     }
 
-    private static Optional<Counts> countsIn(String message) {
-        Matcher lists = LISTS.matcher(message);
-        if (lists.find() && sizeOf(lists.group(1)) != sizeOf(lists.group(2))) {
-            return Optional.of(new Counts(sizeOf(lists.group(1)), sizeOf(lists.group(2))));
-        }
-        Matcher numbers = COUNTS.matcher(message);
-        return numbers.find()
-                ? Optional.of(new Counts(Long.parseLong(numbers.group(1)), Long.parseLong(numbers.group(2))))
-                : Optional.empty();
+    private static Symptom ofValues(Mismatch.Values values) {
+        int missing = values.missing().size();
+        int unexpected = values.unexpected().size();
+        return new Symptom(
+                (missing > 0) == (unexpected > 0) ? Kind.OTHER : missing > 0 ? Kind.LACK : Kind.EXCESS,
+                values.topic(),
+                Stream.of(values.missing(), values.unexpected())
+                        .flatMap(some -> some.stream().limit(Diagnosis.MOST_EXAMINED))
+                        .collect(Collectors.joining("\n")),
+                Optional.of(new Counts(values.actual() + missing - unexpected, values.actual())),
+                false);
     }
 
-    private static long sizeOf(String list) {
-        return list.isEmpty() ? 0 : list.split(",", -1).length;
-    }
-
-    /** Returns the numbers, or the sizes of the lists, that the assertion has compared. */
-    public Optional<Counts> counts() {
-        return countsIn(message);
+    /** Returns true if the test has checked this topic, or if a message that is all that is known names it. */
+    public boolean isAbout(String name) {
+        return topic.isEmpty() ? names(name) : topic.equals(name);
     }
 
     /** Returns true if missing records can have caused it. */
@@ -120,10 +96,5 @@ public record Symptom(Kind kind, String message) {
                         .matcher(text)
                         .results()
                         .count();
-    }
-
-    /** Returns true if the message speaks of offsets, commits or lag. */
-    public boolean isAboutOffsets() {
-        return OF_OFFSETS.matcher(message).find();
     }
 }

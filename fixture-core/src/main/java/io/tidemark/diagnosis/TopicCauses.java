@@ -81,7 +81,7 @@ final class TopicCauses {
                     if (similar != null) {
                         String text = "The topic [" + topic + "] is empty, and nobody reads the records in [" + similar
                                 + "]. Check both names: a misspelled topic is created automatically";
-                        return fetched.contains(topic) || failure.symptom.names(topic)
+                        return fetched.contains(topic) || failure.symptom.isAbout(topic)
                                 ? Stream.of(Cause.unusual(account.now(), text))
                                 : Stream.empty();
                     }
@@ -121,7 +121,7 @@ final class TopicCauses {
         List<String> unread = unread();
         if (unread.isEmpty()
                 || fetched.stream().anyMatch(facts::isOfApplication)
-                || facts.topics().stream().anyMatch(failure.symptom::names)
+                || facts.topics().stream().anyMatch(failure.symptom::isAbout)
                 || facts.partitions.stream().map(PartitionState::name).anyMatch(failure.symptom::names)
                 || facts.clients()
                         .anyMatch(client -> client.hasSent(ApiKey.SHARE_FETCH)
@@ -139,13 +139,14 @@ final class TopicCauses {
         return DEAD_LETTERS.matcher(topic).matches();
     }
 
-    Stream<Cause> deadLetters() {
+    Stream<Cause> deadLetters(Progress progress) {
         return facts.applicationLogs()
                 .filter(log -> !log.records().isEmpty()
                         && DEAD_LETTERS.matcher(log.state().topic()).matches())
                 .map(log -> {
                     ReplicaRecord last = log.records().get(log.records().size() - 1);
-                    return Cause.harm(
+                    return new Cause(
+                            progress.hasPassedSourceOf(last) ? Cause.Weight.PASSED : Cause.Weight.HARM,
                             facts.writtenAt(log.partition(), last),
                             Words.of(last) + " was set aside in the dead letter topic "
                                     + log.state().topic()

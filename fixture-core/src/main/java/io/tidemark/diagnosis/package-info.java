@@ -5,6 +5,10 @@
  * {@link io.tidemark.diagnosis.Failure}. A sentence states what was seen,
  * and then the usual cure. Where a broker cannot tell several mistakes apart, it names them all. Used by one thread.
  *
+ * <p>An assertion of Tidemark leaves what it has found and the {@link io.tidemark.diagnosis.Moment} in
+ * {@link io.tidemark.diagnosis.FailedAssertions}. For any other failure, the symptom is read from its text, and the moment is the end
+ * of the test method.
+ *
  * <p>A wrong finding is worse than none, so each must pass two tests. It must be able to cause the kind of failure that the test has,
  * which is its {@link io.tidemark.diagnosis.Symptom}. And if healthy applications show it too, as they do with idle listeners and
  * transaction markers, the failure must refer to it, by a name, a value or a count. The topics and clients with which Streams,

@@ -1,6 +1,7 @@
 package io.tidemark.evidence;
 
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.diagnosis.Cause.Weight;
 import io.tidemark.state.PartitionState;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +23,9 @@ public final class EvidenceBrief {
 
     /** Returns the first finding, if the evidence has a cause that is more than a hint. */
     public static Optional<String> causeOf(Evidence evidence) {
-        return evidence.events().stream().anyMatch(Findings::isLikelyCause)
+        return evidence.events().stream()
+                        .anyMatch(event ->
+                                Findings.isLikelyCause(event) || event.subject().equals(Weight.PASSED.subject()))
                 ? Findings.of(evidence).stream().findFirst()
                 : Optional.empty();
     }

@@ -8,8 +8,11 @@ import io.tidemark.diagnosis.Cause;
 import io.tidemark.diagnosis.ControllerCause;
 import io.tidemark.diagnosis.Diagnosis;
 import io.tidemark.diagnosis.Facts;
+import io.tidemark.diagnosis.FailedAssertions;
+import io.tidemark.diagnosis.FailedAssertions.Failed;
 import io.tidemark.diagnosis.Failure;
 import io.tidemark.diagnosis.LeaderLog;
+import io.tidemark.diagnosis.Moment;
 import io.tidemark.diagnosis.ServiceErrors;
 import io.tidemark.diagnosis.Symptom;
 import io.tidemark.inspection.SubscribedGroup;
@@ -18,18 +21,24 @@ import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TimelineEvent.Kind;
+import io.tidemark.state.TransactionOutcome;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +63,9 @@ final class EvidenceCollector {
     private final List<LeaderLog> logs = new ArrayList<>();
     private long olderRecords;
 
+    /** True if the states of the partitions are from an earlier moment than their logs. */
+    private boolean isOfPast;
+
     EvidenceCollector(Cluster cluster) {
         this.cluster = cluster;
     }
@@ -74,18 +86,46 @@ final class EvidenceCollector {
         readRecords(partitions, CommitEvent.latest(events));
         long endMs = events.isEmpty() ? 0 : events.get(events.size() - 1).timestampMs();
         String trace = failure == null ? "" : FailureTrace.of(failure).text();
-        Symptom symptom = Symptom.of(trace);
-        List<Cause> causes = new ArrayList<>();
-        account.ifPresent(known -> {
-            causes.addAll(read("the state of the controllers", () -> lostController(known, symptom), List.of()));
-            causes.addAll(read(
+        Optional<Failed> assertion = failure == null
+                ? Optional.empty()
+                : read("the failed assertion", () -> FailedAssertions.behind(cluster, failure), Optional.empty());
+        if (account.isPresent()) {
+            When start = testStart.orElseThrow();
+            Optional<Moment> past = assertion
+                    .map(Failed::moment)
+                    .filter(then -> start.isBefore(then.account().now()));
+            events.addAll(read(
                     "the causes",
-                    () -> causes(known, partitions, events, testStart.orElseThrow(), symptom),
+                    () -> {
+                        Moment moment = past.orElseGet(() -> Moment.of(cluster, account.get(), partitions, groups()));
+                        return assertion.isEmpty()
+                                ? causes(moment, events, start, Symptom.of(trace), endMs)
+                                : findingsAt(
+                                        moment,
+                                        events,
+                                        start,
+                                        Symptom.of(assertion.get().mismatch()),
+                                        trace);
+                    },
                     List.of()));
-        });
-        causes.forEach(cause ->
-                events.add(new TimelineEvent(endMs, Kind.WARNING, cause.weight().subject(), cause.text())));
-        gaps.forEach(gap -> events.add(new TimelineEvent(endMs, Kind.WARNING, SUBJECT, "lacks " + gap)));
+        }
+        gaps.stream().distinct().forEach(gap -> events.add(gapAt(endMs, gap)));
+        if (assertion.isPresent()) {
+            events.sort(Comparator.comparingLong(TimelineEvent::timestampMs));
+        }
+        return evidenceOf(title, description, events, partitions, trace);
+    }
+
+    private static TimelineEvent gapAt(long timeMs, String gap) {
+        return new TimelineEvent(timeMs, Kind.WARNING, SUBJECT, "lacks " + gap);
+    }
+
+    private Evidence evidenceOf(
+            String title,
+            String description,
+            List<TimelineEvent> events,
+            List<PartitionState> partitions,
+            String trace) {
         return new Evidence(
                 title,
                 description,
@@ -98,18 +138,50 @@ final class EvidenceCollector {
                 trace);
     }
 
+    /** Returns the findings for the cluster as it was when an assertion failed. The evidence itself also has what came later. */
+    private List<TimelineEvent> findingsAt(
+            Moment moment, List<TimelineEvent> all, When testStart, Symptom symptom, String trace) {
+        long timeMs = moment.account().now().timeMs();
+        List<TimelineEvent> events = all.stream()
+                .filter(event -> event.timestampMs() <= timeMs || Findings.isGap(event))
+                .collect(Collectors.toCollection(ArrayList::new));
+        EvidenceCollector then = new EvidenceCollector(cluster);
+        then.isOfPast = true;
+        then.readRecords(moment.partitions(), CommitEvent.latest(events));
+        events.addAll(then.causes(moment, events, testStart, symptom, timeMs));
+        gaps.addAll(then.gaps);
+        gaps.forEach(gap -> events.add(gapAt(timeMs, gap)));
+        return Findings.asEvents(
+                EvidenceSecrets.hide(then.evidenceOf("", "", events, moment.partitions(), trace), cluster),
+                symptom,
+                timeMs);
+    }
+
+    private List<SubscribedGroup> groups() {
+        return ClusterAccount.isKept(cluster)
+                ? read("the members of groups", () -> ClusterAccount.groups(cluster), List.of())
+                : List.of();
+    }
+
+    private List<TimelineEvent> causes(
+            Moment moment, List<TimelineEvent> events, When testStart, Symptom symptom, long timeMs) {
+        List<Cause> causes = new ArrayList<>(
+                read("the state of the controllers", () -> lostController(moment.account(), symptom), List.of()));
+        causes.addAll(read("the causes", () -> diagnose(moment, events, testStart, symptom), List.of()));
+        return causes.stream()
+                .map(cause ->
+                        new TimelineEvent(timeMs, Kind.WARNING, cause.weight().subject(), cause.text()))
+                .toList();
+    }
+
     private List<Cause> lostController(Account account, Symptom symptom) {
         return symptom.kind() == Symptom.Kind.UNRELATED || !ClusterAccount.isKept(cluster)
                 ? List.of()
                 : ControllerCause.of(ClusterAccount.stateNow(cluster), account.now());
     }
 
-    private List<Cause> causes(
-            Account account,
-            List<PartitionState> partitions,
-            List<TimelineEvent> events,
-            When testStart,
-            Symptom symptom) {
+    private List<Cause> diagnose(Moment moment, List<TimelineEvent> events, When testStart, Symptom symptom) {
+        Account account = moment.account();
         boolean isKept = ClusterAccount.isKept(cluster);
         if (!isKept) {
             gaps.add("the requests of clients, which do not pass the fixture on this backend");
@@ -117,16 +189,14 @@ final class EvidenceCollector {
             gaps.add("the older " + (account.hasAllWrites() ? "fetches" : "writes")
                     + " of clients, so it may miss a cause");
         }
-        List<SubscribedGroup> groups =
-                isKept ? read("the members of groups", () -> ClusterAccount.groups(cluster), List.of()) : List.of();
-        Facts facts = new Facts(account, partitions, logs, () -> events);
-        Failure failure = new Failure(
-                symptom, testStart, ClusterAccount.connected(cluster), facts, () -> ClusterAccount.of(cluster));
+
+        Facts facts = new Facts(account, moment.partitions(), logs, () -> events);
+        Failure failure = new Failure(symptom, testStart, moment, facts, () -> ClusterAccount.of(cluster));
         List<LoggedError> errors = ClusterAccount.errors(cluster).since(testStart.nanos());
         List<ServiceErrors.Report> ofServices =
                 read("the errors of services", ServiceErrors.of(cluster)::now, List.of());
         return isKept
-                ? Diagnosis.of(facts, failure, groups, errors, ofServices)
+                ? Diagnosis.of(facts, failure, moment.groups(), errors, ofServices)
                 : Diagnosis.ofErrors(facts, failure, errors, ofServices);
     }
 
@@ -154,7 +224,7 @@ final class EvidenceCollector {
                     partition.name(),
                     read("the records of " + partition.name(), () -> scan(partition, committed, mostBytes), List.of()));
         }
-        if (olderRecords > 0) {
+        if (olderRecords > 0 && !isOfPast) {
             gaps.add(olderRecords + " older records: it keeps " + MOST_RECORDS + " of a partition, and "
                     + (MOST_BYTES >> 20) + " MiB in all");
         }
@@ -170,23 +240,40 @@ final class EvidenceCollector {
         Deque<ReplicaRecord> newest = new ArrayDeque<>();
         AtomicLong bytes = new AtomicLong();
         AtomicLong knownFromOffset = new AtomicLong();
-        cluster.partition(partition.topic(), partition.partition())
-                .forEachRecordOn(partition.leader().getAsInt(), record -> {
-                    offsets.forEach(
-                            (group, offset) -> unread.merge(group, partition.lag(List.of(record), offset), Long::sum));
-                    newest.addLast(record);
-                    bytes.addAndGet(bytesOf(record));
-                    while (newest.size() > MOST_RECORDS || bytes.get() > mostBytes) {
-                        knownFromOffset.set(newest.getFirst().offset() + 1);
-                        bytes.addAndGet(-bytesOf(newest.removeFirst()));
-                        olderRecords++;
-                    }
-                });
+        forEachRecord(partition, record -> {
+            offsets.forEach((group, offset) -> unread.merge(group, partition.lag(List.of(record), offset), Long::sum));
+            newest.addLast(record);
+            bytes.addAndGet(bytesOf(record));
+            while (newest.size() > MOST_RECORDS || bytes.get() > mostBytes) {
+                knownFromOffset.set(newest.getFirst().offset() + 1);
+                bytes.addAndGet(-bytesOf(newest.removeFirst()));
+                olderRecords++;
+            }
+        });
         offsets.keySet().forEach(group -> lags.computeIfAbsent(group, name -> new TreeMap<>())
                 .put(partition.name(), unread.getOrDefault(group, 0L)));
         List<ReplicaRecord> kept = List.copyOf(newest);
         logs.add(new LeaderLog(partition, kept, knownFromOffset.get()));
         return kept;
+    }
+
+    /** For an earlier state, leaves out later records, and opens the transaction again that held the last stable offset back. */
+    private void forEachRecord(PartitionState state, Consumer<ReplicaRecord> action) {
+        int leader = state.leader().getAsInt();
+        long endOffset = isOfPast ? state.logEndOffset(leader).orElse(Long.MAX_VALUE) : Long.MAX_VALUE;
+        long stableOffset = isOfPast ? state.lastStableOffset().orElse(-1) : -1;
+        Set<Long> openProducers = new HashSet<>();
+        cluster.partition(state.topic(), state.partition()).forEachRecordOn(leader, record -> {
+            if (record.offset() == stableOffset && record.transactionOutcome() != TransactionOutcome.PLAIN) {
+                openProducers.add(record.producerId());
+            }
+            if (record.offset() < endOffset) {
+                action.accept(
+                        openProducers.contains(record.producerId())
+                                ? record.withOutcome(TransactionOutcome.OPEN)
+                                : record);
+            }
+        });
     }
 
     private static long bytesOf(ReplicaRecord record) {

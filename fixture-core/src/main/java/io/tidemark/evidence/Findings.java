@@ -37,6 +37,12 @@ final class Findings {
     /** A cluster remembers no more clients than these. */
     private static final int MOST_CLIENTS = 1_000;
 
+    /** The subject of the event at which an assertion of Tidemark has failed. The findings for that moment are events too. */
+    private static final String ASSERTION = "assertion";
+
+    /** The subject of those of them that are no causes. */
+    private static final String FINDING = "finding";
+
     private final Evidence evidence;
     private final List<TimelineEvent> events;
     private final List<String> found = new ArrayList<>();
@@ -48,23 +54,11 @@ final class Findings {
 
     static List<String> of(Evidence evidence) {
         Findings findings = new Findings(evidence);
-        PartitionFindings partitions = new PartitionFindings(evidence);
-        findings.warnings(event -> !isGap(event)
-                && Stream.of(Weight.values())
-                        .noneMatch(weight -> weight.subject().equals(event.subject())));
-        Symptom symptom = Symptom.of(evidence.failure());
-        if (symptom.kind() != Symptom.Kind.UNRELATED) {
-            findings.explain(symptom, partitions);
-        }
-        findings.addFirstOf(partitions.sentences(/* withHarmful= */ false, /* withHarmless= */ true));
-        // Healthy applications show these too, so they count only beside faults, or for a failure about offsets.
-        boolean showsGroups = evidence.failure().isEmpty() || hasFaults(evidence) || symptom.isAboutOffsets();
-        if (showsGroups) {
-            findings.emptyGroups();
-        }
-        // Without the requests of clients, only the lag shows that a group is behind.
-        if (showsGroups || findings.events.stream().anyMatch(Findings::isGap)) {
-            findings.lags();
+        findings.warnings(event -> !isGap(event) && !isFinding(event) && !isAssertion(event));
+        if (evidence.events().stream().anyMatch(Findings::isAssertion)) {
+            evidence.events().stream().filter(Findings::isFinding).forEach(event -> findings.found.add(event.text()));
+        } else {
+            findings.describe(Symptom.of(evidence.failure()));
         }
         if (hasFaults(evidence)) {
             findings.faults();
@@ -73,21 +67,64 @@ final class Findings {
         return findings.found.stream().map(Evidence::shortened).toList();
     }
 
+    /** Returns the findings that depend on the symptom and on the moment, in the form in which a later evidence keeps them. */
+    static List<TimelineEvent> asEvents(Evidence then, Symptom symptom, long timeMs) {
+        Findings findings = new Findings(then);
+        findings.describe(symptom);
+        Map<String, String> subjects = new HashMap<>();
+        findings.eventsOf(Kind.WARNING).forEach(event -> subjects.put(event.text(), event.subject()));
+        return Stream.concat(
+                        Stream.of(new TimelineEvent(timeMs, Kind.WARNING, ASSERTION, "fails")),
+                        findings.found.stream()
+                                .map(text -> new TimelineEvent(
+                                        timeMs, Kind.WARNING, subjects.getOrDefault(text, FINDING), text)))
+                .toList();
+    }
+
+    private static boolean isAssertion(TimelineEvent event) {
+        return event.kind() == Kind.WARNING && event.subject().equals(ASSERTION);
+    }
+
+    private static boolean isFinding(TimelineEvent event) {
+        return event.kind() == Kind.WARNING
+                && (event.subject().equals(FINDING)
+                        || Stream.of(Weight.values())
+                                .anyMatch(weight -> weight.subject().equals(event.subject())));
+    }
+
+    private void describe(Symptom symptom) {
+        PartitionFindings partitions = new PartitionFindings(evidence);
+        if (symptom.kind() != Symptom.Kind.UNRELATED) {
+            explain(symptom, partitions);
+        }
+        addFirstOf(partitions.sentences(/* withHarmful= */ false, /* withHarmless= */ true));
+        // Healthy applications show these too, so they count only beside faults, or for a failure about offsets.
+        boolean showsGroups = evidence.failure().isEmpty() || hasFaults(evidence) || symptom.isAboutOffsets();
+        if (showsGroups) {
+            emptyGroups();
+        }
+        // Without the requests of clients, only the lag shows that a group is behind.
+        if (showsGroups || events.stream().anyMatch(Findings::isGap)) {
+            lags();
+        }
+    }
+
     private void explain(Symptom symptom, PartitionFindings partitions) {
         int warnings = found.size();
-        causes(Weight.HARM);
+        causes(Weight.HARM, symptom);
         refusals();
         addFirstOf(partitions.sentences(/* withHarmful= */ true, /* withHarmless= */ false));
         if (symptom.mayBeLack()) {
             clients();
         }
-        causes(Weight.UNUSUAL);
+        causes(Weight.UNUSUAL, symptom);
         if (symptom.mayBeLack() && eventsOf(Kind.WARNING).stream().noneMatch(Findings::isLikelyCause)) {
             addFirstOf(MissingOutput.of(evidence, symptom));
         }
         if (found.size() == warnings) {
-            causes(Weight.HINT);
+            causes(Weight.HINT, symptom);
         }
+        causes(Weight.PASSED, symptom);
     }
 
     /** Returns true for a warning that names a cause, and is more than a hint. */
@@ -107,10 +144,12 @@ final class Findings {
     }
 
     /** Adds the first causes of a weight. Those about a topic that the failure names are preferred. */
-    private void causes(Weight weight) {
+    private void causes(Weight weight, Symptom symptom) {
         FailureTrace failure = new FailureTrace(new FailureTrace(evidence.failure()).message());
         List<String> named = evidence.partitions().stream()
-                .filter(partition -> failure.names(partition.topic()) || failure.names(partition.name()))
+                .filter(partition -> symptom.topic().isEmpty()
+                        ? failure.names(partition.topic()) || failure.names(partition.name())
+                        : symptom.isAbout(partition.topic()))
                 .map(PartitionState::topic)
                 .distinct()
                 .toList();

@@ -42,6 +42,7 @@ final class MissingOutput {
     private static final Pattern FIXTURE_GROUP = Pattern.compile("group-[\\p{XDigit}-]{36}");
 
     private final FailureTrace failure;
+    private final String checked;
     private final List<PartitionState> partitions;
     private final Map<String, List<ReplicaRecord>> recordsByPartition = new HashMap<>();
     private final SortedMap<String, Set<ByteBuffer>> keysByTopic = new TreeMap<>();
@@ -62,7 +63,8 @@ final class MissingOutput {
         }
     }
 
-    private MissingOutput(Evidence evidence) {
+    private MissingOutput(Evidence evidence, String checked) {
+        this.checked = checked;
         failure = new FailureTrace(evidence.failure());
         partitions = evidence.partitions();
         for (PartitionState partition : partitions) {
@@ -96,7 +98,7 @@ final class MissingOutput {
         if (offsets.isEmpty()) {
             return List.of();
         }
-        MissingOutput search = new MissingOutput(evidence);
+        MissingOutput search = new MissingOutput(evidence, symptom.topic());
         return offsets.entrySet().stream()
                 .flatMap(group -> search.find(group.getKey(), group.getValue(), symptom).stream())
                 .toList();
@@ -134,7 +136,7 @@ final class MissingOutput {
                         .getOrDefault(partition.name(), List.of())
                         .size())
                 .sum();
-        return outputs.stream().anyMatch(symptom::names)
+        return outputs.stream().anyMatch(symptom::isAbout)
                 || symptom.counts().filter(both -> both.actual() == count).isPresent()
                 || lost.stream()
                         .limit(MOST_COMPARED)
@@ -164,7 +166,7 @@ final class MissingOutput {
         boolean hasOtherProducer = !producersByTopic
                 .getOrDefault(input, Set.of())
                 .containsAll(producersByTopic.getOrDefault(output, Set.of()));
-        return (hasOtherProducer || failure.names(output))
+        return (hasOtherProducer || (checked.isEmpty() ? failure.names(output) : checked.equals(output)))
                 && startMsByTopic.getOrDefault(output, Long.MAX_VALUE)
                         >= startMsByTopic.getOrDefault(input, Long.MAX_VALUE);
     }

@@ -4,13 +4,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the first errors that the applications of one cluster log in each test. Thread-safe. */
+/** Keeps the first errors and the last one that the applications of one cluster log in each test. Thread-safe. */
 public final class ErrorBook {
     private static final int MOST_OF_A_KIND = 4;
     private static final int MOST_KEPT = 64;
@@ -19,6 +22,7 @@ public final class ErrorBook {
 
     private static final InheritableThreadLocal<@Nullable Origin> ORIGIN = new InheritableThreadLocal<>();
     private static final AtomicInteger OPEN_BOOKS = new AtomicInteger();
+    private static final Set<Test> RUNNING = ConcurrentHashMap.newKeySet();
 
     private final Consumer<LogLine> listener = this::onLine;
     private final List<Entry> entries = new ArrayList<>();
@@ -31,7 +35,7 @@ public final class ErrorBook {
     private record Origin(List<ErrorBook> books, @Nullable Test test) {}
 
     /**
-     * @param last its latest repetition, for runners that do not say when a test begins
+     * @param last its latest repetition, which may be at another record, or in a test whose runner does not say when it begins
      * @param testNumber how many tests had begun on the cluster
      * @param test the running test whose thread has logged it
      */
@@ -43,13 +47,16 @@ public final class ErrorBook {
 
     /** One test. Threads that the test starts belong to it until it is closed, and to its clusters afterwards. */
     public static final class Test implements AutoCloseable {
-        private volatile boolean isRunning = true;
 
-        private Test() {}
+        private final List<ErrorBook> books;
+
+        private Test(List<ErrorBook> books) {
+            this.books = books;
+        }
 
         @Override
         public void close() {
-            isRunning = false;
+            RUNNING.remove(this);
             if (equals(origin().test())) {
                 ORIGIN.remove();
             }
@@ -58,7 +65,8 @@ public final class ErrorBook {
 
     /** Notes that a test on the clusters of these books begins in the current thread. */
     public static Test beginTest(List<ErrorBook> books) {
-        Test test = new Test();
+        Test test = new Test(books);
+        RUNNING.add(test);
         ORIGIN.set(new Origin(books, test));
         books.forEach(ErrorBook::countTest);
         return test;
@@ -97,20 +105,26 @@ public final class ErrorBook {
     }
 
     private void onLine(LogLine line) {
-        String thread = Thread.currentThread().getName();
-        Origin origin = origin();
-        // A thread of a pool may be older than the cluster, and a forgotten application may outlive its own.
+        String thread = line.thread();
+        // The thread of an asynchronous logger works for everybody.
+        Origin origin = thread.equals(Thread.currentThread().getName()) ? origin() : new Origin(List.of(), null);
         boolean isOwn = origin.books().contains(this);
-        boolean mayBeOwn = isOwn || OPEN_BOOKS.get() == 1;
-        if (mayBeOwn
+        if ((isOwn || isOnlyCandidateFor(origin))
                 && !thread.startsWith("tidemark-broker")
                 && !thread.startsWith("tidemark-controller")
                 && examines(line)) {
             Test test = origin.test();
             LoggedError.of(line)
-                    .filter(error -> isOwn || error.place() != null)
-                    .ifPresent(error -> add(error, test != null && test.isRunning ? test : null));
+                    .flatMap(error -> isOwn ? Optional.of(error) : error.ofUnknownThread())
+                    .ifPresent(error -> add(error, test != null && RUNNING.contains(test) ? test : null));
         }
+    }
+
+    /** A thread of a pool may be older than the cluster. The clusters of cached application contexts are open, but have no test. */
+    private boolean isOnlyCandidateFor(Origin origin) {
+        return origin.books().stream().noneMatch(book -> book.isOpen)
+                && (OPEN_BOOKS.get() == 1
+                        || (!RUNNING.isEmpty() && RUNNING.stream().allMatch(test -> test.books.contains(this))));
     }
 
     private synchronized boolean examines(LogLine line) {
@@ -122,6 +136,7 @@ public final class ErrorBook {
 
     private synchronized void add(LoggedError error, @Nullable Test test) {
         int ofThisKind = 0;
+        int newest = -1;
         for (int i = 0; i < entries.size(); i++) {
             Entry entry = entries.get(i);
             if (entry.testNumber() == tests
@@ -132,13 +147,16 @@ public final class ErrorBook {
                     return;
                 }
                 ofThisKind++;
+                newest = i;
             }
         }
-        if (ofThisKind < MOST_OF_A_KIND || tests == 0) {
-            entries.add(new Entry(error, error, tests, test));
-            if (entries.size() > MOST_KEPT) {
-                entries.remove(0);
-            }
+        if (ofThisKind >= MOST_OF_A_KIND && tests > 0) {
+            // The first ones may all be provoked.
+            entries.remove(newest);
+        }
+        entries.add(new Entry(error, error, tests, test));
+        if (entries.size() > MOST_KEPT) {
+            entries.remove(0);
         }
     }
 
@@ -152,7 +170,7 @@ public final class ErrorBook {
                 .filter(entry -> entry.test() == null || own == null || own.equals(entry.test()))
                 .flatMap(entry -> Stream.of(entry.error(), entry.last())
                         .filter(error -> error.nanos() - nanos >= 0 || (entry.testNumber() == 0 && tests > 0))
-                        .limit(1))
+                        .distinct())
                 .sorted(Comparator.comparingLong(error -> error.nanos() - nanos))
                 .toList();
     }

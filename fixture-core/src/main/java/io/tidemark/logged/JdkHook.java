@@ -1,14 +1,19 @@
 package io.tidemark.logged;
 
 import java.lang.ref.WeakReference;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.logging.ConsoleHandler;
 import java.util.logging.Filter;
 import java.util.logging.Handler;
 import java.util.logging.Level;
+import java.util.logging.LogManager;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +31,11 @@ final class JdkHook extends LogHook {
                     Thread.currentThread().getContextClassLoader(), JdkHook.class.getClassLoader())
             .anyMatch(loader -> loader != null && loader.getResource(BOOT) != null);
     private final Handler own = hasBoot ? new SilentConsole() : new PlainHandler();
+    private final Handler ofSeparate = new PlainHandler();
+
+    /** The loggers that pass nothing on to the root logger. */
+    private final Set<Logger> separate = new HashSet<>();
+
     private @Nullable ListeningFilter filter;
     private boolean isAttached;
     private volatile WeakReference<@Nullable Throwable> lastOfLibrary = new WeakReference<>(null);
@@ -46,13 +56,22 @@ final class JdkHook extends LogHook {
         if (thrown != null && lastOfLibrary.refersTo(thrown)) {
             lastOfLibrary.clear();
         } else if (level >= Level.WARNING.intValue()) {
-            listener.accept(new LogLine(level > Level.WARNING.intValue(), String.valueOf(line.getMessage()), thrown));
+            listener.accept(new LogLine(
+                    level > Level.WARNING.intValue(),
+                    String.valueOf(
+                            line.getParameters() == null
+                                    ? line.getMessage()
+                                    : new SimpleFormatter().formatMessage(line)),
+                    thrown,
+                    String.valueOf(line.getLoggerName()),
+                    Thread.currentThread().getName()));
         }
     }
 
     @Override
     synchronized void attach() {
         isAttached = true;
+        attachToSeparate();
         List<Handler> all = List.of(root.getHandlers());
         List<Handler> others =
                 all.stream().filter(handler -> !handler.equals(own)).toList();
@@ -75,6 +94,21 @@ final class JdkHook extends LogHook {
         }
     }
 
+    private void attachToSeparate() {
+        LogManager loggers = LogManager.getLogManager();
+        for (String name : Collections.list(loggers.getLoggerNames())) {
+            Logger logger = loggers.getLogger(name);
+            if (logger != null && !name.isEmpty() && !logger.getUseParentHandlers()) {
+                List<Handler> handlers = List.of(logger.getHandlers());
+                // One without handlers is silenced, or its owner adds a handler only if it finds none.
+                if (!handlers.isEmpty() && !handlers.contains(ofSeparate)) {
+                    logger.addHandler(ofSeparate);
+                    separate.add(logger);
+                }
+            }
+        }
+    }
+
     /** Attaches again, because Boot has replaced the console handler before it configures its library. */
     synchronized void renew() {
         if (isAttached) {
@@ -85,6 +119,8 @@ final class JdkHook extends LogHook {
     @Override
     synchronized void detach() {
         isAttached = false;
+        separate.forEach(logger -> logger.removeHandler(ofSeparate));
+        separate.clear();
         removeFilter();
         root.removeHandler(own);
     }

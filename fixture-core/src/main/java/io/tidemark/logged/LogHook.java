@@ -6,9 +6,11 @@ import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -97,13 +99,16 @@ abstract class LogHook {
     private static final class Logback extends LogHook {
         private static final String APPENDER = "ch.qos.logback.core.Appender";
 
+        private final Object binding;
         private final Object root;
+        private final Set<Object> attached = new HashSet<>();
         private final JdkHook jdk;
         private @Nullable Object appender;
 
         Logback(ILoggerFactory binding, JdkHook jdk) {
             super(jdk::hearOfLibrary);
             this.jdk = jdk;
+            this.binding = binding;
             root = binding.getLogger("ROOT");
         }
 
@@ -115,8 +120,16 @@ abstract class LogHook {
                         load(root, "ch.qos.logback.classic.spi.ILoggingEvent").getMethod("getLevel");
                 appender = appender(type, jdk, event -> onEvent(event, String.valueOf(level.invoke(event))));
             }
-            // Logback adds an appender only once.
-            root.getClass().getMethod("addAppender", type).invoke(root, appender);
+            Method isAdditive = root.getClass().getMethod("isAdditive");
+            for (Object logger : (List<?>) get(binding, "getLoggerList")) {
+                if (logger.equals(root) || !(Boolean) isAdditive.invoke(logger)) {
+                    // Logback adds an appender only once.
+                    root.getClass().getMethod("addAppender", type).invoke(logger, appender);
+                    attached.add(logger);
+                } else if (attached.remove(logger)) {
+                    detachFrom(logger);
+                }
+            }
         }
 
         private void onEvent(Object event, String level) throws ReflectiveOperationException {
@@ -130,13 +143,25 @@ abstract class LogHook {
                                 .filter(Throwable.class::isInstance)
                                 .findFirst()
                                 .orElse(null);
-                listener.accept(new LogLine(level.equals("ERROR"), "" + get(event, "getFormattedMessage"), thrown));
+                listener.accept(new LogLine(
+                        level.equals("ERROR"),
+                        "" + get(event, "getFormattedMessage"),
+                        thrown,
+                        "" + get(event, "getLoggerName"),
+                        Thread.currentThread().getName()));
             }
         }
 
         @Override
         void detach() throws ReflectiveOperationException {
-            root.getClass().getMethod("detachAppender", load(root, APPENDER)).invoke(root, appender);
+            for (Object logger : attached) {
+                detachFrom(logger);
+            }
+            attached.clear();
+        }
+
+        private void detachFrom(Object logger) throws ReflectiveOperationException {
+            root.getClass().getMethod("detachAppender", load(root, APPENDER)).invoke(logger, appender);
         }
     }
 
@@ -148,8 +173,8 @@ abstract class LogHook {
         private final JdkHook jdk;
         private @Nullable Object context;
         private @Nullable Object watcher;
-        /** The configuration of the root logger to which it is attached. */
-        private @Nullable Object config;
+        /** The configurations to which it is attached: that of the root logger, and those that pass nothing on to it. */
+        private Set<Object> configs = Set.of();
 
         Log4j(ILoggerFactory binding, JdkHook jdk) {
             super(jdk::hearOfLibrary);
@@ -162,19 +187,27 @@ abstract class LogHook {
             Object root = load(binding, PREFIX + "LogManager")
                     .getMethod("getRootLogger")
                     .invoke(null);
-            Object current = get(root, "get");
-            if (!current.equals(config)) {
+            Set<Object> current = new HashSet<>(Set.of(get(root, "get")));
+            Object configuration = get(get(root, "getContext"), "getConfiguration");
+            for (Object config : ((Map<?, ?>) get(configuration, "getLoggers")).values()) {
+                if (!(Boolean) get(config, "isAdditive")) {
+                    current.add(config);
+                }
+            }
+            if (!current.equals(configs)) {
                 detach();
                 Class<?> type = load(binding, PREFIX + "core.Appender");
                 Class<?> level = load(binding, PREFIX + "Level");
-                current.getClass()
-                        .getMethod("addAppender", type, level, load(binding, PREFIX + "core.Filter"))
-                        .invoke(
-                                current,
-                                appender(type, jdk, this::onEvent),
-                                level.getField("WARN").get(null),
-                                null);
-                config = current;
+                for (Object config : current) {
+                    config.getClass()
+                            .getMethod("addAppender", type, level, load(binding, PREFIX + "core.Filter"))
+                            .invoke(
+                                    config,
+                                    appender(type, jdk, this::onEvent),
+                                    level.getField("WARN").get(null),
+                                    null);
+                }
+                configs = current;
                 context = get(root, "getContext");
                 watch("addPropertyChangeListener");
             }
@@ -188,15 +221,17 @@ abstract class LogHook {
             listener.accept(new LogLine(
                     !"WARN".equals(String.valueOf(type.getMethod("getLevel").invoke(event))),
                     String.valueOf(message),
-                    (Throwable) type.getMethod("getThrown").invoke(event)));
+                    (Throwable) type.getMethod("getThrown").invoke(event),
+                    String.valueOf(type.getMethod("getLoggerName").invoke(event)),
+                    String.valueOf(type.getMethod("getThreadName").invoke(event))));
         }
 
         @Override
         void detach() throws ReflectiveOperationException {
-            if (config != null) {
+            for (Object config : configs) {
                 config.getClass().getMethod("removeAppender", String.class).invoke(config, NAME);
-                watch("removePropertyChangeListener");
             }
+            watch("removePropertyChangeListener");
         }
 
         private void watch(String method) throws ReflectiveOperationException {
@@ -279,6 +314,17 @@ abstract class LogHook {
             this.listener = listener;
         }
 
+        /** The line may have a short name or none, so Kafka's classes are recognized on the stack. */
+        private static String loggerOf(String head) {
+            return StackWalker.getInstance()
+                    .walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                            .dropWhile(name -> !name.startsWith("org.slf4j."))
+                            .dropWhile(name -> name.startsWith("org.slf4j."))
+                            .findFirst())
+                    .filter(caller -> caller.startsWith("org.apache.kafka."))
+                    .orElse(head.substring(head.lastIndexOf(' ') + 1));
+        }
+
         private PrintStream target() {
             try {
                 return (PrintStream) target.invoke(choice);
@@ -291,13 +337,19 @@ abstract class LogHook {
         public void println(@Nullable String text) {
             target().println(text);
             if (text != null && open.get(Thread.currentThread()) == null) {
-                String head = text.substring(0, Math.min(text.length(), LEVEL_WITHIN));
-                boolean isError = head.contains("ERROR");
                 int message = text.indexOf(" - ");
+                String head = text.substring(0, Math.min(message < 0 ? text.length() : message, LEVEL_WITHIN));
+                boolean isError = head.contains("ERROR");
+
                 if (isError || head.contains("WARN")) {
                     open.put(
                             Thread.currentThread(),
-                            new LogLine(isError, message < 0 ? text : text.substring(message + 3), null));
+                            new LogLine(
+                                    isError,
+                                    message < 0 ? text : text.substring(message + 3),
+                                    null,
+                                    isError ? loggerOf(head) : "",
+                                    Thread.currentThread().getName()));
                 }
             }
         }
@@ -307,7 +359,9 @@ abstract class LogHook {
             target().println(printed);
             LogLine line = open.get(Thread.currentThread());
             if (line != null && line.thrown() == null && printed instanceof Throwable thrown) {
-                open.put(Thread.currentThread(), new LogLine(line.isError(), line.message(), thrown));
+                open.put(
+                        Thread.currentThread(),
+                        new LogLine(line.isError(), line.message(), thrown, line.logger(), line.thread()));
             }
         }
 

@@ -3,9 +3,10 @@ package io.tidemark.logged;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that the current thread logs at WARN or above.
+ * Something that is logged at WARN or above.
  *
  * @param isError false for a warning
+ * @param thread the name of the thread that has logged it; an asynchronous logger passes it on in another
  */
 public record LogLine(
-        boolean isError, String message, @Nullable Throwable thrown) {}
+        boolean isError, String message, @Nullable Throwable thrown, String logger, String thread) {}

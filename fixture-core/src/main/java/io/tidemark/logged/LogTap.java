@@ -16,9 +16,13 @@ public final class LogTap {
 
     private LogTap() {}
 
-    /** @param listener is called in the thread that logs */
+    public static boolean isEnabled() {
+        return !System.getProperty(SETTING, "").strip().equalsIgnoreCase("false");
+    }
+
+    /** @param listener is called in the thread that logs, or in that of an asynchronous logger */
     public static synchronized void add(Consumer<LogLine> listener) {
-        if (System.getProperty(SETTING, "").strip().equalsIgnoreCase("false")) {
+        if (!isEnabled()) {
             return;
         }
         if (LISTENERS.isEmpty()) {

@@ -64,7 +64,7 @@ public record LoggedError(
         UNREADABLE,
         /** A client has got an error from a broker or has timed out. The cause of that is elsewhere. */
         OF_KAFKA,
-        /** Nothing in it refers to Kafka. */
+        /** Nothing in it refers to Kafka, or to this cluster. It counts only at a record, or right after one. */
         OTHER
     }
 
@@ -77,7 +77,7 @@ public record LoggedError(
         return kindOf(line, chain)
                 .map(kind -> new LoggedError(
                         System.nanoTime(),
-                        firstLine(Thread.currentThread().getName()),
+                        firstLine(line.thread()),
                         kind,
                         chain.isEmpty() ? firstLine(line.message()) : quote(chain.get(0)),
                         contextOf(chain),
@@ -93,7 +93,13 @@ public record LoggedError(
             if (line.message().contains("Deserializers with error")) {
                 return Optional.of(Kind.UNREADABLE);
             }
-            return line.message().contains("Skipping record") ? Optional.of(Kind.SKIPPED) : Optional.empty();
+            if (line.message().contains("Skipping record")) {
+                return Optional.of(Kind.SKIPPED);
+            }
+            // Clients also throw what they log like this, and the brokers know more about it.
+            boolean isOfApplication = !line.logger().startsWith("org.apache.kafka.")
+                    && !line.logger().startsWith("io.tidemark.");
+            return line.isError() && isOfApplication ? Optional.of(Kind.OTHER) : Optional.empty();
         }
         if (chain.stream().anyMatch(error -> ROUTINE.contains(error.getClass().getSimpleName()))) {
             return Optional.empty();
@@ -177,6 +183,17 @@ public record LoggedError(
                 .map(found -> new Place(
                         new TopicPartition(found.group(1), Integer.parseInt(found.group(2))),
                         Long.parseLong(found.group(3))));
+    }
+
+    /** Returns what this error means for a cluster for which its thread may or may not work. */
+    Optional<LoggedError> ofUnknownThread() {
+        if (place != null || kind == Kind.UNREADABLE) {
+            return Optional.of(this);
+        }
+        // A forgotten application keeps timing out on its closed cluster.
+        return kind == Kind.OF_KAFKA
+                ? Optional.empty()
+                : Optional.of(new LoggedError(nanos, thread, Kind.OTHER, quote, context, null));
     }
 
     /** Returns this error with the record that a later line about it names. */

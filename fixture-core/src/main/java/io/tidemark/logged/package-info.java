@@ -6,7 +6,8 @@
  * {@link io.tidemark.logged.ErrorBook} keeps the first errors of each test for one cluster, as short texts.
  *
  * <p>An error belongs to a cluster by its thread. A thread inherits the clusters and the test of the thread that has created it, which
- * keeps parallel tests apart. All classes are thread-safe.
+ * keeps parallel tests apart. The error of an older thread or of an asynchronous logger goes to the only cluster that is in use.
+ * All classes are thread-safe.
  */
 @NullMarked
 package io.tidemark.logged;

@@ -1,8 +1,9 @@
 package io.tidemark.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.tidemark.diagnosis.Steps.WrongCount;
 import io.tidemark.evidence.Evidence;
 import java.util.Arrays;
 import java.util.ResourceBundle;
@@ -36,16 +37,40 @@ class CausesIT {
     @MethodSource("mistakes")
     void theFirstFindingNamesTheMistake(Mistake mistake) {
         try (Scene scene = new Scene()) {
-            Throwable failure = catchThrowable(() -> mistake.run(scene, true));
-            assertThat(failure)
-                    .isExactlyInstanceOf(AssertionError.class)
-                    .hasMessageMatching("expected \\d+ records? but got \\d+");
+            WrongCount failure = failureOf(mistake, scene);
+            AssertionError typed = failure.withNumericValues(scene.cluster());
 
-            String findings = findingsOf(scene, failure);
-            assertThat(findings.lines().findFirst().orElse(""))
-                    .as("%s:%n%s", mistake, findings)
-                    .contains(EXPECTED.getString(mistake.toString()));
+            assertIsFirst(mistake, findingsOf(scene, failure));
+            scene.closeApplication();
+            assertIsFirst(mistake, findingsOf(scene, typed));
         }
+    }
+
+    /** Leaves out the scenarios in which no listener can get a record. */
+    static Stream<Mistake> mistakesBesideAListener() {
+        return mistakes()
+                .filter(mistake -> !(mistake instanceof RightsMistake)
+                        && mistake != ClusterMistake.WRONG_ADVERTISED_ADDRESS
+                        && mistake != ClusterMistake.WRONG_BOOTSTRAP_SERVERS);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("mistakesBesideAListener")
+    void anExpectedErrorDoesNotHideTheMistake(Mistake mistake) {
+        try (Scene scene = new Scene().afterAnExpectedError()) {
+            assertIsFirst(mistake, findingsOf(scene, failureOf(mistake, scene)));
+        }
+    }
+
+    private static WrongCount failureOf(Mistake mistake, Scene scene) {
+        return assertThrows(WrongCount.class, () -> mistake.run(scene, true));
+    }
+
+    private static void assertIsFirst(Mistake mistake, String findings) {
+        assertThat(findings.lines().findFirst().orElse(""))
+                .as("%s:%n%s", mistake, findings)
+                .contains(EXPECTED.getString(mistake.toString()));
     }
 
     @ParameterizedTest

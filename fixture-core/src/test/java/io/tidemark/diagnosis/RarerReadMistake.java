@@ -37,9 +37,12 @@ enum RarerReadMistake implements Mistake {
             expect(
                     1,
                     isMade
-                            ? pollUntil(billing, "a fetch", () -> !ClusterAccount.of(scene.cluster())
-                                    .positions()
-                                    .isEmpty())
+                            ? pollUntil(
+                                    billing,
+                                    "a fetch",
+                                    () -> ClusterAccount.of(scene.cluster()).positions().keySet().stream()
+                                            .anyMatch(
+                                                    reader -> reader.clientId().equals("billing-1")))
                             : read(billing, 1));
         }
     },
@@ -52,9 +55,12 @@ enum RarerReadMistake implements Mistake {
             expect(
                     1,
                     isMade
-                            ? pollUntil(billing, "a fetch", () -> !ClusterAccount.of(scene.cluster())
-                                    .positions()
-                                    .isEmpty())
+                            ? pollUntil(
+                                    billing,
+                                    "a fetch",
+                                    () -> ClusterAccount.of(scene.cluster()).positions().keySet().stream()
+                                            .anyMatch(
+                                                    reader -> reader.clientId().equals("billing-1")))
                             : read(billing, 1));
         }
     },

@@ -28,9 +28,8 @@ enum RarerWriteMistake implements Mistake {
             Cluster cluster =
                     scene.start(builder -> builder.topic("orders", topic -> topic.config("max.message.bytes", "512")));
             sendAndForget(scene.producer("shop", "acks=0"), order("a".repeat(isMade ? 1024 : 1)));
-            await(
-                    "the request has arrived",
-                    () -> !ClusterAccount.of(cluster).writes().isEmpty());
+            await("the request has arrived", () -> ClusterAccount.of(cluster).writes().stream()
+                    .anyMatch(write -> write.clientId().equals("shop")));
             expect(1, scene.orders().committedRecords());
         }
     },
@@ -41,7 +40,9 @@ enum RarerWriteMistake implements Mistake {
             Producer<String, String> shop = scene.producer("shop");
             scene.runUntilStuck(
                     () -> shop.send(order("order-1")).get(),
-                    () -> isMade && !ClusterAccount.of(scene.cluster()).writes().isEmpty());
+                    () -> isMade
+                            && ClusterAccount.of(scene.cluster()).writes().stream()
+                                    .anyMatch(write -> write.clientId().equals("shop")));
             expect(1, scene.orders().committedRecords());
         }
     },

@@ -5,6 +5,7 @@ import static io.tidemark.diagnosis.Steps.metric;
 import static io.tidemark.diagnosis.Steps.pollUntil;
 
 import io.tidemark.Cluster;
+import io.tidemark.ClusterAccount;
 import io.tidemark.PartitionHandle;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -25,11 +26,14 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** The cluster and the clients of one scenario, which stay as the scenario left them until {@link #close}. */
 final class Scene implements AutoCloseable {
@@ -37,6 +41,7 @@ final class Scene implements AutoCloseable {
 
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
     private @Nullable Cluster cluster;
+    private boolean provokesError;
     private long testStartNanos = System.nanoTime();
 
     /** Starts the cluster of a scenario that needs another one than the default. */
@@ -48,7 +53,36 @@ final class Scene implements AutoCloseable {
                         .config("offsets.topic.num.partitions", "1")
                         .config("transaction.state.log.num.partitions", "1"))
                 .start();
+        if (provokesError) {
+            provokeError();
+        }
         return cluster;
+    }
+
+    /** Begins the scenario with a listener that fails at a bad record, and goes on to a good one. */
+    Scene afterAnExpectedError() {
+        provokesError = true;
+        return this;
+    }
+
+    private void provokeError() {
+        cluster().createTopic("samples", topic -> topic.partitions(1).config("min.insync.replicas", "1"));
+        try (Producer<String, String> producer = producer("sampler", "enable.idempotence=false")) {
+            Consumer<String, String> listener = consumer("sample-consumer", "group.id=sampling");
+            TopicPartition samples = new TopicPartition("samples", 0);
+            listener.assign(List.of(samples));
+            listener.seek(samples, 0);
+            Steps.sendAndForget(producer, new ProducerRecord<>("samples", "poison"));
+            Steps.read(listener, 1);
+            LoggerFactory.getLogger("shop").error("Gave up samples-0@0", new KafkaException("on purpose"));
+            for (int i = 0; i < 6; i++) {
+                Steps.sendAndForget(producer, new ProducerRecord<>("samples", "good-" + i));
+                Steps.read(listener, 1);
+            }
+            pollUntil(listener, "the next fetch", () -> ClusterAccount.of(cluster())
+                    .positions()
+                    .containsValue(7L));
+        }
     }
 
     /** Returns the cluster, by default one broker with the topic orders. */
@@ -158,10 +192,14 @@ final class Scene implements AutoCloseable {
 
     @Override
     public void close() {
-        List<Exception> failures = new ArrayList<>();
         if (cluster != null) {
             resources.addLast(cluster);
         }
+        closeApplication();
+    }
+
+    void closeApplication() {
+        List<Exception> failures = new ArrayList<>();
         while (!resources.isEmpty()) {
             try {
                 resources.pop().close();

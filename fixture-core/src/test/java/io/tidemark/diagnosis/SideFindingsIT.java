@@ -11,6 +11,7 @@ import io.tidemark.broker.quota.QuotaKey;
 import io.tidemark.evidence.Evidence;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -132,8 +133,12 @@ class SideFindingsIT {
 
         Facts facts = new Facts(atFailure, List.of(), List.of(), List::of);
         When start = new When(0, System.nanoTime() - scene.testTime().toNanos());
-        Failure failure =
-                new Failure(Symptom.of(TOO_FEW), start, Set.of(), facts, () -> ClusterAccount.of(scene.cluster()));
+        Failure failure = new Failure(
+                Symptom.of(TOO_FEW),
+                start,
+                new Moment(facts.account, facts.partitions, Set.of(), List.of(), Map.of()),
+                facts,
+                () -> ClusterAccount.of(scene.cluster()));
 
         assertThat(new OutputCauses(facts, failure).tooLate().map(Cause::text))
                 .singleElement()

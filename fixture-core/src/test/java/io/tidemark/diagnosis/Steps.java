@@ -1,7 +1,10 @@
 package io.tidemark.diagnosis;
 
+import io.tidemark.Cluster;
+import io.tidemark.account.Mismatch;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -79,8 +82,32 @@ final class Steps {
 
     static void expect(int count, List<?> records) {
         if (records.size() != count) {
-            throw new AssertionError(
-                    "expected " + count + (count == 1 ? " record" : " records") + " but got " + records.size());
+            throw new WrongCount(count, records.size());
+        }
+    }
+
+    /** The failure of a scenario. */
+    static final class WrongCount extends AssertionError {
+        private static final long serialVersionUID = 1L;
+        private final int expected;
+        private final int actual;
+
+        WrongCount(int expected, int actual) {
+            super("expected " + expected + (expected == 1 ? " record" : " records") + " but got " + actual);
+            this.expected = expected;
+            this.actual = actual;
+        }
+
+        /** Returns the same failure from an assertion of Tidemark, with numbers in its message that say the opposite. */
+        AssertionError withNumericValues(Cluster cluster) {
+            return FailedAssertions.note(
+                    cluster,
+                    new AssertionError("expected: <" + actual + "> but was: <" + expected + ">"),
+                    new Mismatch.Values(
+                            "",
+                            actual,
+                            Collections.nCopies(Math.max(0, expected - actual), "30"),
+                            Collections.nCopies(Math.max(0, actual - expected), "40")));
         }
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.account.Mismatch;
 import io.tidemark.diagnosis.Symptom.Kind;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -75,6 +76,28 @@ class SymptomTest {
                     throw new UncheckedIOException(new NoSuchFileException("expected.txt"));
                 }))
                 .containsOnly(Kind.UNRELATED);
+    }
+
+    @Test
+    void theValuesOfAMismatchAreNeitherCountsNorTopics() {
+        Symptom symptom = Symptom.of(new Mismatch.Values("bills", 1, List.of("30", "orders"), none));
+
+        assertThat(symptom.kind()).isEqualTo(Kind.LACK);
+        assertThat(symptom.counts()).contains(new Symptom.Counts(3, 1));
+        assertThat(Stream.of("bills", "orders").filter(symptom::isAbout)).containsExactly("bills");
+    }
+
+    @Test
+    void eachMismatchHasItsKind() {
+        assertThat(Stream.of(
+                                new Mismatch.Count("bills", 0, 1),
+                                new Mismatch.Values("bills", 1, none, one),
+                                new Mismatch.Values("bills", 1, two, one),
+                                new Mismatch.State("bills"),
+                                new Mismatch.Absent("bills"),
+                                new Mismatch.Rejected("bills", 0, new AssertionError("wrong")))
+                        .map(mismatch -> Symptom.of(mismatch).kind()))
+                .containsExactly(Kind.EXCESS, Kind.EXCESS, Kind.OTHER, Kind.OTHER, Kind.LACK, Kind.LACK);
     }
 
     private static List<Kind> kindsOf(ThrowingCallable... failing) {

@@ -66,7 +66,8 @@ class ErrorBookTest {
         LOG.error("Stopped", new WakeupException());
         LOG.warn("Retrying", new TimeoutException("soon"));
         LOG.info("Handled", failure("on purpose"));
-        LOG.error("No exception");
+        LOG.warn("An ERROR in a warning");
+        Logger.getLogger("org.apache.kafka.clients.Metadata").severe("No exception");
         LOG.error("Cannot send", new TimeoutException("for good"));
         LOG.error("Cannot print", new IllegalStateException("no paper"));
         Logger.getLogger("com.example.Billing").log(Level.SEVERE, "Cannot bill", failure("no customer"));
@@ -77,14 +78,25 @@ class ErrorBookTest {
     }
 
     @Test
-    void keepsOnlyTheFirstErrorsAndShortTexts() {
+    void keepsOnlyTheFirstErrorsTheLastOneAndShortTexts() {
         IntStream.range(0, 10).forEach(number -> LOG.error("Cannot bill", failure(number + "x".repeat(1_000))));
 
         assertThat(book.since(startNanos))
                 .hasSize(4)
+                .anyMatch(error -> error.quote().contains(": 9x"))
                 .allSatisfy(error -> assertThat(error.quote()).hasSizeLessThan(600))
                 .first()
                 .satisfies(error -> assertThat(error.quote()).startsWith("java.lang.IllegalStateException: 0x"));
+    }
+
+    @Test
+    void quotesAnErrorWithoutAnException() {
+        LOG.error("No price for {}", "order-1");
+        Logger.getLogger("com.example.Billing").log(Level.SEVERE, "No price for {0}", "order-2");
+
+        assertThat(book.since(startNanos))
+                .extracting(LoggedError::quote)
+                .containsExactly("No price for order-1", "No price for order-2");
     }
 
     @Test

@@ -4,19 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.tidemark.Cluster;
+import io.tidemark.evidence.Evidence;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.opentest4j.AssertionFailedError;
 import org.slf4j.LoggerFactory;
 
 /** Tests which logged errors a failure quotes, and how much Tidemark adds to it. */
+@Isolated("an older thread is heard only while one cluster is in use")
 class LoggedErrorsIT {
     @TempDir
     private Path folder;
@@ -92,6 +101,35 @@ class LoggedErrorsIT {
         @Test
         void later(Cluster cluster) {
             assertEquals(2, cluster.brokers().size());
+        }
+    }
+
+    @Test
+    void aPoolThatIsOlderThanTheClusterIsQuotedOnlyRightAfterARecord() throws Exception {
+        ExecutorService pool = Executors.newSingleThreadExecutor();
+        try {
+            pool.submit(() -> {}).get();
+            try (Cluster cluster = Cluster.builder().topic("orders").start()) {
+                pool.submit(() -> LoggerFactory.getLogger("shop")
+                                .error("Of another test", new KafkaException("no paper")))
+                        .get();
+                cluster.clients()
+                        .producer(String.class, String.class)
+                        .send(new ProducerRecord<>("orders", "order-1"))
+                        .get();
+                Consumer<String, String> consumer = cluster.clients().consumer(String.class, String.class);
+                consumer.subscribe(List.of("orders"));
+                assertThat(consumer.poll(Duration.ofMinutes(1))).hasSize(1);
+                pool.submit(() -> LoggerFactory.getLogger("shop").error("no price"))
+                        .get();
+
+                assertThat(Evidence.of(cluster, "test", new AssertionError("no bill"))
+                                .findings())
+                        .contains("was sent order-1 from orders-0: no price")
+                        .doesNotContain("no paper");
+            }
+        } finally {
+            pool.shutdown();
         }
     }
 

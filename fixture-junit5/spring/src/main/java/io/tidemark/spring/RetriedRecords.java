@@ -6,6 +6,7 @@ import io.tidemark.account.Account;
 import io.tidemark.diagnosis.Cause.Weight;
 import io.tidemark.diagnosis.ServiceErrors;
 import io.tidemark.diagnosis.ServiceErrors.Report;
+import io.tidemark.logged.LogTap;
 import io.tidemark.logged.LoggedError;
 import io.tidemark.waiting.Wait;
 import java.time.Duration;
@@ -33,6 +34,13 @@ final class RetriedRecords {
     static void reportTo(Cluster cluster, ConfigurableApplicationContext context) {
         if (ByName.isPresent("org.springframework.kafka.listener.MessageListenerContainer")) {
             ServiceErrors.of(cluster).add(() -> context.isActive() ? Containers.reports(cluster, context) : List.of());
+            context.addApplicationListener(event -> {
+                if (event.getClass().getName().equals("org.springframework.kafka.event.ConsumerStartedEvent")
+                        && LogTap.isEnabled()
+                        && Boolean.TRUE.equals(fieldOf(event.getSource(), "listenerConsumer", "isBatchListener"))) {
+                    RetriedBatches.listenTo(event.getSource());
+                }
+            });
         }
     }
 
@@ -48,11 +56,44 @@ final class RetriedRecords {
                             container -> container instanceof ConcurrentMessageListenerContainer<?, ?> several
                                     ? several.getContainers().stream()
                                     : Stream.of(container))
-                    .flatMap(container -> failuresOf(container).stream()
-                            .filter(failure -> failure.isUncommitted(account, String.valueOf(container.getGroupId())))
-                            .filter(failure -> container.isPauseRequested() || failure.isRetried())
-                            .map(failure -> failure.report(String.valueOf(container.getGroupId()))))
+                    .flatMap(container -> reports(container, account))
                     .toList();
+        }
+
+        private static Stream<Report> reports(MessageListenerContainer container, Account account) {
+            String groupId = String.valueOf(container.getGroupId());
+            return RetriedBatches.of(container)
+                    .filter(batch -> isUncommitted(account, groupId, batch.partition(), batch.offset()))
+                    .map(batch -> Stream.of(report(
+                            groupId,
+                            "a batch of " + batch.count() + (batch.count() == 1 ? " record" : " records")
+                                    + " from offset " + batch.offset() + " of " + batch.partition(),
+                            batch.thrown())))
+                    .orElseGet(() -> failuresOf(container).stream()
+                            .filter(failure -> isUncommitted(account, groupId, failure.partition(), failure.offset()))
+                            .filter(failure -> container.isPauseRequested() || failure.isRetried())
+                            .map(failure -> report(
+                                    groupId,
+                                    "offset " + failure.offset() + " of " + failure.partition(),
+                                    failure.thrown())));
+        }
+
+        private static Report report(String groupId, String place, Throwable thrown) {
+            return new Report(
+                    Weight.HARM,
+                    "The listener of group " + groupId + " has failed at " + place
+                            + ", and its error handler keeps retrying: " + LoggedError.quote(thrown));
+        }
+
+        /** A context may have several clusters, so the record must also come from this one. */
+        private static boolean isUncommitted(Account account, String groupId, String partition, long offset) {
+            return account.deliveries().stream()
+                            .anyMatch(sent -> sent.groupId().equals(groupId)
+                                    && sent.partition().toString().equals(partition))
+                    && account.commits().stream()
+                            .noneMatch(commit -> commit.groupId().equals(groupId)
+                                    && commit.partition().toString().equals(partition)
+                                    && commit.offset() > offset);
         }
     }
 
@@ -76,7 +117,7 @@ final class RetriedRecords {
         return failures;
     }
 
-    private static @Nullable Object fieldOf(@Nullable Object object, String... path) {
+    static @Nullable Object fieldOf(@Nullable Object object, String... path) {
         Object found = object;
         for (String field : path) {
             found = found == null ? null : ByName.field(found, field);
@@ -86,16 +127,6 @@ final class RetriedRecords {
 
     /** What the handler remembers of a record, even after a retry has succeeded. */
     private record Failure(Thread thread, String partition, long offset, Throwable thrown, AtomicInteger attempts) {
-        /** A context may have several clusters, so the record must also come from this one. */
-        boolean isUncommitted(Account account, String groupId) {
-            return account.deliveries().stream()
-                            .anyMatch(sent -> sent.groupId().equals(groupId)
-                                    && sent.partition().toString().equals(partition))
-                    && account.commits().stream()
-                            .noneMatch(commit -> commit.groupId().equals(groupId)
-                                    && commit.partition().toString().equals(partition)
-                                    && commit.offset() > offset);
-        }
 
         /** Returns false if the consumer only polls. The listener and the back-off of its handler run in {@code invokeListener}. */
         boolean isRetried() {
@@ -110,13 +141,6 @@ final class RetriedRecords {
                 Thread.currentThread().interrupt();
                 return false;
             }
-        }
-
-        Report report(String groupId) {
-            return new Report(
-                    Weight.HARM,
-                    "The listener of group " + groupId + " has failed at offset " + offset + " of " + partition
-                            + ", and its error handler keeps retrying: " + LoggedError.quote(thrown));
         }
     }
 }

@@ -2,12 +2,14 @@ package io.tidemark.spring;
 
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.Cluster;
 import io.tidemark.evidence.Evidence;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Properties;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -26,6 +28,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.messaging.handler.annotation.SendTo;
 
 /** The findings about applications with Spring and with Kafka Streams, which log with Logback. */
 @Tag("slow")
@@ -66,6 +69,52 @@ class FindingsIT {
         }
     }
 
+    @Test
+    void aProvokedErrorHidesNeitherAWrongTopicNorALaterError() throws Exception {
+        try (ConfigurableApplicationContext unused = new SpringApplicationBuilder(Dividing.class)
+                .web(WebApplicationType.NONE)
+                .run(
+                        "--spring.kafka.consumer.bootstrap-servers=" + cluster.bootstrapServers(),
+                        "--spring.kafka.producer.bootstrap-servers=" + cluster.bootstrapServers(),
+                        "--spring.kafka.consumer.fetch-max-wait=20ms")) {
+            send("poison");
+            send("5");
+            assertThat(cluster.topic("totals")).eventually(PATIENCE).hasValues("20");
+            assertThat(cluster.group("billing")).eventually(PATIENCE).hasNoLag();
+
+            assertThat(findingsOf(missing("20")))
+                    .satisfiesExactly(
+                            first -> assertThat(first).contains("written only to totals"),
+                            second -> assertThat(second).contains("alice=poison", "It has gone on since"));
+            assertThat(findingsOf(missing("20", "30")))
+                    .as("a result for each input")
+                    .first()
+                    .asString()
+                    .contains("alice=poison");
+
+            send("0");
+            assertThat(cluster.group("billing")).eventually(PATIENCE).hasNoLag();
+            assertThat(findingsOf(missing("20"))).first().asString().contains("alice=0", "ArithmeticException");
+        }
+    }
+
+    @EnableAutoConfiguration
+    static class Dividing {
+        @KafkaListener(topics = "orders", groupId = "billing")
+        @SendTo("totals")
+        String onOrder(String order) {
+            return Integer.toString(100 / Integer.parseInt(order));
+        }
+    }
+
+    private Throwable missing(String... counts) {
+        return catchThrowable(() -> assertThat(cluster.topic("counts")).hasValues(counts));
+    }
+
+    private List<String> findingsOf(Throwable failure) {
+        return Evidence.of(cluster, "test", failure).findings().lines().toList();
+    }
+
     @EnableAutoConfiguration
     static class Shop {
         volatile int amount;
@@ -96,12 +145,17 @@ class FindingsIT {
 
     @Test
     void streamsHoldsACountBackUntilItsCommit() throws Exception {
+        Throwable failure;
         try (KafkaStreams streams = streams(600_000, FindingsIT::counted)) {
             await().atMost(PATIENCE).until(() -> streams.state() == KafkaStreams.State.RUNNING);
             send("30");
 
             awaitFirstFinding("The Streams application counting was sent alice=30", "statestore.cache.max.bytes=0");
+            failure = new ConditionTimeoutException("not fulfilled", missing("1"));
         }
+
+        // The close has flushed the cache, if Streams had come as far as the record.
+        assertThat(findingsOf(failure)).singleElement().asString().contains("statestore.cache.max.bytes=0");
     }
 
     private static KStream<String, String> counted(KStream<String, String> orders) {

@@ -9,6 +9,7 @@ import io.tidemark.evidence.Evidence;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.Producer;
@@ -30,7 +31,7 @@ import org.springframework.util.backoff.FixedBackOff;
 @Tag("slow")
 @DirtiesContext
 @SpringBootTest(properties = {"spring.kafka.consumer.fetch-max-wait=20ms", "spring.kafka.listener.ack-mode=manual"})
-@KafkaCluster(topics = @Topic(name = "orders"))
+@KafkaCluster(topics = {@Topic(name = "orders"), @Topic(name = "refunds")})
 class RetriedRecordsIT {
     @Autowired
     private Shop shop;
@@ -40,10 +41,19 @@ class RetriedRecordsIT {
     static class Shop {
         final CompletableFuture<Acknowledgment> stored = new CompletableFuture<>();
         volatile boolean hasDatabase;
+        volatile boolean hasBank;
 
         @Bean
         static DefaultErrorHandler errorHandler() {
             return new DefaultErrorHandler(new FixedBackOff(20, FixedBackOff.UNLIMITED_ATTEMPTS));
+        }
+
+        @KafkaListener(topics = "refunds", groupId = "refunding", batch = "true")
+        void onRefunds(List<String> refunds, Acknowledgment acknowledgment) {
+            if (!hasBank) {
+                throw new IllegalStateException("no bank for " + refunds);
+            }
+            acknowledgment.acknowledge();
         }
 
         @KafkaListener(topics = "orders", groupId = "billing")
@@ -73,6 +83,20 @@ class RetriedRecordsIT {
         acknowledgment.acknowledge();
         assertThat(cluster.group("billing")).eventually().hasCommitted("orders", 0, 1);
         assertThat(findingsOf(cluster)).isEmpty();
+    }
+
+    @Test
+    void theExceptionOfABatchIsQuotedOnlyWhileItIsRetried(Cluster cluster, Producer<String, String> producer) {
+        producer.send(new ProducerRecord<>("refunds", "refund-1"));
+
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(findingsOf(cluster))
+                .startsWith(
+                        "  The listener of group refunding has failed at a batch of 1 record from offset 0 of refunds-0")
+                .contains("no bank for [refund-1], in RetriedRecordsIT$Shop.onRefunds("));
+
+        shop.hasBank = true;
+        assertThat(cluster.group("refunding")).eventually().hasCommitted("refunds", 0, 1);
+        assertThat(findingsOf(cluster)).doesNotContain("no bank");
     }
 
     private static String findingsOf(Cluster cluster) {
