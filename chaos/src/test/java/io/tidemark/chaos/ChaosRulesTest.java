@@ -36,6 +36,10 @@ class ChaosRulesTest {
                         Map.of(
                                 "H2Server",
                                 "starts the server of the application's own H2, which is optional",
+                                "ObjectJson",
+                                "reads the fields of any object that a function of the test returns",
+                                "SchemaObjects",
+                                "copies objects of the user's Avro and Protobuf, which are no dependencies",
                                 "RecordingProxy",
                                 RECORDED,
                                 "RecordedConsumer",

@@ -20,7 +20,9 @@ import io.tidemark.chaos.judge.run.Instances;
 import io.tidemark.chaos.judge.run.RunScope;
 import io.tidemark.chaos.judge.run.SourceCalls;
 import io.tidemark.requests.ClientFault;
+import io.tidemark.secrets.Secrets;
 import io.tidemark.state.RecordText;
+import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
@@ -108,6 +111,9 @@ public final class ExactlyOnce {
     private Pipeline.@Nullable Factory factory;
     private final List<Stage> laterStages = new ArrayList<>();
     private @Nullable Script script;
+    private @Nullable LongConsumer preparation;
+    private @Nullable Duration windowStep;
+    private final Map<String, Callable<? extends Iterable<?>>> readers = new HashMap<>();
 
     /** One application of a chain, with the topic that it reads. */
     private record Stage(String input, String group, int instances, Pipeline.Factory factory) {}
@@ -129,6 +135,13 @@ public final class ExactlyOnce {
     public interface Call {
         /** Gives the application the input with a number. Throws if the application has not accepted it. */
         void send(long number, RunningApplication application) throws Exception;
+    }
+
+    /** Writes the state that one input needs. */
+    @FunctionalInterface
+    public interface Preparation {
+        /** Returns when the state for the input with this number is committed. */
+        void prepare(long number) throws Exception;
     }
 
     /**
@@ -274,6 +287,66 @@ public final class ExactlyOnce {
      */
     public ExactlyOnce database(String name, DataSource direct) {
         databases.put(name, direct);
+        return this;
+    }
+
+    /**
+     * Lets a verdict without a description of the output read any other store. The result is compared like a table.
+     *
+     * <pre>{@code
+     * .reading("mongo.payment", () -> shop.getCollection("payment").find())
+     * }</pre>
+     *
+     * @param name that of the service in {@link Pipeline.Instance#addressOf}, with a dot and any name after it if it has several readers
+     * @param rows returns the current rows in any order, as maps, objects or texts of JSON. It is called often, and reaches the store
+     *     itself, not through an instance's address
+     */
+    public ExactlyOnce reading(String name, Callable<? extends Iterable<?>> rows) {
+        if (name.isBlank() || readers.putIfAbsent(name, rows) != null) {
+            throw new IllegalArgumentException(
+                    "Each call of reading(...) needs a name of its own, such as mongo.payment: [" + name + "]");
+        }
+        return this;
+    }
+
+    /**
+     * Sets a step that runs once before each input is made, such as the insert of the order that a payment updates. A row that it
+     * writes with an id of its input is no effect until the application changes or deletes it.
+     *
+     * <pre>{@code
+     * .beforeEachInput(n -> purchases.save(new Purchase("p-" + n, "OPEN")))
+     * }</pre>
+     *
+     * @param step writes to the store itself, not through an instance, so that no fault disturbs it
+     */
+    public ExactlyOnce beforeEachInput(Preparation step) {
+        preparation = number -> {
+            try {
+                step.prepare(number);
+            } catch (Exception e) {
+                if (e instanceof InterruptedException) {
+                    Thread.currentThread().interrupt();
+                }
+                throw new IllegalStateException(
+                        "The function of beforeEachInput() has failed for number " + number
+                                + ", so there is no verdict: " + Secrets.UNKNOWN.hide(e.toString()),
+                        e);
+            }
+        };
+        return this;
+    }
+
+    /**
+     * Declares that the application writes a result when a window of event time closes, in a verdict without a description of the
+     * output. The test then sets the timestamps of the input: each round is one step later than the last, and closes its windows.
+     *
+     * @param step a multiple of the size of a window, and at least its size and its grace period together
+     */
+    public ExactlyOnce closingWindows(Duration step) {
+        if (step.compareTo(Duration.ofSeconds(1)) < 0) {
+            throw new IllegalArgumentException("The step of closingWindows() must be at least a second: " + step);
+        }
+        windowStep = step;
         return this;
     }
 
@@ -477,7 +550,7 @@ public final class ExactlyOnce {
      * }</pre>
      */
     public ExactlyOnce inputRecord(LongFunction<? extends ProducerRecord<?, ?>> record) {
-        inputRecords = new InputObjects(record);
+        inputRecords = new InputObjects(record, null);
         return this;
     }
 
@@ -486,21 +559,24 @@ public final class ExactlyOnce {
      *
      * <p>In the example, <code>${n}</code> stands for the number of the input, and <code>${n % 5}</code> for a remainder. JSON
      * without <code>${n}</code> gets the number in its own ids: in {@code id}, {@code eventId} and the like, and in an id that is
-     * named after the topic, such as {@code orderId} for {@code orders}.
+     * named after the topic, such as {@code orderId} for {@code orders}. Without a description of the output, {@link #verify} also
+     * varies the ids in nested envelopes and in headers, and keeps the form and the length of each id that has room for the number.
+     * The run prints which fields it varies.
      *
      * @throws IllegalArgumentException if it has neither a placeholder nor such an id
      * @throws IllegalStateException if {@link #from} has not named one topic
      */
     public ExactlyOnce inputExample(String value) {
+        inputRecords = new ExampleRecords(recordOf(value), true, false, null);
+        return this;
+    }
+
+    private ProducerRecord<?, ?> recordOf(Object value) {
         if (inputs.size() != 1) {
             throw new IllegalStateException(
                     "An example of a value needs one topic. Call from(topic) first, or pass a ProducerRecord");
         }
-        InputExample example = new InputExample(new ProducerRecord<>(inputs.get(0), value));
-        return inputRecord(number -> new ProducerRecord<>(
-                example.apply(number).topic(),
-                Long.toString(number),
-                example.apply(number).value()));
+        return new ProducerRecord<>(inputs.get(0), value);
     }
 
     /**
@@ -514,7 +590,38 @@ public final class ExactlyOnce {
 
     /** Sets the input like {@link #inputExample(String)}, by a record. Its key and its headers may have placeholders too. */
     public ExactlyOnce inputExample(ProducerRecord<String, String> record) {
-        return inputRecord(new InputExample(record));
+        inputRecords = new ExampleRecords(record, false, false, null);
+        return this;
+    }
+
+    /**
+     * Sets the input like {@link #inputExample(String)}, by an object or by a {@code ProducerRecord} of objects. With
+     * {@code SpringBootPipeline}, it is sent with the serializers of the application.
+     *
+     * @param message a record of Avro, a message of Protobuf, or an object that is serialized as JSON. It is not changed
+     */
+    public ExactlyOnce inputExample(Object message) {
+        if (message instanceof File file) {
+            return inputExample(file.toPath());
+        }
+        inputRecords = message instanceof ProducerRecord<?, ?> record
+                ? new ExampleRecords(record, false, true, null)
+                : new ExampleRecords(recordOf(message), true, true, null);
+        return this;
+    }
+
+    /** Sets the input like {@link #inputExample(Object)}, with these serializers. */
+    @SuppressWarnings("unchecked") // A copy has the type of its original.
+    public <K, V> ExactlyOnce inputExample(
+            ProducerRecord<K, V> record, Serializer<K> keySerializer, Serializer<V> valueSerializer) {
+        inputRecords = new ExampleRecords(
+                record,
+                false,
+                true,
+                (topic, headers, content, isKey) -> isKey
+                        ? keySerializer.serialize(topic, headers, (K) content)
+                        : valueSerializer.serialize(topic, headers, (V) content));
+        return this;
     }
 
     /**
@@ -675,6 +782,13 @@ public final class ExactlyOnce {
                     "ignoring(), atLeastOnceIn() and database() are for a verdict that finds the effects by itself. With to(), toSink()"
                             + " or expect(), only these outputs are checked");
         }
+        if (isDescribed() && (!readers.isEmpty() || windowStep != null)) {
+            throw new IllegalStateException(
+                    "reading() and closingWindows() are for a verdict that finds the effects by itself. Leave out to(), toSink() and expect()");
+        }
+        if (source != null && windowStep != null) {
+            throw new IllegalStateException("closingWindows() sets the timestamps of records, so it needs from(topic)");
+        }
         try (RunScope scope = new RunScope(cluster, isStrict);
                 VerdictRun run = new VerdictRun(description(made, new Policy(isStrict, allowed), scope))) {
             run.begin();
@@ -740,14 +854,21 @@ public final class ExactlyOnce {
                 isDescribed()
                         ? null
                         : new Description.Effects(
-                                Rounds.ofSeed(seed), new Allowances(ignored, repeatable, allowsRepeats), logins),
+                                policy.isStrict() ? Rounds.ofSeed(seed).ofEqualLength() : Rounds.ofSeed(seed),
+                                new Allowances(ignored, repeatable, allowsRepeats, windowStep != null),
+                                logins,
+                                Map.copyOf(readers),
+                                windowStep),
                 group,
                 records,
                 keys,
                 hasAbortedInput,
                 isTransactional,
                 script != null,
-                inputRecords,
+                policy.isStrict() && !isDescribed() && inputRecords instanceof ExampleRecords example
+                        ? example.varyingAllIds()
+                        : inputRecords,
+                preparation,
                 source,
                 new Selection(Set.copyOf(faults), kills, firstTrial, lastTrial, stopsAtFinding),
                 new Instances.Setup(seed, patience, hasSink, source != null, allowsCrashes),

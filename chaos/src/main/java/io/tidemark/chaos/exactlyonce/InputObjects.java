@@ -15,33 +15,49 @@ import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
 
-/** Serializes input for which the test names no serializers: text and bytes as they are, and objects as the application does. */
+/** Serializes input. Unless the test names serializers, it sends text and bytes as they are, and objects as the application does. */
 final class InputObjects implements Description.InputRecords {
     private static final Set<Class<?>> OF_KAFKA =
             Set.of(Long.class, Integer.class, Short.class, Double.class, Float.class, UUID.class);
 
     private final LongFunction<? extends ProducerRecord<?, ?>> records;
+    private final @Nullable Serializers named;
     private @Nullable Serializers ofApplication;
 
-    InputObjects(LongFunction<? extends ProducerRecord<?, ?>> records) {
+    /** @param named the serializers of the test, which get text too; null for none */
+    InputObjects(LongFunction<? extends ProducerRecord<?, ?>> records, @Nullable Serializers named) {
         this.records = records;
+        this.named = named;
+    }
+
+    /** Returns a copy, to which a serializer may add. */
+    static Headers headersOf(ProducerRecord<?, ?> record) {
+        return new ProducerRecord<>(
+                        record.topic(),
+                        null,
+                        null,
+                        "",
+                        "",
+                        List.of(record.headers().toArray()))
+                .headers();
     }
 
     @Override
     public List<ProducerRecord<byte[], byte[]>> of(long number, Supplier<Program> running) {
         ProducerRecord<?, ?> made = records.apply(number);
-        Headers headers = new ProducerRecord<>(
-                        made.topic(), null, null, "", "", List.of(made.headers().toArray()))
-                .headers();
+        Headers headers = headersOf(made);
         byte[] key = serialize(made.topic(), headers, made.key(), true, running);
         byte[] value = serialize(made.topic(), headers, made.value(), false, running);
         return List.of(new ProducerRecord<>(made.topic(), made.partition(), made.timestamp(), key, value, headers));
     }
 
-    private byte @Nullable [] serialize(
+    byte @Nullable [] serialize(
             String topic, Headers headers, @Nullable Object content, boolean isKey, Supplier<Program> running) {
         if (content == null || content instanceof byte[]) {
             return (byte[]) content;
+        }
+        if (named != null) {
+            return named.serialize(topic, headers, content, isKey);
         }
         if (content instanceof String text) {
             return text.getBytes(UTF_8);

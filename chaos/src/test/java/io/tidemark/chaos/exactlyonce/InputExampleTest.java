@@ -21,10 +21,14 @@ class InputExampleTest {
             {"orderId": 17, "customerId": 17, "sum": 1.5}                | {"orderId": 126007, "customerId": 17, "sum": 1.5}
             {"customer": {"id": 3}, "id": "ord-0017"}                    | {"customer": {"id": 3}, "id": "ord-126007"}
             {"event_id":"7c4d32e9-4999-434b-953a-9467f09b023f"}          | {"event_id":"7c4d32e9-4999-434b-953a-000000126007"}
+            {"id" : "", /* pasted */ "sum": ${n % 5},}                   | {"id" : "126007", /* pasted */ "sum": 2,}
+            v1 {"id": "00112233aabbccdd", "data": {"id": 1}}             | v1 {"id": "00112233aabbccdd126007", "data": {"id": 1}}
+            [{"id": 1}, {"id": 1}]                                       | [{"id": 126007}, {"id": 126007}]
+            customer-${n % 3}                                            | customer-1
             {"note": "{", "id": "first"}                                 | {"note": "{", "id": "first126007"}
             """)
     void putsTheNumberIntoTheExample(String example, String expected) {
-        assertThat(new InputExample(new ProducerRecord<>("new-orders", example))
+        assertThat(new InputExample(new ProducerRecord<>("new-orders", example), false, false)
                         .apply(126_007)
                         .value())
                 .isEqualTo(expected);
@@ -35,7 +39,7 @@ class InputExampleTest {
         ProducerRecord<String, String> example = new ProducerRecord<>("orders", "o-1", "{\"id\": \"o-1\"}");
         example.headers().add("event", "e-${n}".getBytes(UTF_8)).add("binary", new byte[] {-1});
 
-        ProducerRecord<String, String> made = new InputExample(example).apply(126_007);
+        ProducerRecord<?, ?> made = new InputExample(example, false, false).apply(126_007);
 
         assertThat(made.key()).isEqualTo("o-126007");
         assertThat(made.headers().lastHeader("event").value()).asString(UTF_8).isEqualTo("e-126007");
@@ -48,10 +52,11 @@ class InputExampleTest {
             value = {
                 "{\"customerId\": 3}|would all be equal",
                 "{\"id\": ${n + 1}}|placeholder ${n + 1}",
+                "{id: 3}|not valid JSON: expected the name of a field",
                 "${n % 0}|placeholder ${n % 0}"
             })
     void refusesAnExampleThatCannotVary(String example, String message) {
-        assertThatThrownBy(() -> new InputExample(new ProducerRecord<>("orders", example)))
+        assertThatThrownBy(() -> new InputExample(new ProducerRecord<>("orders", example), false, false))
                 .hasMessageContaining(message);
     }
 

@@ -15,6 +15,10 @@ import io.tidemark.chaos.judge.run.SourceCalls;
 import io.tidemark.requests.ClientFault;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -27,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param effects null if the outputs are described
  * @param isTransactional false if the report is not to point out steps outside of a transaction
  * @param inputRecords returns the records for a number; null for the number as text
+ * @param preparation writes the state that an input needs; null for none
  */
 public record Description(
         Cluster cluster,
@@ -41,6 +46,7 @@ public record Description(
         boolean isTransactional,
         boolean hasScript,
         @Nullable InputRecords inputRecords,
+        @Nullable LongConsumer preparation,
         SourceCalls.@Nullable Source source,
         Selection selection,
         Instances.Setup setup,
@@ -53,13 +59,23 @@ public record Description(
     public record Stage(int instances, Program.Factory factory) {}
 
     /** The settings of a test that does not describe its outputs. */
-    public record Effects(Rounds rounds, Allowances allowances, DatabaseLogins logins) {}
+    public record Effects(
+            Rounds rounds,
+            Allowances allowances,
+            DatabaseLogins logins,
+            Map<String, Callable<? extends Iterable<?>>> readers,
+            @Nullable Duration windowStep) {}
 
     /** Makes the input. */
     @FunctionalInterface
     public interface InputRecords {
         /** @param running returns an instance that is running */
         List<ProducerRecord<byte[], byte[]>> of(long number, Supplier<Program> running);
+
+        /** Says which fields it varies, once it has made a record; nothing if the test has chosen them. */
+        default Optional<String> describe() {
+            return Optional.empty();
+        }
     }
 
     /**

@@ -137,6 +137,7 @@ final class EffectsCheck implements OutputCheck {
 
     private void onLearned() {
         Model model = recorder.model().orElseThrow();
+        harness.input().onLearned(model);
         Snapshot now = subject.look();
         reader.readOthers().stream()
                 .filter(topic -> !model.numbersIn(topic, now).isEmpty())

@@ -2,6 +2,8 @@ package io.tidemark.chaos.judge.drive;
 
 import io.tidemark.chaos.judge.check.Observation.Input;
 import io.tidemark.chaos.judge.effects.Place;
+import io.tidemark.chaos.judge.effects.PreparedRows;
+import io.tidemark.chaos.judge.effects.Rounds;
 import io.tidemark.chaos.judge.effects.Sample;
 import io.tidemark.chaos.judge.effects.Snapshot;
 import io.tidemark.chaos.judge.effects.Write;
@@ -12,22 +14,26 @@ import io.tidemark.chaos.judge.plan.Selection;
 import io.tidemark.chaos.judge.read.Places;
 import io.tidemark.chaos.judge.read.RecordFields;
 import io.tidemark.chaos.judge.record.Subject;
+import io.tidemark.chaos.judge.record.Subject.Commits;
 import io.tidemark.effects.Times;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** A real application behind its gateways, as the recorder of a history sees it. */
 final class LiveSubject implements Subject {
     private final Harness harness;
     private final Backlog backlog;
     private final Places reader;
+    private final PreparedRows prepared = new PreparedRows();
     private final long startNanos = System.nanoTime();
     private final Map<Long, Map<String, List<String>>> fields = new HashMap<>();
     private Map<String, Place> places = Map.of();
@@ -39,13 +45,27 @@ final class LiveSubject implements Subject {
         this.harness = harness;
         this.backlog = backlog;
         this.reader = reader;
+        Objects.requireNonNull(harness.test().effects()).readers().forEach(reader::add);
+        if (harness.test().policy().isStrict()) {
+            reader.splitBulkRequests(harness.input()::hasSent);
+        }
+        harness.input().whenPrepared(this::onPrepared);
+    }
+
+    private void onPrepared(Map<Long, List<ProducerRecord<byte[], byte[]>>> records) {
+        Map<Long, Map<String, List<String>>> coming = new TreeMap<>();
+        records.forEach((number, own) -> coming.put(number, RecordFields.of(own)));
+        prepared.onPrepared(
+                coming, reader.readAfterOwnWrites().values(), new Times(System.currentTimeMillis(), nowMs()));
     }
 
     /** Reads the effects. Returns true if they have changed. */
     boolean read() {
         Map<String, Place> before = places;
         Map<Long, Snapshot.Letter> earlier = letters;
-        places = mustReadClosely ? reader.readFresh() : withoutTicks(reader.read());
+        places = mustReadClosely
+                ? prepared.effectsIn(reader.readFresh())
+                : withoutTicks(prepared.effectsIn(reader.read()));
         mustReadClosely = false;
         letters = backlog.letters();
         return !places.equals(before) || !letters.equals(earlier);
@@ -115,7 +135,28 @@ final class LiveSubject implements Subject {
 
     @Override
     public void send(int inputs) {
+        boolean isFirst = harness.input().sent() == 0;
         harness.input().sendTogether(Collections.nCopies(inputs, ""));
+        if (isFirst && (harness.input().closesWindows() || mayHaveDeletedItsState())) {
+            harness.input().sendTogether(Collections.nCopies(Rounds.SIZE, ""));
+        }
+        if (isFirst) {
+            Optional.ofNullable(harness.test().inputRecords())
+                    .flatMap(Description.InputRecords::describe)
+                    .ifPresent(harness.progress()::say);
+        }
+    }
+
+    /** A table is first read after a write, so only the next round shows that the application deletes what the test has written. */
+    private boolean mayHaveDeletedItsState() {
+        return harness.test().preparation() != null
+                && await(
+                        harness.test().patience(),
+                        () -> isConsumed()
+                                && (commits() == Commits.ALL
+                                        || (!isBusy() && !look().places().isEmpty())))
+                && lookClosely().places().values().stream()
+                        .allMatch(place -> place.effects().isEmpty());
     }
 
     @Override

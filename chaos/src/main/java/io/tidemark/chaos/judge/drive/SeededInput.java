@@ -9,6 +9,7 @@ import io.tidemark.chaos.judge.check.TopicReader;
 import io.tidemark.chaos.judge.drive.InputProducer.Numbered;
 import io.tidemark.chaos.judge.drive.InputProducer.Place;
 import io.tidemark.chaos.judge.drive.InputProducer.SendOutcome;
+import io.tidemark.chaos.judge.effects.Model;
 import io.tidemark.chaos.judge.effects.Rounds;
 import io.tidemark.chaos.judge.observe.Starts;
 import io.tidemark.chaos.judge.run.Program;
@@ -26,7 +27,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -48,6 +51,9 @@ final class SeededInput implements AutoCloseable {
     private static final int MOST_TRANSACTIONS = 100;
     private static final int MOST_SKIPPED = 50;
 
+    /** Keeps the numbers within an {@code int}. */
+    private static final int MOST_EARLIER = 100_000;
+
     private record Sent(long number, List<ProducerRecord<byte[], byte[]>> records, SendOutcome told) {}
 
     private final Description test;
@@ -63,6 +69,8 @@ final class SeededInput implements AutoCloseable {
     /** Present if the input comes in whole rounds. */
     private final Optional<Rounds> rounds;
 
+    private final Optional<EventTime> eventTime;
+
     private SplittableRandom random;
     private LongSupplier firstNumber = () -> 0;
     private long next;
@@ -70,6 +78,14 @@ final class SeededInput implements AutoCloseable {
     private boolean choosesKeys;
     private boolean hasUnknownOutcomes;
     private int ofOthers;
+    private Consumer<Map<Long, List<ProducerRecord<byte[], byte[]>>>> onPrepared = made -> {};
+    private Optional<Model> model = Optional.empty();
+
+    /** How many numbers will have been sent with the input that a trial sends alone; negative if it sends whole rounds. */
+    private int endOfSingle = -1;
+
+    /** True if the windows of a trial's input have yet to be closed. */
+    private boolean hasOpenWindows;
 
     SeededInput(Description test, Session session) {
         this.test = test;
@@ -79,12 +95,24 @@ final class SeededInput implements AutoCloseable {
         this.random = new SplittableRandom(test.seed());
         this.abortsSome = test.hasAbortedInput();
         this.rounds = Optional.ofNullable(test.effects()).map(Description.Effects::rounds);
+        this.eventTime = Optional.ofNullable(test.effects())
+                .map(Description.Effects::windowStep)
+                .map(step -> new EventTime(test.cluster(), test.inputs(), step));
         this.source = Optional.ofNullable(test.source())
                 .map(calls -> new SourceCalls(calls, session.traffic, session.instances));
         test.cluster()
                 .partitions()
                 .forEach(partition ->
                         starts.put(partition.name(), partition.highWatermark().orElse(0)));
+        if (test.policy().isStrict()) {
+            // Binary records and hashed ids do not show which numbers an earlier verdict has used, but it has used no
+            // more than these.
+            long earlier = test.cluster().partitions().stream()
+                    .filter(partition -> test.inputs().contains(partition.topic()))
+                    .mapToLong(partition -> partition.highWatermark().orElse(0))
+                    .sum();
+            next = rounds.map(all -> all.afterInputs(earlier % MOST_EARLIER)).orElse(0L);
+        }
     }
 
     /** Sets what is asked for the first number when it is needed. Only then may a sink be readable. */
@@ -96,11 +124,39 @@ final class SeededInput implements AutoCloseable {
     void beginTrial(String name) {
         random = new SplittableRandom(test.seed() * 31 + name.hashCode());
         abortsSome = false;
+        hasOpenWindows = eventTime.isPresent() && !name.isEmpty();
+    }
+
+    /** Sets what is told of inputs whose state is written, before they are sent. */
+    void whenPrepared(Consumer<Map<Long, List<ProducerRecord<byte[], byte[]>>>> listener) {
+        onPrepared = listener;
+    }
+
+    void onLearned(Model learned) {
+        model = Optional.of(learned);
+    }
+
+    boolean closesWindows() {
+        return eventTime.isPresent();
+    }
+
+    /**
+     * Returns true if a trial has to send one input alone, because the rest of its round would overwrite its values. That round then
+     * stays open until the trial has been checked.
+     *
+     * @param isRepetition true if the trial has already run with whole rounds
+     */
+    boolean beginSingle(boolean isRepetition) {
+        boolean isSingle = Rounds.positionOf(nextNumber()) == 0
+                && model.filter(known -> isRepetition ? known.hasLastValues() : known.hasOnlyLastValues())
+                        .isPresent();
+        endOfSingle = isSingle ? sent.size() + 1 : -1;
+        return isSingle;
     }
 
     /** Lets it skip numbers to get records of certain keys from the test's function. Aborted input leaves such gaps too. */
     void chooseKeys() {
-        choosesKeys = test.hasAbortedInput();
+        choosesKeys = test.hasAbortedInput() && test.preparation() == null;
     }
 
     Optional<SourceCalls> source() {
@@ -123,9 +179,13 @@ final class SeededInput implements AutoCloseable {
         next = Math.max(next, number);
     }
 
-    /** Sends the rest of a round that has begun. */
+    /** Sends the rest of a round that has begun, and after the input of a trial the round that closes its windows. */
     void completeRound() {
-        if (rounds.isPresent() && Rounds.positionOf(next) > 0) {
+        if (rounds.isPresent() && Rounds.positionOf(next) > 0 && sent.size() != endOfSingle) {
+            sendTogether(Collections.nCopies(Rounds.SIZE, ""));
+        }
+        if (hasOpenWindows) {
+            hasOpenWindows = false;
             sendTogether(Collections.nCopies(Rounds.SIZE, ""));
         }
     }
@@ -275,7 +335,11 @@ final class SeededInput implements AutoCloseable {
         instanceStarts.onInput();
         List<String> keys = rounds.isPresent() ? inRounds(wanted.size()) : wanted;
         long number = nextNumber();
+        List<Long> prepared = prepare(number, keys.size());
         if (source.isPresent()) {
+            if (!prepared.isEmpty()) {
+                onPrepared.accept(prepared.stream().collect(Collectors.toMap(one -> one, one -> List.of())));
+            }
             for (int i = 0; i < keys.size(); i++) {
                 source.get().add(next);
                 producer.numbers.put(new Place(Input.SOURCE, sent.size()), next);
@@ -290,11 +354,27 @@ final class SeededInput implements AutoCloseable {
             made.put(chosen, recordsOf(chosen, key));
             number = from(chosen + 1);
         }
+        eventTime.ifPresent(time -> made.replaceAll(time::stamp));
+        if (!prepared.isEmpty()) {
+            onPrepared.accept(made);
+        }
         List<Numbered> records = new ArrayList<>();
         made.forEach((one, all) -> all.forEach(record -> records.add(new Numbered(one, record))));
         SendOutcome told = sendRecords(change.apply(records), isAborted);
         made.forEach((one, all) -> sent.put(one, new Sent(one, all, told)));
         next = number;
+    }
+
+    /** Returns the numbers whose state it has written. */
+    private List<Long> prepare(long first, int count) {
+        LongConsumer preparation = test.preparation();
+        if (preparation == null) {
+            return List.of();
+        }
+        List<Long> numbers =
+                Stream.iterate(first, number -> from(number + 1)).limit(count).toList();
+        numbers.forEach(preparation::accept);
+        return numbers;
     }
 
     private long numberWith(String key, long from) {

@@ -42,6 +42,7 @@ final class TrialInput implements Workload {
 
     private long firstNumber;
     private boolean isHoldingBack;
+    private boolean isSingle;
 
     TrialInput(Harness harness, Backlog backlog) {
         this.harness = harness;
@@ -63,7 +64,8 @@ final class TrialInput implements Workload {
             moving = different.subList((different.size() + 1) / 2, different.size());
             keys = Stream.concat(different.stream(), moving.stream()).toList();
         }
-        return keys;
+        isSingle = harness.input().beginSingle(isHoldingBack);
+        return isSingle ? keys.subList(0, 1) : keys;
     }
 
     /** Sets whether a trial goes without further records, which would overwrite what it has lost. */
@@ -85,6 +87,11 @@ final class TrialInput implements Workload {
         if (!isHoldingBack && (harness.test().effects() == null || !backlog.laterRecordsCover())) {
             harness.input().sendBehind(moving);
         }
+    }
+
+    @Override
+    public boolean isSingle() {
+        return isSingle;
     }
 
     @Override
@@ -139,6 +146,13 @@ final class TrialInput implements Workload {
 
     @Override
     public void sendWithTimestamps(long stepMs) {
+        if (harness.input().closesWindows()) {
+            // Each record stays in the window of its round.
+            harness.input().send(keys, false, records -> records.stream()
+                    .map(one -> EventTime.reordered(one, stepMs < 0))
+                    .toList());
+            return;
+        }
         AtomicLong timestamp = new AtomicLong(harness.input().nextTimestamp());
         sendChanged(
                 record -> InputProducer.copy(record, record.partition(), timestamp.getAndAdd(stepMs), record.value()));

@@ -28,6 +28,9 @@ public record Accounting(Model model, History history, Assessment assessment, Co
         model.disagreements().forEach((name, how) -> notShown(Exclusions.disagreement(how), name));
         assessment.incomparable().forEach((name, why) -> notShown(why, name));
         model.rules().forEach(this::report);
+        model.lastValues()
+                .forEach((name, values) -> coverage.compared(name + ": " + String.join(", ", values.fields())
+                        + " after a single input, before later ones overwrite its row"));
         history.writes().forEach(this::accountFor);
         // A trigger changes a table that no statement names.
         history.now().places().values().stream()
@@ -96,6 +99,16 @@ public record Accounting(Model model, History history, Assessment assessment, Co
                 evidence.about(path).ifPresent(why -> coverage.notChecked(name + "." + path, why));
             }
         }
+        if (model.allowances().hasWindows()
+                && rule.perInput() == null
+                && rule.totals().counts()
+                && rule.totals().sums().isEmpty()) {
+            coverage.ask(new Question(
+                    "the content of the windows in " + name,
+                    "only the number of results in " + name
+                            + " is compared, because they neither name their inputs nor add up",
+                    "An input that is lost or counted twice would not show. May the content go unchecked?"));
+        }
         if (rule.isEmpty() || rule.perInput() == null) {
             askAboutUncompared(rule);
         } else {
@@ -107,7 +120,9 @@ public record Accounting(Model model, History history, Assessment assessment, Co
                     name + " also gets effects that name no input, and their number varies without a fault",
                     "May they go unchecked?"));
         }
-        if (rule.isOverwritten() && !model.isAllOverwritten()) {
+        if (rule.isOverwritten()
+                && !model.isAllOverwritten()
+                && !model.lastValues().containsKey(name)) {
             coverage.notChecked("each loss in " + name, "the next input of a key overwrites it");
         }
         if (model.allowances().allowsRepeats(place)) {
@@ -169,6 +184,7 @@ public record Accounting(Model model, History history, Assessment assessment, Co
         } else if (comesAndGoes) {
             askAboutNothing(name, "its rows come and go");
         } else if (rule.isEmpty()
+                && !model.lastValues().containsKey(name)
                 && rule.uncompared().isEmpty()
                 && new Evidence(place, model.baseline(), model.allowances()).hidesOverwrittenData()) {
             askAboutNothing(name, "its data is the same after each round of input");
@@ -218,7 +234,7 @@ public record Accounting(Model model, History history, Assessment assessment, Co
                     new Question(
                             "no effect of " + statement,
                             "[" + statement + "] has never changed anything that the test can see",
-                            "The input may not reach the case that it is for: then change the input. Is it right that it changes nothing?"));
+                            "The input may not reach the case that it is for: then change the input, or write its state with beforeEachInput(...). Is it right that it changes nothing?"));
         } else {
             places.stream().filter(place -> model.ruleOf(place).isEmpty()).forEach(this::accountFor);
         }
@@ -232,6 +248,9 @@ public record Accounting(Model model, History history, Assessment assessment, Co
 
     /** Accounts for a place that did not change in the baseline. */
     private void accountFor(String name) {
+        if (model.lastValues().containsKey(name)) {
+            return;
+        }
         Place place = history.now().places().get(name);
         if (model.baseline().restless().contains(name)) {
             coverage.ask(new Question(

@@ -11,8 +11,13 @@ import java.util.stream.Stream;
  * @param ignored services, places, and fields as {@code place.path}
  * @param repeatable the services and places in which an equal effect may come again
  * @param allowsRepeats true if it may in all topics
+ * @param hasWindows true if the effects of a round may come only when the next one closes its windows
  */
-public record Allowances(Set<String> ignored, Set<String> repeatable, boolean allowsRepeats) {
+public record Allowances(Set<String> ignored, Set<String> repeatable, boolean allowsRepeats, boolean hasWindows) {
+    public Allowances(Set<String> ignored, Set<String> repeatable, boolean allowsRepeats) {
+        this(ignored, repeatable, allowsRepeats, false);
+    }
+
     public Allowances {
         ignored = lowerCase(ignored);
         repeatable = lowerCase(repeatable);

@@ -6,10 +6,12 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Undisturbed work, from which the usual effects are learned.
@@ -18,8 +20,26 @@ import java.util.stream.IntStream;
  * @param snapshots the state before the first batch of whole rounds, and after each batch
  * @param writes all that the proxy had seen by then
  * @param restless the places that change without input too
+ * @param singles further rounds, if a table may have values that a round overwrites
  */
-public record Baseline(long startMs, List<Snapshot> snapshots, List<Write> writes, Set<String> restless) {
+public record Baseline(
+        long startMs, List<Snapshot> snapshots, List<Write> writes, Set<String> restless, List<Single> singles) {
+    /** The state after the first input of a round, after the second if that was read, and after the rest. */
+    public record Single(Snapshot alone, Optional<Snapshot> second, Snapshot completed) {}
+
+    public Baseline(long startMs, List<Snapshot> snapshots, List<Write> writes, Set<String> restless) {
+        this(startMs, snapshots, writes, restless, List.of());
+    }
+
+    public Baseline and(Single single) {
+        return new Baseline(
+                startMs,
+                snapshots,
+                writes,
+                restless,
+                Stream.concat(singles.stream(), Stream.of(single)).toList());
+    }
+
     Snapshot first() {
         return snapshots.get(0);
     }

@@ -143,6 +143,7 @@ public final class Checker {
             case CONTROL -> onControl(start, now);
             case SECOND_DELIVERY -> earlier.addAll(new Redelivery(model).compare(endOf(2), start, now));
             case COMMIT -> new Redelivery(model).compare(endOf(2), start, now).forEach(one -> exclusions.add(one, ""));
+            case SINGLE, UNCOMMITTED_SINGLE -> onSingle(phase);
             case WRITE_OFF -> {
                 earlier.removeIf(one -> one.input() == null && one.convicts(policy));
                 rest = now;
@@ -179,9 +180,37 @@ public final class Checker {
                         // A second outcome is no longer seen when the effect of the first is overwritten.
                         || (one.isFinal() && one.damage() == Damage.UNEXPECTED && model.hasOverwrittenEffects()))
                 .forEach(one -> earlier.add(one.settled()));
+        totals.stream()
+                .filter(one -> one.convicts(policy)
+                        && model.lastValues().values().stream()
+                                .anyMatch(values ->
+                                        values.place().name().equals(one.place().name())
+                                                && values.fields().contains(one.field())))
+                .forEach(one -> earlier.add(one.settled()));
         if (findings(exclusions.applyTo(totals)).isEmpty() && now.since(rest).size() % Rounds.SIZE == 0) {
             totals.forEach(one -> earlier.add(one.settled()));
             rest = now;
+        }
+    }
+
+    private void onSingle(Phase phase) {
+        Snapshot now = phase.end();
+        for (Deviation one :
+                outcomes(now, now.samples().size() - 1, rule -> true).deviations()) {
+            String place = one.place().name();
+            if (one.isFinal() && one.damage() == Damage.UNEXPECTED) {
+                earlier.add(one);
+            } else if (model.lastValues().containsKey(place)) {
+                earlier.add(
+                        phase.kind() == Kind.SINGLE || one.doubt() != null
+                                ? one.settled()
+                                : one.settled()
+                                        .with(new Doubt(
+                                                "an uncommitted input without its value in " + place,
+                                                "The application had not committed it when the wait ended, and later input has overwritten the row. Does it only wait for more input?",
+                                                true,
+                                                true)));
+            }
         }
     }
 

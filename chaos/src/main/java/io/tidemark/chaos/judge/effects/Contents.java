@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,6 +28,9 @@ final class Contents {
 
     /** Only the name of their place says what these fields hold. */
     private static final Set<String> UNNAMED = Set.of("value", "field");
+
+    /** A search engine replaces the document with this id. */
+    private static final Pattern DOCUMENT_ID = Pattern.compile(".*\\.(_id|objectID)");
 
     /** How a field is compared. */
     enum Role {
@@ -48,6 +52,7 @@ final class Contents {
 
     private final Place place;
     private final Ids ids;
+    private final boolean hasItemsInAnArray;
     private final Baseline baseline;
     private final Allowances allowances;
     private final Map<String, Role> roles = new TreeMap<>();
@@ -81,6 +86,10 @@ final class Contents {
                 .collect(Collectors.groupingBy(Sample::position))
                 .values();
         List<Effect> all = effects.values().stream().flatMap(List::stream).toList();
+        this.hasItemsInAnArray = place.has(Place.Trait.ITEMS)
+                && ids.links(all, baseline.numbers()).stream()
+                        .filter(path -> path.startsWith("body"))
+                        .allMatch(path -> path.contains("[]"));
         for (String path : place.with(all).paths()) {
             Map<Sample, List<String>> values = new HashMap<>();
             effects.forEach((sample, own) -> values.put(
@@ -93,7 +102,7 @@ final class Contents {
                     .flatMap(effect -> effect.valuesAt(path).stream())
                     .toList();
             boolean isTime = seen.stream().anyMatch(times::isTime);
-            boolean isDoubted = Doubts.isBookkeeping(path) || isOfPartition(values);
+            boolean isDoubted = Doubts.isBookkeeping(path) || isOfPartition(values) || isOfEnvelope(path);
             if (allowances.ignores(place, path) || place.generated().contains(path) || baseline.isLock(place, path)) {
                 roles.put(path, Role.WAIVED);
             } else if (!isShared && twins.stream().allMatch(same -> agree(same, values, times))) {
@@ -182,6 +191,12 @@ final class Contents {
         return Collections.unmodifiableMap(drifting);
     }
 
+    /** Returns true for a field that all items of a bulk request share, such as their count. */
+    boolean isOfEnvelope(String path) {
+        return place.has(Place.Trait.ITEMS)
+                && (!path.startsWith("body") || (hasItemsInAnArray && !path.contains("[]")));
+    }
+
     boolean mayBeLock(String path) {
         return baseline.mayBeLock(place, path);
     }
@@ -227,7 +242,10 @@ final class Contents {
     /** Returns a field that may be an idempotency key, is that of its input alone, and is equal in two of its requests. */
     Optional<String> sharedKey(Effect one, Effect first, long number) {
         return with(Role.CONTENT, Role.VARYING).stream()
-                .filter(path -> place.kind() == Place.Kind.REQUESTS && Names.isIdempotencyKey(path))
+                .filter(path -> place.kind() == Place.Kind.REQUESTS
+                        && (Names.isIdempotencyKey(path)
+                                || (place.has(Place.Trait.ITEMS)
+                                        && DOCUMENT_ID.matcher(path).matches())))
                 .filter(path -> !isEmpty(path, one) && one.valuesAt(path).equals(first.valuesAt(path)))
                 .filter(path -> roles.get(path) == Role.VARYING
                         || !ids.masked(one.valuesAt(path), number).equals(one.valuesAt(path)))

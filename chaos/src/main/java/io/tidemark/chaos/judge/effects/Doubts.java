@@ -105,7 +105,10 @@ record Doubts(Place place) {
     private Doubt ofKey(String kind, String key) {
         return new Doubt(
                 "repeats " + where() + kind + " with the same " + key,
-                "Does the service drop a request whose " + key + " it has seen before?",
+                (place.has(Trait.ITEMS)
+                                ? "Does the service drop or overwrite an item whose "
+                                : "Does the service drop a request whose ")
+                        + key + " it has seen before?",
                 true,
                 mayBeLog());
     }
@@ -133,13 +136,13 @@ record Doubts(Place place) {
     }
 
     /** For a repeat that the test has allowed, with another generated value. */
-    Doubt ofUnequalRepeat(String path) {
+    Doubt ofUnequalRepeat(String path, boolean isOfEnvelope) {
         return mayBeLog()
                 ? ofLog()
                 : new Doubt(
                         "repeats " + where() + " with another " + path,
                         "Can the receivers recognize a repeat although its " + path + " differs?",
-                        Names.isOfAnAttempt(path) || isBookkeeping(path),
+                        isOfEnvelope || Names.isOfAnAttempt(path) || isBookkeeping(path),
                         true);
     }
 

@@ -22,7 +22,7 @@ final class Exclusions {
     static String disagreement(String how) {
         return "the effects vary even without a fault: " + how
                 + ". The application may have a race, or depend on chance or on earlier input. Compute"
-                + " each input only from its number, describe the output with expect(...), or";
+                + " each input only from its number, declare windows with closingWindows(...), describe the output with expect(...), or";
     }
 
     /** Returns one of each kind of deviation that most inputs of the baseline have by now. The work on them was not finished. */

@@ -12,11 +12,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param field empty for the number of effects
  * @param row the key of one row; null for the sum of all
+ * @param isOfAllRecords true if each record of a topic is a result of its own, as that of a closed window is
  */
-record Gauge(String field, @Nullable String row) {
+record Gauge(String field, @Nullable String row, boolean isOfAllRecords) {
     static final Gauge COUNT = new Gauge("", null);
 
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,18}(\\.\\d{1,30})?([eE][+-]?\\d{1,2})?");
+
+    Gauge(String field, @Nullable String row) {
+        this(field, row, false);
+    }
 
     static boolean isNumber(String value) {
         return NUMBER.matcher(value).matches();
@@ -46,10 +51,11 @@ record Gauge(String field, @Nullable String row) {
         if (field.isEmpty()) {
             return (double) place.size();
         }
-        double ofEffects = place.compacted().effects().stream()
-                .filter(effect -> row == null || row.equals(effect.key()))
-                .mapToDouble(effect -> sum(effect.valuesAt(field)))
-                .sum();
+        double ofEffects = (isOfAllRecords ? place : place.compacted())
+                .effects().stream()
+                        .filter(effect -> row == null || row.equals(effect.key()))
+                        .mapToDouble(effect -> sum(effect.valuesAt(field)))
+                        .sum();
         return row != null
                 ? ofEffects
                 : ofEffects

@@ -22,6 +22,10 @@ public record History(Baseline baseline, List<Phase> phases, List<Write> writes,
 
         /** Input and a fault. */
         TRIAL,
+        /** One input and a fault, before the rest of its round overwrites its values. */
+        SINGLE,
+        /** The same, but the application has not committed that input, and may still come to it. */
+        UNCOMMITTED_SINGLE,
 
         /** The first input without a fault after a finding. It may still show what a restart has made the application forget. */
         RECOVERY,

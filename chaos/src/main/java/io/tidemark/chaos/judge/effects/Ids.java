@@ -24,7 +24,7 @@ final class Ids {
     private static final int SHORTEST_ID = 8;
     private static final Pattern ESCAPE = Pattern.compile("\\\\x\\p{XDigit}{2}");
     private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
-    private static final Pattern DIGITS = Pattern.compile("(?<![0-9])0*([0-9]{6,18})(?![0-9])");
+
     private static final Pattern WORD = Pattern.compile("[\\w-]{" + SHORTEST_ID + ",}");
 
     private static final int SHORTEST_NUMBER = 6;
@@ -97,7 +97,7 @@ final class Ids {
                         Stream.of(value),
                         UUID.matcher(text).results().map(MatchResult::group),
                         WORD.matcher(text).results().map(MatchResult::group),
-                        DIGITS.matcher(text).results().map(digits -> digits.group(1)))
+                        Rounds.numbersIn(text).stream().map(String::valueOf))
                 .flatMap(pieces -> pieces)
                 .distinct()
                 .toList();

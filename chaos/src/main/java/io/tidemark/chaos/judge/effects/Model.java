@@ -3,6 +3,7 @@ package io.tidemark.chaos.judge.effects;
 import io.tidemark.chaos.judge.check.Observation.InputFate;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +26,7 @@ public final class Model {
     private final Map<String, Rule> rules = new TreeMap<>();
 
     private final Map<String, List<RunningSum>> runningSums = new HashMap<>();
+    private final Map<String, LastValues> lastValues = new TreeMap<>();
     private final boolean hasPrimary;
 
     public Model(Baseline baseline, Allowances allowances) {
@@ -43,7 +45,30 @@ public final class Model {
                 .removeIf(rule -> rule.isEmpty()
                         && baseline.worksOff(rule.place())
                         && disagreementsIn(rule).isEmpty());
+        baseline.singles().forEach(single -> ids.add(single.completed().samples()));
+        baseline.last().places().forEach((name, place) -> LastValues.learn(
+                        place, ruleOf(name), baseline, ids, allowances)
+                .ifPresent(values -> lastValues.put(name, values)));
         this.hasPrimary = rules.values().stream().anyMatch(Rule::isPrimary);
+    }
+
+    /** Returns true if an input that is sent alone may show values that whole rounds overwrite. */
+    public boolean mayHaveLastValues() {
+        return baseline.last().places().values().stream()
+                .anyMatch(place -> LastValues.mayBeIn(place, ruleOf(place.name()), baseline, allowances));
+    }
+
+    public boolean hasLastValues() {
+        return !lastValues.isEmpty();
+    }
+
+    /** Returns true if whole rounds of input show next to nothing. */
+    public boolean hasOnlyLastValues() {
+        return hasLastValues() && main().findAny().isEmpty();
+    }
+
+    Map<String, LastValues> lastValues() {
+        return Collections.unmodifiableMap(lastValues);
     }
 
     Baseline baseline() {
@@ -86,7 +111,7 @@ public final class Model {
     }
 
     public boolean isEmpty() {
-        return main().findAny().isEmpty();
+        return !hasLastValues() && main().findAny().isEmpty();
     }
 
     /** Returns true if the next input of a key overwrites all that the one before has left. */
@@ -97,13 +122,14 @@ public final class Model {
 
     /** Returns true if the next input of a key overwrites a part of what the one before has left. */
     public boolean isPartlyOverwritten() {
-        return !isAllOverwritten() && main().anyMatch(Rule::isOverwritten);
+        return hasLastValues() ? !hasOnlyLastValues() : !isAllOverwritten() && main().anyMatch(Rule::isOverwritten);
     }
 
     public boolean isAggregation() {
-        return main().anyMatch(rule -> rule.isOverwritten()
-                || rule.totals().hasAmounts()
-                || (!hasPrimary && !rule.totals().sums().isEmpty()));
+        return hasLastValues()
+                || main().anyMatch(rule -> rule.isOverwritten()
+                        || rule.totals().hasAmounts()
+                        || (!hasPrimary && !rule.totals().sums().isEmpty()));
     }
 
     public boolean hasTotals() {
@@ -111,7 +137,7 @@ public final class Model {
     }
 
     boolean hasOverwrittenEffects() {
-        return rules.values().stream().anyMatch(Rule::isOverwritten);
+        return hasLastValues() || rules.values().stream().anyMatch(Rule::isOverwritten);
     }
 
     /** Returns true if an input has effects that cannot be traced to it for good, because they are summed up or overwritten. */
@@ -121,7 +147,9 @@ public final class Model {
 
     /** Returns true if the place did not change in the baseline. */
     boolean isNew(Place place) {
-        return !rules.containsKey(place.name()) && !baseline.restless().contains(place.name());
+        return !rules.containsKey(place.name())
+                && !lastValues.containsKey(place.name())
+                && !baseline.restless().contains(place.name());
     }
 
     /** Returns a sentence for each place or sum in which twins have different effects, by the name that leaves it out. */
@@ -194,7 +222,10 @@ public final class Model {
                             : Set.of();
                     return (int) place.effects().stream()
                             .filter(effect -> !first.contains(effect)
-                                    || !known.numbersIn(effect).isEmpty())
+                                    || !known.numbersIn(effect).isEmpty()
+                                    || (lastValues.containsKey(place.name())
+                                            && lastValues.get(place.name()).afterSingle().stream()
+                                                    .anyMatch(row -> row.key().equals(effect.key()))))
                             .count();
                 })
                 .sum();
@@ -220,6 +251,9 @@ public final class Model {
                         .forEach(one -> found.add(weighed(one)));
             }
         }
+        LastValues.singleIn(now).filter(twins::hasTwin).ifPresent(single -> lastValues
+                .values()
+                .forEach(values -> values.compareSingle(now, single, ids).ifPresent(found::add)));
         return found;
     }
 
@@ -255,6 +289,9 @@ public final class Model {
                 runningSumsIn(place).forEach(sum -> sum.compare(before, now, place)
                         .ifPresent(one -> found.add(isSecondary(place) ? weighed(one) : one)));
             }
+        }
+        if (span.doubtful() == 0 && !span.due().isEmpty() && now.samples().size() % Rounds.SIZE == 0) {
+            lastValues.values().forEach(values -> values.compareRound(now, ids).ifPresent(found::add));
         }
         return found;
     }

@@ -4,6 +4,7 @@ import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Policy;
 import io.tidemark.effects.Names;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -80,6 +81,9 @@ final class Outcomes {
                         .isPresent())
                 .map(rule -> rule.place().name())
                 .collect(Collectors.toCollection(TreeSet::new));
+        if (LastValues.singleIn(now).equals(Optional.of(sample))) {
+            expected.addAll(model.lastValues().keySet());
+        }
         Set<String> reached = new TreeSet<>(expected);
         own.stream()
                 .filter(one -> one.damage() == Damage.LOST && one.evidence().isEmpty())
@@ -127,8 +131,10 @@ final class Outcomes {
     }
 
     private boolean mayBeOfAttempts(Set<String> places) {
-        return places.stream().flatMap(name -> model.ruleOf(name).stream()).allMatch(rule -> new Doubts(rule.place())
-                .mayBeOfAttempts());
+        return Collections.disjoint(places, model.lastValues().keySet())
+                && places.stream()
+                        .flatMap(name -> model.ruleOf(name).stream())
+                        .allMatch(rule -> new Doubts(rule.place()).mayBeOfAttempts());
     }
 
     /** A repeat is wrong with any outcome. */

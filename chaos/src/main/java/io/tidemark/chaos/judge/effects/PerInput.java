@@ -46,9 +46,15 @@ final class PerInput {
      * @param isCompacted true if only the last record of each key counts
      * @param isOverwritten true if the next input of a key replaces the effects of the one before
      * @param allowsRepeats true if effects may repeat, also without a fault, as with two relays on one outbox
+     * @param isLate true if the effects of a round come with the next one
      */
     private record Reading(
-            Ids ids, List<String> links, boolean isCompacted, boolean isOverwritten, boolean allowsRepeats) {
+            Ids ids,
+            List<String> links,
+            boolean isCompacted,
+            boolean isOverwritten,
+            boolean allowsRepeats,
+            boolean isLate) {
         Map<Long, List<Effect>> byInput(Place place) {
             Map<Long, List<Effect>> effects = new HashMap<>();
             for (Effect effect : (isCompacted ? place.compacted() : place).effects()) {
@@ -99,6 +105,12 @@ final class PerInput {
 
         /** Returns the inputs whose effects have to be there now. */
         List<Sample> current(List<Sample> samples) {
+            if (isLate) {
+                List<Sample> committed = samples.stream()
+                        .filter(sample -> sample.input().fate() != InputFate.ABORTED)
+                        .toList();
+                return committed.subList(0, Math.max(0, committed.size() / Rounds.SIZE - 1) * Rounds.SIZE);
+            }
             if (!isOverwritten) {
                 return samples;
             }
@@ -133,7 +145,7 @@ final class PerInput {
 
     private static Optional<PerInput> learn(
             Place place, List<String> links, Baseline baseline, Ids ids, Allowances allowances, boolean repeats) {
-        Reading whole = new Reading(ids, links, false, false, repeats);
+        Reading whole = new Reading(ids, links, false, false, repeats, false);
         // A cache drops records of a key, and an aggregate names an input again. Neither writes the record of one input
         // twice.
         boolean mayBeCompacted = whole.byInput(place).values().stream()
@@ -142,8 +154,10 @@ final class PerInput {
                                 .anyMatch(effect -> ids.numbersIn(effect, links).size() > 1));
         return Stream.of(
                         whole,
-                        new Reading(ids, links, true, false, repeats),
-                        new Reading(ids, links, true, true, repeats))
+                        new Reading(ids, links, true, false, repeats, false),
+                        new Reading(ids, links, true, true, repeats, false),
+                        new Reading(ids, links, false, false, repeats, true))
+                .filter(reading -> !reading.isLate() || allowances.hasWindows())
                 .filter(reading -> !reading.isCompacted() || mayBeCompacted || place.kind() == Place.Kind.TABLE)
                 .flatMap(reading -> reading
                         .learn(place, baseline)
@@ -199,7 +213,8 @@ final class PerInput {
     /** Returns true if an input must have an effect here now: its twin has one, and no later input has overwritten it. */
     boolean expects(Sample sample, List<Sample> all) {
         return twinOf(sample).filter(twin -> !twin.effects().isEmpty()).isPresent()
-                && (!isOverwritten() || reading.current(all).contains(sample));
+                && (!(isOverwritten() || reading.isLate())
+                        || reading.current(all).contains(sample));
     }
 
     /** Returns how many effects a round has. */

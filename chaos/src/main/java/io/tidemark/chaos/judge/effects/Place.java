@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A topic, a table or the requests of one kind, at one moment.
@@ -32,6 +33,10 @@ public record Place(
         EXPIRING,
         /** The service has answered each of these requests with status 200, as it answers one that only reads. */
         ANSWERED_WITH_200,
+        /** Each effect is one item of a bulk request. */
+        ITEMS,
+        /** The test writes rows of this table before each input. Only those that the application has changed are effects. */
+        PREPARED,
         /**
          * Earlier releases did not compare it, because of its size, its schema, its character set or the form of its keys. So a
          * test that calls {@code verdict()} has never had a reason to leave it out.
@@ -58,11 +63,6 @@ public record Place(
         Kind(String noun) {
             this.noun = noun;
         }
-
-        /** Returns for example {@code 2 rows}. */
-        String count(long count) {
-            return (count == 0 ? "no" : Long.toString(count)) + " " + noun + (count > 1 ? "s" : "");
-        }
     }
 
     /** Returns the name of its topic; empty if it is none. */
@@ -72,6 +72,17 @@ public record Place(
 
     Place with(List<Effect> others) {
         return new Place(name, service, kind, others, generated, traits, old);
+    }
+
+    Place with(Trait trait) {
+        return new Place(
+                name,
+                service,
+                kind,
+                effects,
+                generated,
+                Stream.concat(traits.stream(), Stream.of(trait)).collect(Collectors.toSet()),
+                old);
     }
 
     Place emptied() {
@@ -113,6 +124,12 @@ public record Place(
 
     /** Returns for example {@code 2 rows in payment}. */
     String count(long count) {
-        return kind.count(count) + (kind == Kind.REQUESTS ? " at " : " in ") + name;
+        return amount(count) + (kind == Kind.REQUESTS ? " at " : " in ") + name;
+    }
+
+    /** Returns for example {@code 2 rows}. */
+    String amount(long count) {
+        String noun = has(Trait.ITEMS) ? "item" : has(Trait.PREPARED) ? "changed row" : kind.noun;
+        return (count == 0 ? "no" : Long.toString(count)) + " " + noun + (count > 1 ? "s" : "");
     }
 }

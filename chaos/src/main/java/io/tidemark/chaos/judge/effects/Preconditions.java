@@ -27,7 +27,8 @@ public record Preconditions(Model model) {
         }
         return model.isEmpty()
                 ? "no effect was seen that the test can relate to the input. Give each input an id of its own, for example with"
-                        + " ${n} in inputExample(...)"
+                        + " ${n} in inputExample(...). If it updates a row, write that with beforeEachInput(...). If it overwrites one, call"
+                        + " verify(), and give the inputs of a row one key and different values"
                 : "";
     }
 
@@ -56,13 +57,29 @@ public record Preconditions(Model model) {
         }
         model.baseline().last().places().values().stream()
                 .filter(this::hasCollapsed)
-                .forEach(table -> questions.add(new Question(
-                        Accounting.leavesNothing(table.name()),
-                        "the application writes to " + table.name() + ", but after "
-                                + model.baseline().last().samples().size()
-                                + " inputs it has a single row, which no longer changes",
-                        "All inputs may have the same id there, or the statement may match no row: then change the input, for"
-                                + " example with ${n}. Is it right that this table does not change?")));
+                .forEach(
+                        table -> questions.add(
+                                new Question(
+                                        Accounting.leavesNothing(table.name()),
+                                        "the application writes to " + table.name() + ", but after "
+                                                + model.baseline()
+                                                        .last()
+                                                        .samples()
+                                                        .size()
+                                                + " inputs it has a single row, which no longer changes",
+                                        "All inputs may have the same id there, or the statement may match no row: then change the input, for"
+                                                + " example with ${n}, or write its row with beforeEachInput(...). Is it right that this table does not change?")));
+        model.lastValues().forEach((name, values) -> {
+            if (model.ruleOf(name).filter(rule -> !rule.isEmpty()).isEmpty()
+                    && values.mayHaveCollapsed(
+                            model.baseline(), model.ids(model.baseline().last()))) {
+                questions.add(
+                        new Question(
+                                "inputs that overwrite one row of " + name,
+                                "without any fault, two consecutive inputs have changed only one row of " + name,
+                                "All inputs may have the same id there: then change the input. Is it right that they overwrite each other?"));
+            }
+        });
         return questions;
     }
 

@@ -99,7 +99,7 @@ record Rule(
         if (perInput != null) {
             List<String> compared =
                     perInput.contents().with(Contents.Role.CONTENT, Contents.Role.DOUBTED, Contents.Role.TIME);
-            parts.add(place.kind().count(perInput.perRound()) + " for " + Rounds.SIZE + " inputs, found by "
+            parts.add(place.amount(perInput.perRound()) + " for " + Rounds.SIZE + " inputs, found by "
                     + perInput.links().get(0) + (compared.isEmpty() ? "" : ", with " + String.join(", ", compared)));
         }
         if (totals.counts()) {

@@ -59,6 +59,14 @@ final class Totals {
                     dates.add(field);
                 }
                 learnSum(field);
+                // Without the window in its key, a result can only be told from a repeat if there are no repeats.
+                if (allowances.hasWindows()
+                        && place.kind() == Place.Kind.TOPIC
+                        && !allowances.allowsRepeats(place)
+                        && !doubted.contains(field)
+                        && !sums().contains(field)) {
+                    learn(new Gauge(field, null, true));
+                }
             }
         }
         // How many records an aggregation writes depends on its cache.

@@ -115,7 +115,7 @@ record TotalsComparison(Totals totals, Place before, Place now, Span span, boole
         return Optional.of(deviation(
                 isOver ? Damage.DUPLICATED : Damage.LOST,
                 Gauge.COUNT,
-                (most < 0 ? "lost " : "got ") + now.kind().count(Math.abs(change)) + " for "
+                (most < 0 ? "lost " : "got ") + now.amount(Math.abs(change)) + " for "
                         + span.due().size() + " inputs, instead of " + Math.abs(isOver ? most : least),
                 isOver,
                 isOver ? new Doubts(now).ofSurplus(keyWith(most)) : null));

@@ -154,12 +154,21 @@ final class TwinComparison {
                         Damage.UNEXPECTED,
                         path,
                         left() + ", and in a later one " + contents.describe(path, effect, number, first, number),
-                        isOtherDecision ? null : doubts.ofUnequalRepeat(path));
+                        isOtherDecision ? null : doubts.ofUnequalRepeat(path, contents.isOfEnvelope(path)));
             }
         }
         if (!rule.allowsRepeats() && isOneMore) {
             String key = contents.sharedKey(effect, first, number).orElse("");
-            add(Damage.DUPLICATED, "", count(), doubts.ofRepeat(kindOf(effect), key, differing));
+            add(
+                    Damage.DUPLICATED,
+                    "",
+                    count(),
+                    doubts.ofRepeat(
+                            kindOf(effect),
+                            key,
+                            differing.stream()
+                                    .filter(path -> !contents.isOfEnvelope(path))
+                                    .toList()));
         }
     }
 

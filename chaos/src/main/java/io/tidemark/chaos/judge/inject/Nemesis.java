@@ -52,6 +52,7 @@ public final class Nemesis {
         StepFault fault = trial.fault();
         Request wanted = trial.request();
         boolean skipsOne = fault.beginsInMidBatch()
+                && !workload.isSingle()
                 && traffic.cycle(trial.step().stage()).repeated().contains(trial.step());
         Set<Gateway> passedOnce = new HashSet<>();
         Trigger trigger = new Trigger(

@@ -7,6 +7,11 @@ public interface Workload {
     /** Sends further records, which show where the application continues. */
     default void sendMore() {}
 
+    /** Returns true if the trial has only one input, so that a fault cannot wait for the middle of a batch. */
+    default boolean isSingle() {
+        return false;
+    }
+
     /** Returns true if the output for the input so far is known to be complete. */
     default boolean isAllOut() {
         return false;

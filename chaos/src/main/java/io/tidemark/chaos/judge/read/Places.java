@@ -8,6 +8,7 @@ import io.tidemark.chaos.judge.effects.Rounds;
 import io.tidemark.chaos.judge.effects.Write;
 import io.tidemark.chaos.judge.observe.Traffic;
 import io.tidemark.chaos.judge.report.Coverage;
+import io.tidemark.chaos.judge.report.Question;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -17,6 +18,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.function.LongPredicate;
 
 /**
  * Reads all topics, tables and requests that the instances have written through their gateways, and says of each kind of write
@@ -30,6 +33,7 @@ public final class Places implements AutoCloseable {
     private final RequestPlaces requests;
     private final Stores stores;
     private final Map<Rounds, UsedNumbers> used = new HashMap<>();
+    private final List<FunctionTable> functions = new ArrayList<>();
 
     /** @param inputs the topics of the test, which have no effects */
     public Places(Cluster cluster, Traffic traffic, DatabaseLogins logins, Allowances allowances, List<String> inputs) {
@@ -60,6 +64,24 @@ public final class Places implements AutoCloseable {
         return places;
     }
 
+    /** Adds a table that a function of the test reads. */
+    public void add(String name, Callable<? extends Iterable<?>> rows) {
+        if (!allowances.ignores(name)) {
+            functions.add(new FunctionTable(name, rows));
+        }
+    }
+
+    /** Makes each item of a bulk request an effect of its own. */
+    public void splitBulkRequests(LongPredicate isSent) {
+        requests.splitBy(new BulkItems(isSent));
+    }
+
+    /** Returns the places after the test itself has written to them, which no gateway has seen. */
+    public Map<String, Place> readAfterOwnWrites() {
+        stores.onOwnWrite();
+        return readFresh();
+    }
+
     private Map<String, Place> readAll(boolean isFresh) {
         traffic.starts().onInput();
         Set<String> written = traffic.topics().written().keySet();
@@ -68,6 +90,13 @@ public final class Places implements AutoCloseable {
                 .forEach(topic -> places.put(topic.name(), Traits.add(topic, traitsOf(topic.name()))));
         requests.read().forEach(kind -> places.put(kind.name(), kind));
         stores.read(isFresh).forEach(table -> places.put(table.name(), table));
+        for (FunctionTable function : functions) {
+            if (places.containsKey(function.name())) {
+                throw new IllegalStateException("The test reads a topic or a table [" + function.name()
+                        + "] by itself. Give reading(...) another name");
+            }
+            function.read(traffic.services().exchanges(), isFresh).ifPresent(table -> places.put(table.name(), table));
+        }
         return places;
     }
 
@@ -120,8 +149,15 @@ public final class Places implements AutoCloseable {
         traffic.services().writes().stream()
                 .filter(sent -> sent.kind().language() == Language.HTTP)
                 .forEach(sent -> writes.add(requests.describe(sent)));
-        writes.addAll(stores.writes());
+        stores.writes().stream().filter(write -> !isReadByFunction(write)).forEach(writes::add);
+        functions.forEach(function -> writes.add(function.write()));
         return Writes.distinct(writes);
+    }
+
+    private boolean isReadByFunction(Write write) {
+        return !write.unread().isEmpty()
+                && write.places().isEmpty()
+                && functions.stream().anyMatch(function -> function.isIn(write.service()));
     }
 
     private Write writeTo(String topic) {
@@ -158,12 +194,28 @@ public final class Places implements AutoCloseable {
     /** Returns true if it reads all that the application has written to services. */
     public boolean readsAllServices() {
         return allowances.ignored().isEmpty()
+                && functions.isEmpty()
                 && stores.unproxied().findAny().isEmpty()
                 && writes().stream().allMatch(write -> write.unread().isEmpty());
     }
 
     /** Reports what the test leaves out, and the limits that no write shows. */
     public void report(Coverage coverage) {
+        stores.writes().stream()
+                .filter(this::isReadByFunction)
+                .forEach(write -> coverage.notChecked(
+                        "data in " + write.service() + " that no function of reading(...) returns",
+                        "the proxy cannot read the requests to it"));
+        functions.stream()
+                .filter(function -> traffic.services().writes().stream()
+                        .noneMatch(sent -> function.isIn(sent.kind().service())))
+                .forEach(
+                        function -> coverage.ask(
+                                new Question(
+                                        "no faults at the writes to " + function.name(),
+                                        function.name()
+                                                + " is not named after a service that the application writes through the proxy",
+                                        "If it is in one, use the name from instance.addressOf(...). May its writes go without faults of their own?")));
         stores.unproxied()
                 .forEach(service -> coverage.notChecked(
                         "the large and the unreadable tables of " + service,

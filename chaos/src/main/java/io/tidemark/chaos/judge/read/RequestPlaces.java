@@ -9,12 +9,15 @@ import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.judge.effects.Write;
 import io.tidemark.chaos.judge.observe.Services;
 import io.tidemark.effects.Fields;
+import io.tidemark.json.JsonValue;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -30,6 +33,7 @@ final class RequestPlaces {
     private final Map<String, Requests> kinds = new HashMap<>();
     private final Map<String, Place> places = new TreeMap<>();
     private int known;
+    private Optional<BulkItems> bulk = Optional.empty();
 
     /** The answered requests of one kind. */
     private static final class Requests {
@@ -39,10 +43,16 @@ final class RequestPlaces {
         boolean areAll200 = true;
         boolean areAllSentOn = true;
         String gap = "";
+        boolean hasItems;
+        int count;
     }
 
     RequestPlaces(Services services) {
         this.services = services;
+    }
+
+    void splitBy(BulkItems items) {
+        bulk = Optional.of(items);
     }
 
     List<Place> read() {
@@ -57,10 +67,7 @@ final class RequestPlaces {
             if (isEffect(kind, http, fields)) {
                 kind.repeats.add(fields);
                 kind.areAll200 &= http.status() == HttpURLConnection.HTTP_OK;
-                kind.effects.add(new Effect(
-                        "",
-                        fields,
-                        "request " + (kind.effects.size() + 1) + " of " + name + ", answered with " + http.status()));
+                add(kind, name, http, fields);
                 grown.put(name, call.service());
                 if (http.isCut()) {
                     kind.gap = "the proxy has kept only the beginning of a body, at most 64 KB";
@@ -70,13 +77,41 @@ final class RequestPlaces {
         kinds.forEach((name, kind) -> {
             String service = grown.get(name);
             if (service != null) {
-                Set<Place.Trait> traits = kind.areAll200 ? Set.of(Place.Trait.ANSWERED_WITH_200) : Set.of();
+                Set<Place.Trait> traits = EnumSet.noneOf(Place.Trait.class);
+                if (kind.areAll200) {
+                    traits.add(Place.Trait.ANSWERED_WITH_200);
+                }
+                if (kind.hasItems) {
+                    traits.add(Place.Trait.ITEMS);
+                }
                 List<Effect> effects = List.copyOf(kind.effects);
                 places.put(
                         name, new Place(name, service, Place.Kind.REQUESTS, effects, Set.of(), traits, OldRows.NONE));
             }
         });
         return services.isFull() ? List.of() : List.copyOf(places.values());
+    }
+
+    private void add(Requests kind, String name, HttpCall http, Map<String, List<String>> fields) {
+        kind.count++;
+        String where = "request " + kind.count + " of " + name + ", answered with " + http.status();
+        List<JsonValue> items = bulk.filter(any -> !IDEMPOTENT.contains(http.method()))
+                .map(all -> all.of(new String(http.body(), UTF_8)))
+                .orElse(List.of());
+        if (items.isEmpty()) {
+            kind.effects.add(new Effect("", fields, where));
+        }
+        kind.hasItems |= items.size() > 1;
+        for (int index = 0; index < items.size(); index++) {
+            HttpCall alone = new HttpCall(
+                    http.method(),
+                    http.target(),
+                    http.idempotencyKey(),
+                    items.get(index).toString().getBytes(UTF_8),
+                    false,
+                    http.status());
+            kind.effects.add(new Effect("", fieldsOf(alone), "item " + (index + 1) + " of " + where));
+        }
     }
 
     private static boolean isSentOn(HttpCall call) {

@@ -35,6 +35,8 @@ final class Stores implements AutoCloseable {
     /** The writes as they were when the last reading began. */
     private List<Services.Sent> sent = List.of();
 
+    private long ownWrites;
+
     /** @param redisDatabase -1 for a database of SQL */
     private record Address(String service, int redisDatabase) {
         static Address of(Services.Kind kind) {
@@ -67,7 +69,7 @@ final class Stores implements AutoCloseable {
         List<Place> places = new ArrayList<>();
         stores.forEach((address, store) -> {
             List<Services.Sent> writes = writesTo(address);
-            long count = changes.getOrDefault(store.service(), 0L);
+            long count = changes.getOrDefault(store.service(), 0L) + ownWrites;
             attempt(store, isFresh, !writes.isEmpty(), () -> store.read(writes, count, isFresh));
             store.names().forEach(name -> owners.putIfAbsent(name, store));
             for (Place table : store.places()) {
@@ -82,6 +84,10 @@ final class Stores implements AutoCloseable {
             }
         });
         return places;
+    }
+
+    void onOwnWrite() {
+        ownWrites++;
     }
 
     private void open(List<Services.Kind> requests) {
@@ -196,7 +202,8 @@ final class Stores implements AutoCloseable {
         String cure = "database(\"" + service + "\", dataSource)";
         return kind.language() == Language.SQL
                 ? "the test has no login to " + service + ". Pass one with " + cure
-                : "the protocol of " + service + " is unknown or encrypted. If it has a JDBC driver, use " + cure;
+                : "the protocol of " + service + " is unknown or encrypted. If it has a JDBC driver, use " + cure
+                        + ". Otherwise read it with reading(\"" + service + "\", () -> rows)";
     }
 
     /** Returns the databases whose statements no gateway sees. */

@@ -1,13 +1,11 @@
 package io.tidemark.chaos.judge.read;
 
-import io.tidemark.chaos.judge.effects.Effect;
-import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.judge.effects.Rounds;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.stream.LongStream;
 
 /** Finds the numbers of earlier input in rows that are not kept. */
 final class UsedNumbers {
@@ -15,7 +13,6 @@ final class UsedNumbers {
     static final int MOST_QUERIED_ROWS = 20_000;
 
     private static final int FEWEST_DIGITS = 6;
-    private static final int MOST_DIGITS = 18;
 
     private final Rounds rounds;
     private final Set<Object> scanned = new HashSet<>();
@@ -36,10 +33,7 @@ final class UsedNumbers {
     void add(String cell) {
         for (long number : numbersIn(cell)) {
             if (number >= firstFree) {
-                Effect effect = new Effect("", Map.of("", List.of(Long.toString(number))), "");
-                firstFree = Math.max(
-                        firstFree,
-                        rounds.after(List.of(new Place("", "", Place.Kind.TABLE, List.of(effect), Set.of()))));
+                firstFree = Math.max(firstFree, rounds.after(LongStream.of(number)));
             }
         }
     }
@@ -55,10 +49,14 @@ final class UsedNumbers {
         int start = 0;
         for (int end = 0; end <= cell.length(); end++) {
             if (end == cell.length() || cell.charAt(end) < '0' || cell.charAt(end) > '9') {
-                if (end - start >= FEWEST_DIGITS && end - start <= MOST_DIGITS) {
-                    long number = Long.parseLong(cell, start, end, 10);
-                    if (number <= Integer.MAX_VALUE && rounds.from(number) == number) {
-                        numbers.add(number);
+                if (end - start >= FEWEST_DIGITS) {
+                    List<Long> found = end - start <= Rounds.DIGITS
+                            ? List.of(Long.parseLong(cell, start, end, 10))
+                            : Rounds.numbersIn(cell.substring(start, end));
+                    for (long number : found) {
+                        if (number <= Integer.MAX_VALUE && rounds.from(number) == number) {
+                            numbers.add(number);
+                        }
                     }
                 }
                 start = end + 1;

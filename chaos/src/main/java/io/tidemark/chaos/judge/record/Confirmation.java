@@ -75,6 +75,7 @@ public final class Confirmation {
         if (isConfirmed) {
             return;
         }
+        new SingleInput(recorder).endTrial(waitAgain);
         recorder.completeRound();
         // A total that has counted an input twice passes through its right value, and one in doubt is not waited for.
         if (recorder.checker().model().hasTotals()

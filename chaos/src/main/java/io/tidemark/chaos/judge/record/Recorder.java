@@ -101,6 +101,7 @@ public final class Recorder {
             snapshots.add(subject.lookClosely());
         }
         Baseline recorded = new Baseline(startMs, List.copyOf(snapshots), subject.writes(), quiescence.restless());
+        recorded = policy.isStrict() ? new SingleInput(this).extend(recorded, allowances) : recorded;
         baseline = recorded;
         return new Checker(recorded, allowances, policy);
     }

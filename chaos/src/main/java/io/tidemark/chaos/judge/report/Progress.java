@@ -45,6 +45,11 @@ public final class Progress implements AutoCloseable {
         doing = text;
     }
 
+    /** Prints a line at once. */
+    public void say(String line) {
+        lines.accept(line);
+    }
+
     public void outstanding(int outputs) {
         outstanding = outputs;
     }
