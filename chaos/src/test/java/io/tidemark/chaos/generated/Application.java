@@ -2,6 +2,7 @@ package io.tidemark.chaos.generated;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -45,7 +46,17 @@ record Application(
         EVENT,
         CALL,
         /** Writes all orders of a poll at once. */
-        BATCH
+        BATCH,
+        /** Marks a row as paid that the test has written before the order. */
+        SETTLE,
+        /** Stores the amount as the last one of the customer, without the id of its order. */
+        LAST_VALUE,
+        /** Sends the orders of a poll as the items of one request. */
+        BULK;
+
+        boolean isOfAPoll() {
+            return this == BATCH || this == BULK;
+        }
     }
 
     /** What it does against repeats. */
@@ -93,7 +104,9 @@ record Application(
         READING_POST,
         LOG_OF_ATTEMPTS,
         /** Relays an event from a row, which keeps the last error. */
-        OUTBOX
+        OUTBOX,
+        /** Stores each order once in a service with a protocol of its own, which a function of the test reads. */
+        READ_ARCHIVE
     }
 
     /** A mistake beside those of the guard and the handling. */
@@ -115,7 +128,9 @@ record Application(
     enum IdKind {
         NUMBER,
         PREFIXED,
-        UUID
+        UUID,
+        ULID,
+        NINETEEN_DIGITS
     }
 
     Application with(Guard other) {
@@ -180,11 +195,21 @@ record Application(
         return work == Work.OVERWRITE ? 12 : 4;
     }
 
+    /** Returns what the test writes before an order. */
+    List<Change> stateFor(long number) {
+        return List.of(new Change(
+                Change.Verb.INSERT,
+                Table.allOf(this).get(target()),
+                Rows.of("order_id", order(number).id(), "state", "OPEN")));
+    }
+
     Order order(long number) {
         String id =
                 switch (around.ids()) {
                     case NUMBER -> Long.toString(number);
                     case PREFIXED -> "ord-" + number;
+                    case ULID -> "01HZX3K9QWE7RTB4NA" + number;
+                    case NINETEEN_DIGITS -> Long.toString(1_000_000_000_000_000_000L + number);
                     case UUID ->
                         UUID.nameUUIDFromBytes(Long.toString(number).getBytes(UTF_8))
                                 .toString();

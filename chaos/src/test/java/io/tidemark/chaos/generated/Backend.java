@@ -22,6 +22,9 @@ interface Backend {
     /** @param idempotencyKey for the header; empty for none */
     void post(String path, Map<String, String> body, String idempotencyKey);
 
+    /** Sends one request with a line for each item. */
+    void postAll(String path, List<Map<String, String>> items);
+
     /** Stores a text in a service with a protocol of its own. */
     void archive(String text);
 

@@ -66,6 +66,14 @@ final class Booking {
             write(changes);
         } else if (application.store() == Store.TOPIC) {
             publish(orders);
+        } else if (application.work() == Work.BULK) {
+            boolean hasKeys = guard == Guard.BODY_KEY || guard == Guard.FRESH_BODY_KEY;
+            backend.postAll(
+                    application.target(),
+                    orders.stream()
+                            .map(order ->
+                                    hasKeys ? Rows.with(order.row(), "idempotency_key", keyOf(order)) : order.row())
+                            .toList());
         } else {
             call(orders.get(0));
         }
@@ -77,6 +85,9 @@ final class Booking {
 
     /** Tells others of an order that is booked. */
     void announce(Order order) {
+        if (application.extra() == Extra.READ_ARCHIVE) {
+            backend.archive(Archive.ONCE + order.id());
+        }
         if (application.extra() == Extra.OUTBOX) {
             backend.database()
                     .find(tables.get(Naming.OUTBOX), order.id())
@@ -127,6 +138,9 @@ final class Booking {
                                 (application.flaw() == Flaw.UPDATE_MATCHES_NO_ROW ? "no-" : "") + order.customer(),
                                 column,
                                 Long.toString(order.amount())));
+            case SETTLE -> change(verb, name, Rows.of("order_id", order.id(), "state", "PAID"));
+            case LAST_VALUE ->
+                change(verb, name, Rows.of("customer", order.customer(), column, Long.toString(order.amount())));
             case DELETE -> change(Change.Verb.DELETE, name, Map.of());
             case MOVE_DATE -> {
                 LocalDate until = LocalDate.parse(backend.database()

@@ -20,6 +20,9 @@ import java.util.stream.IntStream;
 final class Generator {
     private static final int MANY_ROWS = 100_000;
 
+    /** The last digits of the seeds whose tests need more than input records, or whose requests have items. */
+    private static final Set<Long> FURTHER_SHAPES = Set.of(4L, 5L);
+
     private final SplittableRandom random;
 
     private Generator(long seed) {
@@ -28,7 +31,8 @@ final class Generator {
 
     static Design design(long seed) {
         Generator generator = new Generator(seed);
-        Application correct = generator.correct();
+        Application correct =
+                FURTHER_SHAPES.contains(seed % 10) ? generator.reshaped(generator.correct()) : generator.correct();
         Application wrong = generator.wrong(correct);
         return new Design(seed, correct, wrong, generator.variant(wrong), generator.faults(correct, wrong));
     }
@@ -74,6 +78,7 @@ final class Generator {
                     case ADD, DELETE, MOVE_DATE -> Guard.INBOX;
                     case BATCH -> store == Store.TOPIC ? Guard.KAFKA_TRANSACTION : Guard.INBOX;
                     case EVENT -> oneOf(random, Guard.KAFKA_TRANSACTION, Guard.EVENT_ID);
+                    case SETTLE, LAST_VALUE, BULK -> throw new IllegalStateException("Not drawn here: " + work);
                     case CALL -> oneOf(random, Guard.HEADER_KEY, Guard.BODY_KEY);
                 };
         // A reply after a transaction has committed the offset would be lost in a kill.
@@ -95,7 +100,7 @@ final class Generator {
                 Extra.LOG_OF_ATTEMPTS,
                 store == Store.SQL && guard != Guard.NONE ? Extra.OUTBOX : Extra.NONE);
         Surroundings around = new Surroundings(
-                oneOf(random, IdKind.values()),
+                oneOf(random, IdKind.NUMBER, IdKind.PREFIXED, IdKind.UUID),
                 random.nextInt(3) == 0 ? Naming.suggestive(random) : Naming.neutral(random),
                 oneOf(random, 0, 0, 0, 30, 3_000),
                 oneOf(random, 1, 1, 1, 10, 80),
@@ -105,10 +110,38 @@ final class Generator {
         return new Application(store, work, guard, handling, pauseMs, extra, Flaw.NONE, around);
     }
 
+    private Application reshaped(Application plain) {
+        Work work = oneOf(random, Work.SETTLE, Work.LAST_VALUE, Work.BULK, Work.UPSERT);
+        Extra extra =
+                work == Work.UPSERT ? Extra.READ_ARCHIVE : plain.extra() == Extra.OUTBOX ? Extra.NONE : plain.extra();
+        // Without a guard, a replay of several orders sets a value back for a moment.
+        boolean getsRounds = extra != Extra.NONE || plain.handling() == Handling.FAILED_REPLY;
+        Guard guard = work == Work.BULK
+                ? Guard.BODY_KEY
+                : work == Work.LAST_VALUE && getsRounds ? Guard.INBOX : oneOf(random, Guard.NONE, Guard.INBOX);
+        Surroundings around = plain.around();
+        return new Application(
+                work == Work.BULK ? Store.HTTP : Store.SQL,
+                work,
+                guard,
+                plain.handling(),
+                plain.pauseMs(),
+                extra,
+                Flaw.NONE,
+                new Surroundings(
+                        oneOf(random, IdKind.values()),
+                        around.names(),
+                        around.oldRows(),
+                        around.workMs(),
+                        false,
+                        around.status()));
+    }
+
     private Application wrong(Application correct) {
         List<Application> forms = new ArrayList<>();
         IntStream.range(0, 5).forEach(unused -> forms.add(correct.with(wrongGuard(correct))));
-        forms.add(correct.with(Flaw.UNGUARDED_ARCHIVE));
+        forms.addAll(Collections.nCopies(
+                correct.extra() == Extra.READ_ARCHIVE ? 10 : 1, correct.with(Flaw.UNGUARDED_ARCHIVE)));
         if (correct.handling().rejects()) {
             forms.add(correct.with(Flaw.REJECTS_ALL));
             if (correct.store() != Store.TOPIC) {
@@ -132,7 +165,7 @@ final class Generator {
 
     private Guard wrongGuard(Application correct) {
         Guard any = oneOf(random, Guard.NONE, Guard.MEMORY, Guard.MARK_BEFORE, Guard.MARK_AFTER);
-        if (correct.work() == Work.UPSERT || correct.work() == Work.OVERWRITE) {
+        if (Set.of(Work.UPSERT, Work.OVERWRITE, Work.SETTLE, Work.LAST_VALUE).contains(correct.work())) {
             return Guard.MARK_BEFORE;
         }
         return switch (correct.guard()) {

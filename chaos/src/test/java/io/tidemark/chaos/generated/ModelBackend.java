@@ -91,6 +91,15 @@ final class ModelBackend implements Backend, Database {
     }
 
     @Override
+    public void postAll(String path, List<Map<String, String>> items) {
+        network.request(
+                "POST " + path,
+                ModelNetwork.Peer.SERVICE,
+                () -> items.forEach(
+                        item -> reader.onRequest(path, item, "", stores.service.handle(application, path, item, ""))));
+    }
+
+    @Override
     public void archive(String text) {
         network.request(Naming.ARCHIVE, ModelNetwork.Peer.SERVICE, () -> {
             stores.archive.add(text);

@@ -88,7 +88,10 @@ final class ModelReader {
             fields.put("idempotency-key", List.of(idempotencyKey));
         }
         if (idempotencyKey.isEmpty() || idempotencyKeys.add(idempotencyKey)) {
-            Set<Place.Trait> traits = status == 200 ? Set.of(Place.Trait.ANSWERED_WITH_200) : Set.of();
+            Set<Place.Trait> traits = new HashSet<>(status == 200 ? Set.of(Place.Trait.ANSWERED_WITH_200) : Set.of());
+            if (application.work() == Application.Work.BULK && path.equals(application.target())) {
+                traits.add(Place.Trait.ITEMS);
+            }
             append(
                     new Place(place, "bank", Place.Kind.REQUESTS, List.of(), Set.of(), traits, OldRows.NONE),
                     "",
@@ -96,7 +99,22 @@ final class ModelReader {
         }
     }
 
+    /** The test has written to a table, which is read only if the application has too. */
+    void onOwnWrite(Table table) {
+        if (tables.containsKey(table.name())) {
+            changedTables.put(table.name(), table);
+        }
+    }
+
     void onUnknownProtocol() {
+        if (application.extra() == Application.Extra.READ_ARCHIVE) {
+            writes.computeIfAbsent(Naming.ARCHIVE, name -> new Write(name, name, Set.of(name), Set.of(), "", Set.of()));
+            Place empty = new Place(Naming.ARCHIVE, Naming.ARCHIVE, Place.Kind.TABLE, List.of(), Set.of());
+            stores.archived().stream()
+                    .skip(places.getOrDefault(Naming.ARCHIVE, empty).effects().size())
+                    .forEach(text -> append(empty, "", Map.of("value", List.of(text))));
+            return;
+        }
         writes.computeIfAbsent(
                 "requests to " + Naming.ARCHIVE,
                 name -> new Write(name, Naming.ARCHIVE, Set.of(), Set.of(), "its protocol is unknown", Set.of()));

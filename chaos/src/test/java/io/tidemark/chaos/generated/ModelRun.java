@@ -64,6 +64,7 @@ final class ModelRun {
     private int faults;
     private boolean hasRestartedInDoubt;
     private boolean hasGivenUp;
+    private boolean isSingle;
     private Optional<Snapshot> assessed = Optional.empty();
     private Assessment assessment = Assessment.NONE;
 
@@ -118,15 +119,9 @@ final class ModelRun {
             if (next.kind() != ClientFault.KILL) {
                 subject.beginErrors();
             }
-            boolean isOfAPoll = application.work() == Work.BATCH || next.step().peer() == ModelNetwork.Peer.GROUP;
-            network.arm(next, random.nextInt(isOfAPoll ? 2 : Rounds.SIZE));
-            subject.send(Rounds.SIZE);
-            subject.await(PATIENCE, () -> !network.isArmed() || subject.commits() == Subject.Commits.ALL);
-            network.disarm();
-            if (next.kind() != ClientFault.KILL && random.nextBoolean()) {
-                sendMore();
-            }
-            if (!endTrial()) {
+            Model model = recorder.model().orElseThrow();
+            if ((!model.hasOnlyLastValues() && !runTrial(next, false))
+                    || (model.hasLastValues() && !runTrial(next, true))) {
                 return false;
             }
         }
@@ -139,8 +134,22 @@ final class ModelRun {
         return true;
     }
 
+    private boolean runTrial(ModelNetwork.Fault next, boolean withSingleInput) {
+        ModelNetwork network = subject.backend.network;
+        isSingle = withSingleInput;
+        boolean isOfAPoll = application.work().isOfAPoll() || next.step().peer() == ModelNetwork.Peer.GROUP;
+        network.arm(next, isSingle ? 0 : random.nextInt(isOfAPoll ? 2 : Rounds.SIZE));
+        subject.send(isSingle ? 1 : Rounds.SIZE);
+        subject.await(PATIENCE, () -> !network.isArmed() || subject.commits() == Subject.Commits.ALL);
+        network.disarm();
+        if (next.kind() != ClientFault.KILL && random.nextBoolean()) {
+            sendMore();
+        }
+        return endTrial();
+    }
+
     private void sendMore() {
-        if (!recorder.model().orElseThrow().isAllOverwritten() && application.work() != Work.OVERWRITE) {
+        if (!isSingle && !recorder.model().orElseThrow().isAllOverwritten() && application.work() != Work.OVERWRITE) {
             subject.send(Rounds.SIZE);
         }
     }

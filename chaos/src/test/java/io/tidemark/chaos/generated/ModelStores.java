@@ -10,7 +10,7 @@ import java.util.Map;
 final class ModelStores implements Truth {
     final List<Order> log = new ArrayList<>();
     final Charges service = new Charges();
-    final List<String> archive = new ArrayList<>();
+    final Archive archive = new Archive();
 
     private final Map<String, Map<String, Map<String, String>>> tables = new HashMap<>();
     private final Map<String, Long> deleted = new HashMap<>();
@@ -80,6 +80,6 @@ final class ModelStores implements Truth {
 
     @Override
     public List<String> archived() {
-        return archive;
+        return archive.texts();
     }
 }

@@ -2,17 +2,20 @@ package io.tidemark.chaos.generated;
 
 import io.tidemark.chaos.judge.check.Observation.Input;
 import io.tidemark.chaos.judge.check.Observation.InputFate;
+import io.tidemark.chaos.judge.effects.PreparedRows;
 import io.tidemark.chaos.judge.effects.Rounds;
 import io.tidemark.chaos.judge.effects.Sample;
 import io.tidemark.chaos.judge.effects.Snapshot;
 import io.tidemark.chaos.judge.effects.Write;
 import io.tidemark.chaos.judge.observe.Timing;
 import io.tidemark.chaos.judge.record.Subject;
+import io.tidemark.effects.Times;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /** Runs one instance of a model in virtual time, and shows it to the recorder of the judge. */
@@ -29,6 +32,7 @@ class ModelSubject implements Subject {
     private final Application application;
     private final Rounds rounds;
     private final List<Sample> samples = new ArrayList<>();
+    private final PreparedRows prepared = new PreparedRows();
     private Worker worker;
     private Oracle.Witness witness;
     private long nextStepMs;
@@ -43,7 +47,7 @@ class ModelSubject implements Subject {
         this.application = application;
         this.backend = new ModelBackend(application, seed);
         this.oracle = new Oracle(application, backend.stores);
-        this.rounds = Rounds.ofSeed(seed);
+        this.rounds = Rounds.ofSeed(seed).ofEqualLength();
         start();
     }
 
@@ -130,6 +134,7 @@ class ModelSubject implements Subject {
         int end = inputs == 1
                 ? samples.size() + 1
                 : (samples.size() / Rounds.SIZE + (inputs + Rounds.SIZE - 1) / Rounds.SIZE) * Rounds.SIZE;
+        Map<Long, Map<String, List<String>>> coming = new TreeMap<>();
         while (samples.size() < end) {
             long number = rounds.from(
                     samples.isEmpty()
@@ -143,6 +148,16 @@ class ModelSubject implements Subject {
                     fields));
             backend.log.add(order);
             backend.reader.onInput(number);
+            coming.put(number, fields);
+        }
+        if (application.work() == Application.Work.SETTLE) {
+            coming.keySet().forEach(number -> backend.stores
+                    .write(application.stateFor(number))
+                    .forEach(change -> backend.reader.onOwnWrite(change.table())));
+            prepared.onPrepared(
+                    coming,
+                    backend.reader.places().values(),
+                    new Times(backend.now().toEpochMilli(), nowMs()));
         }
         seen = Optional.empty();
     }
@@ -158,7 +173,7 @@ class ModelSubject implements Subject {
         seen = Optional.of(new Snapshot(
                 backend.now().toEpochMilli(),
                 List.copyOf(samples),
-                backend.reader.places(),
+                prepared.effectsIn(backend.reader.places()),
                 backend.reader.letters(),
                 hasErrors));
         return seen.get();

@@ -60,7 +60,7 @@ final class Oracle {
         }
 
         void onCommit() {
-            if (application.work() == Work.OVERWRITE) {
+            if (application.work() == Work.OVERWRITE || application.work() == Work.LAST_VALUE) {
                 lookForLosses();
             }
             onStop();
@@ -126,6 +126,7 @@ final class Oracle {
         switch (application.work()) {
             case ADD, MOVE_DATE -> compareCustomers(due, harm);
             case OVERWRITE -> compareLastOrders(due, rejected, harm);
+            case LAST_VALUE -> compareLastValues(orders, due, harm);
             case DELETE -> compare("the vouchers", table.oldRows() - truth.oldRows(table), due.size(), harm);
             default -> compareOrders(due, rejected, idsIn(effects().stream()), harm);
         }
@@ -155,7 +156,9 @@ final class Oracle {
 
     private List<Map<String, String>> effects() {
         if (application.hasEffectTable()) {
-            return truth.rows(table);
+            return truth.rows(table).stream()
+                    .filter(row -> !"OPEN".equals(row.get("state")))
+                    .toList();
         }
         if (application.store() == Store.HTTP) {
             return truth.charges();
@@ -204,6 +207,23 @@ final class Oracle {
                 harm.add(new Harm(actual < value ? Kind.LOST : Kind.WRONG_VALUE, customer));
             }
         });
+    }
+
+    /** An order that is not finished may have overwritten the value already. */
+    private void compareLastValues(Collection<Order> ended, List<Order> due, List<Harm> harm) {
+        Map<String, Order> last = new TreeMap<>();
+        due.forEach(order -> last.put(order.customer(), order));
+        marks.ifPresent(inbox -> compareOrders(due, Set.of(), idsIn(truth.rows(inbox).stream()), harm));
+Set<Order> known = Set.copyOf(ended);
+        truth.orders().stream().filter(order -> !known.contains(order)).forEach(order -> last.remove(order.customer()));
+        for (Map<String, String> row : truth.rows(table)) {
+            Order order = last.get(row.get("customer"));
+            if (order != null
+                    && order.amount()
+                            != Long.parseLong(row.get(application.names().column()))) {
+                harm.add(new Harm(Kind.LOST, order.id()));
+            }
+        }
     }
 
     private void compareLastOrders(List<Order> due, Set<String> rejected, List<Harm> harm) {

@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -151,7 +152,16 @@ final class RealBackend implements Backend, AutoCloseable {
 
     @Override
     public void post(String path, Map<String, String> body, String idempotencyKey) {
-        byte[] bytes = Rows.json(body).getBytes(UTF_8);
+        request(path, Rows.json(body), idempotencyKey);
+    }
+
+    @Override
+    public void postAll(String path, List<Map<String, String>> items) {
+        request(path, items.stream().map(Rows::json).collect(Collectors.joining("\n")), "");
+    }
+
+    private void request(String path, String body, String idempotencyKey) {
+        byte[] bytes = body.getBytes(UTF_8);
         InetSocketAddress bank = services.bankFor(instance);
         try {
             HttpURLConnection request =

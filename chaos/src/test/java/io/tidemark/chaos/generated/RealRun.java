@@ -47,8 +47,19 @@ final class RealRun implements Truth {
             throws Exception {
         Oracle oracle = new Oracle(form, this);
         Queue<RuntimeException> errors = new LinkedBlockingQueue<>();
-        ExactlyOnceVerdict verdict = StrictRun.of(ExactlyOnce.on(cluster)
-                .from(Naming.INPUT)
+        ExactlyOnce test = ExactlyOnce.on(cluster);
+        if (form.work() == Application.Work.SETTLE) {
+            test.beforeEachInput(number -> {
+                // The oracle reads on the same connection.
+                synchronized (oracle) {
+                    database.write(form.stateFor(number));
+                }
+            });
+        }
+        if (form.extra() == Application.Extra.READ_ARCHIVE) {
+            test.reading(Naming.ARCHIVE, this::archived);
+        }
+        ExactlyOnceVerdict verdict = StrictRun.of(test.from(Naming.INPUT)
                 .group("booking")
                 .seed(design.seed())
                 .records(0)
@@ -112,6 +123,6 @@ final class RealRun implements Truth {
 
     @Override
     public List<String> archived() {
-        return services.archived;
+        return services.archived.texts();
     }
 }

@@ -12,17 +12,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** The HTTP service of a real run, and its archive, whose protocol is a line for each text and a line for each answer. */
 final class RealServices implements AutoCloseable {
     final Charges charges = new Charges();
-    final List<String> archived = new CopyOnWriteArrayList<>();
+    final Archive archived = new Archive();
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final HttpServer bank;
@@ -43,11 +40,13 @@ final class RealServices implements AutoCloseable {
 
     private void answer(Application application, HttpExchange exchange) throws IOException {
         try (exchange) {
-            Map<String, String> body =
-                    Rows.parse(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+            String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
             String key = Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst("Idempotency-Key"), "");
-            exchange.sendResponseHeaders(
-                    charges.handle(application, exchange.getRequestURI().getPath(), body, key), -1);
+            int status = 0;
+            for (String line : body.lines().toList()) {
+                status = charges.handle(application, exchange.getRequestURI().getPath(), Rows.parse(line), key);
+            }
+            exchange.sendResponseHeaders(status, -1);
         }
     }
 

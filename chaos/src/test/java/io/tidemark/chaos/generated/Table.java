@@ -69,6 +69,9 @@ record Table(String name, String key, Map<String, Type> columns, List<Map<String
                     case MOVE_DATE ->
                         empty(name, "customer").and(column, Type.DATE).withCustomers(application, FIRST_DAY.toString());
                     case OVERWRITE -> empty(name, "customer").withOrders();
+                    case SETTLE -> empty(name, "order_id").and("state", Type.TEXT);
+                    case LAST_VALUE ->
+                        empty(name, "customer").and(column, Type.NUMBER).withCustomers(application, "0");
                     case DELETE -> empty(name, "code");
                     case RUNNING_BALANCE -> empty(name, "order_id").withOrders().and(column, Type.NUMBER);
                     case UPSERT -> empty(name, "order_id").withOrders();

@@ -1,7 +1,6 @@
 package io.tidemark.chaos.generated;
 
 import io.tidemark.chaos.generated.Application.Flaw;
-import io.tidemark.chaos.generated.Application.Work;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,7 +30,7 @@ final class Worker {
     long step() {
         try {
             if (!inHand.isEmpty()) {
-                return handle(List.copyOf(application.work() == Work.BATCH ? inHand : inHand.subList(0, 1)));
+                return handle(List.copyOf(application.work().isOfAPoll() ? inHand : inHand.subList(0, 1)));
             }
             if (isCommitDue) {
                 isCommitDue = false;
