@@ -136,7 +136,8 @@ public final class Connect implements ServiceSpec<ConnectHandle> {
 
     /**
      * Returns an application for one run of {@code ExactlyOnce}. Each of its instances is a worker with these settings,
-     * and together they run one connector.
+     * and together they run one connector. With {@code verify()}, the JDBC URLs and the local URLs in the config of a sink
+     * connector lead through the proxy.
      *
      * <pre>{@code
      * ExactlyOnce.on(cluster).fromSource(table::insert).to("orders")

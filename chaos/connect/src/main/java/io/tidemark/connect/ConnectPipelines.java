@@ -12,10 +12,11 @@ record ConnectPipelines(Workers workers, String connector, Map<String, String> c
         return new Pipeline() {
             @Override
             public void start() {
-                workers.launch(number, instance.clientConfig());
+                Map<String, String> addresses = SinkAddresses.of(config, instance);
+                workers.launch(number, instance.clientConfig(), addresses);
                 workers.awaitStart(number);
                 if (!workers.connectors().contains(connector)) {
-                    createConnector();
+                    createConnector(SinkAddresses.withVariables(config, addresses.keySet()));
                 }
             }
 
@@ -37,9 +38,9 @@ record ConnectPipelines(Workers workers, String connector, Map<String, String> c
     }
 
     /** Reports why a connector cannot start. The verdict would only say that its records are missing. */
-    private void createConnector() {
+    private void createConnector(Map<String, String> shared) {
         ConnectorState state = new ConnectorHandle(workers, connector)
-                .configure(config)
+                .configure(shared)
                 .await(
                         "have a task",
                         seen -> !seen.tasks().isEmpty() || !seen.errors().isEmpty())

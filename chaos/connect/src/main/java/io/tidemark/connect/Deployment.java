@@ -43,7 +43,7 @@ final class Deployment implements AutoCloseable {
         gatewayByWorker.put(worker, gateway);
         Map<String, String> clientConfig = new TreeMap<>(cluster.clientConfig());
         clientConfig.put("bootstrap.servers", gateway.bootstrapServers());
-        workers.launch(worker, clientConfig);
+        workers.launch(worker, clientConfig, Map.of());
     }
 
     /** Starts a worker again if its process has ended. */

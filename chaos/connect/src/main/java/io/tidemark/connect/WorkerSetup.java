@@ -128,15 +128,18 @@ final class WorkerSetup {
     }
 
     /** Starts the process of a worker whose clients connect with these settings, without waiting for it. */
-    WorkerProcess launch(int number, Map<String, String> clientConfig) {
+    WorkerProcess launch(int number, Map<String, String> clientConfig, Map<String, String> addresses) {
+        addresses.forEach(this::noteSecrets);
+        Path own = addresses.isEmpty() ? folder : folder.resolve("worker-" + number);
         JvmCommand command = new JvmCommand(
                         "Connect worker " + number,
-                        folder,
+                        own,
                         jars,
                         JvmCommand.NODE_OPTIONS,
                         "org.apache.kafka.connect.cli."
                                 + (settings.isDistributed ? "ConnectDistributed" : "ConnectStandalone"),
-                        List.of(writeProperties(number, clientConfig).toString()))
+                        List.of(writeProperties(number, clientConfig, addresses, own)
+                                .toString()))
                 .withOptions("-Xms128m", "-Xmx1g");
         // The archive has only Kafka's classes, so that it stays valid while the connector is developed.
         ClassArchive archive = new ClassArchive(Path.of(System.getProperty("java.io.tmpdir")), command);
@@ -163,7 +166,8 @@ final class WorkerSetup {
                 .toArray(String[]::new);
     }
 
-    private Path writeProperties(int number, Map<String, String> clientConfig) {
+    private Path writeProperties(
+            int number, Map<String, String> clientConfig, Map<String, String> addresses, Path own) {
         Properties properties = new Properties();
         for (String client : List.of("", "producer.", "consumer.", "admin.")) {
             clientConfig.forEach((name, value) -> properties.setProperty(client + name, value));
@@ -171,6 +175,9 @@ final class WorkerSetup {
         config.forEach(properties::setProperty);
         Path file = folder.resolve("worker-" + number + ".properties");
         try (OutputStream out = Files.newOutputStream(file)) {
+            if (!addresses.isEmpty()) {
+                SinkAddresses.provide(addresses, own, properties);
+            }
             properties.store(out, null);
         } catch (IOException e) {
             throw notWritten(e);

@@ -30,11 +30,11 @@ final class Workers {
     }
 
     /** Starts a worker without waiting for it. */
-    void launch(int number, Map<String, String> clientConfig) {
+    void launch(int number, Map<String, String> clientConfig, Map<String, String> addresses) {
         if (number > 0 && !setup.isDistributed()) {
             throw new IllegalArgumentException("Cannot start a second standalone worker; use distributed workers");
         }
-        processes.put(number, setup.launch(number, clientConfig));
+        processes.put(number, setup.launch(number, clientConfig, addresses));
     }
 
     void awaitStart(int number) {

@@ -4,6 +4,7 @@ import io.tidemark.Cluster;
 import io.tidemark.chaos.gateway.BackOffClock;
 import io.tidemark.chaos.gateway.Gateway;
 import io.tidemark.chaos.judge.report.Coverage;
+import io.tidemark.chaos.judge.run.Bypasses;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
 import io.tidemark.chaos.judge.run.Program;
 import io.tidemark.chaos.judge.run.RoutedConfig;
@@ -15,7 +16,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link Pipeline} as the judge runs it. */
-record PipelineProgram(Pipeline pipeline) implements Program {
+record PipelineProgram(Pipeline pipeline, Optional<Bypasses.Watched> watched) implements Program {
     /** The topics and the group for {@link Pipeline.Instance}. */
     record Work(String input, String output, String group) {
         static final Work UNKNOWN = new Work("", "", "");
@@ -28,6 +29,7 @@ record PipelineProgram(Pipeline pipeline) implements Program {
         public InetSocketAddress addressOf(String name, String host, int port) {
             InetSocketAddress proxy =
                     gateway == null ? new InetSocketAddress(host, port) : gateway.addressOf(name, host, port);
+            Bypasses.of(run).ifPresent(bypasses -> bypasses.onRoute(proxy));
             logins.onRoute(name, host, port, proxy);
             return proxy;
         }
@@ -73,12 +75,14 @@ record PipelineProgram(Pipeline pipeline) implements Program {
         return new Program.Factory() {
             @Override
             public Program behind(Gateway gateway) {
-                return new PipelineProgram(pipelines.create(instance(
+                Pipeline pipeline = pipelines.create(instance(
                         scope.cluster(),
                         gateway.bootstrapServers(),
                         gateway.instance(),
                         work,
-                        new Routed(scope, gateway, logins))));
+                        new Routed(scope, gateway, logins)));
+                return new PipelineProgram(
+                        pipeline, Bypasses.of(scope).map(bypasses -> bypasses.watch(gateway, pipeline.isProcess())));
             }
 
             @Override
@@ -91,8 +95,10 @@ record PipelineProgram(Pipeline pipeline) implements Program {
     /** Returns an instance that connects without a gateway. */
     static Program direct(RunScope scope, int number, Pipeline.Factory pipelines) {
         Routed routes = new Routed(scope, null, new DatabaseLogins(Map.of()));
-        return new PipelineProgram(pipelines.create(
-                instance(scope.cluster(), scope.cluster().bootstrapServers(), number, Work.UNKNOWN, routes)));
+        return new PipelineProgram(
+                pipelines.create(
+                        instance(scope.cluster(), scope.cluster().bootstrapServers(), number, Work.UNKNOWN, routes)),
+                Optional.empty());
     }
 
     private static Pipeline.Instance instance(
@@ -111,15 +117,18 @@ record PipelineProgram(Pipeline pipeline) implements Program {
     @Override
     public void start() {
         pipeline.start();
+        watched.ifPresent(Bypasses.Watched::onStarted);
     }
 
     @Override
     public void stop() {
+        watched.ifPresent(Bypasses.Watched::onEnding);
         pipeline.stop();
     }
 
     @Override
     public void kill() {
+        watched.ifPresent(Bypasses.Watched::onEnding);
         pipeline.kill();
     }
 

@@ -30,8 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +57,7 @@ public final class Gateway {
 
     private final Gateways all;
     private final int instance;
-    private final Map<String, Integer> ports = new TreeMap<>();
+    private final Map<String, Integer> ports = new ConcurrentSkipListMap<>();
     private final Map<Link, GatewayLink> links = new LinkedHashMap<>();
     /** The members that have joined a group, each with the {@code client.id} of its consumer. */
     private final Map<Member, String> members = new LinkedHashMap<>();
@@ -112,6 +112,11 @@ public final class Gateway {
     /** Returns the threads of the instance. Thread-safe. */
     public InstanceThreads threads() {
         return threads;
+    }
+
+    /** Returns the ports that lead to brokers. Thread-safe. */
+    public Set<Integer> kafkaPorts() {
+        return Set.copyOf(ports.values());
     }
 
     void closeServices() {

@@ -79,7 +79,12 @@ public final class InstanceThreads {
     }
 
     public boolean owns(Thread thread) {
-        return family.contains(thread) && !thread.getName().startsWith(Gateways.THREAD_NAME);
+        return owns(thread.getId(), thread.getName());
+    }
+
+    /** Also knows a thread that has ended. */
+    public boolean owns(long threadId, String name) {
+        return family.contains(threadId) && !name.startsWith(Gateways.THREAD_NAME);
     }
 
     /** Interrupts the threads that wait for a pool, again and again until all threads have ended. On the loop. */
@@ -101,7 +106,7 @@ public final class InstanceThreads {
             if (family.mayContain(thread) && waitsForPool(thread)) {
                 int since = waitingSince.getOrDefault(thread, look);
                 waiting.put(thread, since);
-                if (family.contains(thread) || look - since >= LOOKS_IN_DOUBT) {
+                if (family.contains(thread.getId()) || look - since >= LOOKS_IN_DOUBT) {
                     thread.interrupt();
                 }
             }

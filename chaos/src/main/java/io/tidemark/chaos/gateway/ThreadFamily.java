@@ -46,8 +46,8 @@ final class ThreadFamily {
     }
 
     /** Returns true if a thread has the id that was expected for a member. */
-    boolean contains(Thread thread) {
-        return ids.contains(thread.getId());
+    boolean contains(long threadId) {
+        return ids.contains(threadId);
     }
 
     /** Returns true also for a member whose expected id went to a thread that was constructed at the same moment. */

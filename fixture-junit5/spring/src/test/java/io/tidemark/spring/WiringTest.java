@@ -49,6 +49,36 @@ class WiringTest {
     }
 
     @Test
+    void reroutesALocalHttpServiceButNoLink() throws IOException {
+        try (ServerSocket service = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"));
+                WiredContext finding = new WiredContext();
+                WiredContext released = new WiredContext()) {
+            int port = service.getLocalPort();
+            String url = "http://127.0.0.1:" + port;
+            Map<String, String> others = Map.of(
+                    "link",
+                    "http://localhost:0/orders",
+                    "remote.url",
+                    "http://bank.invalid:" + port,
+                    "schema.registry.url",
+                    url,
+                    "jwt.issuer-uri",
+                    url);
+            finding.databases = new SharedDatabases(null);
+            for (WiredContext one : List.of(finding, released)) {
+                one.file.putAll(others);
+                one.file.putAll(Map.of("bank.base-url", "http://127.0.0.1:${stub.port}/v1", "stub.port", port));
+                one.wire();
+                others.forEach((key, value) -> assertThat(one.property(key)).isEqualTo(value));
+            }
+
+            assertThat(finding.property("bank.base-url")).isEqualTo("http://127.0.0.1:" + (port + 1) + "/v1");
+            assertThat(finding.routes).containsExactly("bank " + port);
+            assertThat(released.property("bank.base-url")).isEqualTo(url + "/v1");
+        }
+    }
+
+    @Test
     void reroutesOwnKafkaBeansWithTheLoginOfTheCluster() {
         context.login.putAll(Map.of("security.protocol", "SASL_PLAINTEXT", "sasl.mechanism", "PLAIN"));
         var consumers = new DefaultKafkaConsumerFactory<>(ELSEWHERE);

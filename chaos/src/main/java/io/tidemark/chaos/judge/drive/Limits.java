@@ -4,6 +4,7 @@ import io.tidemark.chaos.judge.check.UndescribedWrites;
 import io.tidemark.chaos.judge.observe.Cycle;
 import io.tidemark.chaos.judge.observe.TopicTraffic;
 import io.tidemark.chaos.judge.report.Coverage;
+import io.tidemark.chaos.judge.run.Bypasses;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -18,6 +19,12 @@ final class Limits {
         Coverage coverage = harness.coverage();
         // The stages share one scope.
         harness.test().stages().get(0).factory().report(coverage);
+        if (harness.test().policy().isStrict()
+                && harness.test().source() != null
+                && !harness.instances().isProcess(0)) {
+            coverage.notChecked(
+                    Bypasses.SUBJECT, "they are not seen while the test's own thread runs code of the application");
+        }
         List<Cycle> cycles = IntStream.range(0, harness.instances().stages())
                 .mapToObj(harness.traffic()::cycle)
                 .toList();

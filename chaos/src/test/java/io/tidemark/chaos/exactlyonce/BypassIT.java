@@ -1,0 +1,134 @@
+package io.tidemark.chaos.exactlyonce;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import io.tidemark.Cluster;
+import io.tidemark.chaos.Conclusion;
+import io.tidemark.requests.ClientFault;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(120)
+class BypassIT {
+    /** Its threads belong to the test, like those of a client in a static field. */
+    private final HttpClient client =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    private final HttpServer bank = server();
+    private final Cluster cluster = Cluster.builder()
+            .config("group.min.session.timeout.ms", "500")
+            .topic("orders")
+            .topic("bills")
+            .start();
+
+    @AfterEach
+    void close() {
+        cluster.close();
+        bank.stop(0);
+    }
+
+    @Test
+    void asksAboutAServiceThatIsCalledDirectly() throws Exception {
+        ExactlyOnceVerdict verdict = StrictRun.of(test(instance -> billing(instance, () -> call(bank))));
+
+        assertThat(verdict.conclusion()).isEqualTo(Conclusion.SHOWN_NOTHING);
+        assertThat(verdict.questions()).singleElement().satisfies(open -> {
+            assertThat(open.difference()).startsWith("connections past the proxy to ");
+            assertThat(open.seen()).contains("localhost:" + bank.getAddress().getPort());
+        });
+    }
+
+    @Test
+    void releasedCallKeepsItsConclusion() throws Exception {
+        assertThat(test(instance -> billing(instance, () -> call(bank)))
+                        .verdict()
+                        .assertHolds()
+                        .questions())
+                .isEmpty();
+    }
+
+    @Test
+    void asksNothingAboutTheStartTheTestOrAnswersToCallers() throws Exception {
+        AtomicReference<HttpServer> own = new AtomicReference<>();
+        ExactlyOnce test = test(instance -> Pipeline.of(() -> {
+            CompletableFuture.runAsync(() -> call(bank), task -> new Thread(task).start())
+                    .join();
+            HttpServer server = server();
+            own.set(server);
+            Pipeline billing = billing(instance, () -> {});
+            billing.start();
+            return () -> {
+                billing.stop();
+                server.stop(0);
+            };
+        }));
+
+        test.during(run -> List.of(own.get(), bank).forEach(this::call)).verify();
+    }
+
+    private ExactlyOnce test(Pipeline.Factory factory) {
+        return ExactlyOnce.on(cluster)
+                .from("orders")
+                .to("bills")
+                .group("billing")
+                .atLeastOnce()
+                .records(20)
+                .only(ClientFault.KILL)
+                .kills(2)
+                .pipeline(1, factory);
+    }
+
+    private static Pipeline billing(Pipeline.Instance instance, Runnable forEachOrder) {
+        return new Application(instance, life -> {
+            var consumer = life.consumer(Map.of());
+            var producer = life.producer(Map.of());
+            while (!life.isOver()) {
+                for (var order : life.poll(consumer)) {
+                    forEachOrder.run();
+                    producer.send(life.processed(order)).get();
+                }
+                consumer.commitSync();
+            }
+        });
+    }
+
+    private void call(HttpServer server) {
+        try {
+            client.send(
+                    HttpRequest.newBuilder(URI.create(
+                                    "http://127.0.0.1:" + server.getAddress().getPort()))
+                            .build(),
+                    HttpResponse.BodyHandlers.discarding());
+        } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static HttpServer server() {
+        try {
+            HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+            server.createContext("/", exchange -> {
+                exchange.getRequestBody().readAllBytes();
+                exchange.sendResponseHeaders(200, -1);
+                exchange.close();
+            });
+            server.start();
+            return server;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
