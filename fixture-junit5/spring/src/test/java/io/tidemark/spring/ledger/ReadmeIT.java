@@ -1,4 +1,4 @@
-package io.tidemark.gallery.manual;
+package io.tidemark.spring.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,50 +12,66 @@ import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.util.List;
-import org.h2.tools.Server;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import java.util.Map;
+import org.aopalliance.intercept.Invocation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.json.JsonParserFactory;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.listener.DefaultErrorHandler;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.jdbc.Sql;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.util.backoff.FixedBackOff;
 
 /** Runs the verdict of the README on a schema without the unique key, and compares the findings with those printed there. */
 @ExtendWith(ReadmeIT.FailsWithThePrintedFindings.class)
+@Tag("long")
+@SpringBootTest(classes = ReadmeIT.Shop.class)
+@KafkaCluster(topics = @Topic(name = "orders", partitions = 2))
+@Sql(
+        statements = {
+            "create table payment(id identity, order_id varchar, amount int)",
+            "create table account(name varchar primary key, balance int) as values ('shop', 0)"
+        })
+@DirtiesContext
 class ReadmeIT {
-    private @Nullable Server h2;
+    @EnableAutoConfiguration
+    static class Shop {
+        @Autowired
+        JdbcTemplate jdbc;
 
-    private String startDatabase() throws SQLException {
-        System.setProperty("h2.bindAddress", "127.0.0.1");
-        h2 = Server.createTcpServer("-tcpPort", "0", "-ifNotExists").start();
-        String url = "jdbc:h2:tcp://127.0.0.1:" + h2.getPort() + "/mem:readme;DB_CLOSE_DELAY=-1";
-        JdbcTemplate jdbc = new JdbcTemplate(new DriverManagerDataSource(url));
-        jdbc.execute("create table payment(id identity, order_id varchar, amount int)");
-        jdbc.execute("create table account(name varchar primary key, balance int) as values ('shop', 0)");
-        return url;
-    }
+        @Transactional
+        @KafkaListener(topics = "orders", groupId = "shop")
+        public void pay(String json) {
+            Map<String, Object> order = JsonParserFactory.getJsonParser().parseMap(json);
+            jdbc.update("insert into payment(order_id, amount) values (?, ?)", order.get("id"), order.get("amount"));
+            jdbc.update("update account set balance = balance + ?", order.get("amount"));
+        }
 
-    @AfterEach
-    void stopDatabase() {
-        if (h2 != null) {
-            h2.stop();
+        @Bean
+        static DefaultErrorHandler errorHandler() {
+            return new DefaultErrorHandler(new FixedBackOff(100, FixedBackOff.UNLIMITED_ATTEMPTS));
         }
     }
 
     // docs: readme-verdict
     @Test
-    @KafkaCluster(topics = @Topic(name = "orders", partitions = 2))
     void paysEachOrderOnce(Cluster cluster) throws Exception {
-        String url = startDatabase(); // your own method, which returns a JDBC URL
         ExactlyOnce.on(cluster)
                 .from("orders")
                 .inputExample("{\"id\": \"order-${n}\", \"amount\": 30}")
-                .pipeline(2, SpringBootPipeline.of(ShopApplication.class, "spring.datasource.url=" + url))
+                .pipeline(2, SpringBootPipeline.ofTest(this))
                 .verify();
     }
     // docs: end
