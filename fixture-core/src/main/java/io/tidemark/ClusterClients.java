@@ -10,7 +10,7 @@ final class ClusterClients implements AutoCloseable {
     synchronized Clients of(Cluster cluster) {
         requireKafkaClients();
         if (clients == null) {
-            clients = Clients.of(cluster);
+            clients = ClusterWork.localClients(cluster).watch(Clients.of(cluster));
         }
         return clients;
     }

@@ -334,7 +334,7 @@ public abstract sealed class InspectableCluster permits Cluster {
         if (settling().await(Selection.all()).hasTopic(InternalTopics.TRANSACTION_STATE)) {
             settling().awaitTransactions();
         }
-        return new QuietCheck(members());
+        return new QuietCheck(members(), ClusterWork.localClients(self()));
     }
 
     /** Returns the current state of the cluster: its nodes and all partitions. */

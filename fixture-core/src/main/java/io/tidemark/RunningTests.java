@@ -4,6 +4,7 @@ import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.lifecycle.TestStart;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Knows the tests that use a cluster now, and when each began. The extensions for JUnit announce them. Thread-safe.
@@ -61,14 +62,20 @@ public final class RunningTests {
                         + ". Call it in a test or in a @BeforeEach or @AfterEach method, on a cluster of @KafkaCluster or"
                         + " ClusterExtension. In JUnit 4, put @Rule beside @ClassRule on the field of the ClusterRule");
             }
+            return find().orElseThrow(() -> new IllegalStateException("Cannot use sinceTestBegan() on the thread ["
+                    + Thread.currentThread().getName() + "]: the tests "
+                    + running.stream().map(test -> test.name).toList() + " use this cluster in parallel, and"
+                    + " none of them began on this thread. Call sinceTestBegan() on the thread of the test, and"
+                    + " pass its result to the other thread"));
+        }
+    }
+
+    /** Returns the same as {@link #current()}, or nothing. */
+    Optional<Test> find() {
+        synchronized (running) {
             return running.stream()
                     .filter(test -> running.size() == 1 || test.thread.equals(Thread.currentThread()))
-                    .reduce((outer, inner) -> inner)
-                    .orElseThrow(() -> new IllegalStateException("Cannot use sinceTestBegan() on the thread ["
-                            + Thread.currentThread().getName() + "]: the tests "
-                            + running.stream().map(test -> test.name).toList() + " use this cluster in parallel, and"
-                            + " none of them began on this thread. Call sinceTestBegan() on the thread of the test, and"
-                            + " pass its result to the other thread"));
+                    .reduce((outer, inner) -> inner);
         }
     }
 
@@ -77,6 +84,7 @@ public final class RunningTests {
         private final String name;
         private final TestStart start;
         private final Thread thread = Thread.currentThread();
+        final long startNanos = System.nanoTime();
         private volatile boolean hasCompany;
 
         private Test(String name, TestStart start) {

@@ -144,7 +144,8 @@ public final class ClusterAssert extends WaitingAssert<ClusterAssert, Cluster> {
      * processes, and the cluster is then quiet too early: commit in the application.
      *
      * <p>The cluster cannot see what an application does after its last commit, or before it has joined its group. Await
-     * the group first if the application is just starting.
+     * the group first if the application is just starting. For the records of a topic, {@link TopicAssert#whenProcessed}
+     * proves more.
      *
      * @throws UnsupportedByBackendException without {@link Capability#REQUEST_FAULTS}, which sees the requests of clients
      */

@@ -81,7 +81,7 @@ final class RecordCheck<K, V> {
         this.topic = topic;
         this.reading = reading;
         this.claim = claim;
-        this.mustSettle = claim.isAboutAll() && topic.patience() != null;
+        this.mustSettle = claim.isAboutAll() && topic.patience() != null && !topic.awaitsProof();
     }
 
     /** Throws an {@link AssertionError} unless the claim holds. Closes the reading. */
@@ -116,7 +116,7 @@ final class RecordCheck<K, V> {
         if (mustSettle && !isSettled()) {
             LOG.warn(
                     "An assertion on all records of topic {} has passed, but waited for its whole timeout, because more"
-                            + " records might have come: {}. Shorten the timeout, or the application's commit interval",
+                            + " records might have come: {}. Shorten the application's commit interval, and use whenProcessed(inputTopic)",
                     topic.handle(),
                     work);
         }

@@ -26,7 +26,7 @@ import org.assertj.core.api.ListAssert;
  * });
  *
  * // fails if the application writes a second bill before it has finished its work
- * assertThat(cluster.topic("bills")).eventually().records(String.class, Bill.class)
+ * assertThat(cluster.topic("bills")).whenProcessed("orders").records(String.class, Bill.class)
  *         .satisfy(bills -> bills.extracting(TypedRecord::key).containsExactly("order-1"));
  * }</pre>
  *
@@ -69,7 +69,8 @@ public final class RecordsAssert<K, V> {
      * <p>Assertions such as {@code hasSize(1)} or {@code isEmpty()} can hold only because the application is not done yet.
      * With {@code eventually()}, they must therefore still hold when the cluster {@linkplain ClusterAssert#isQuiet() is
      * quiet}. Groups without members do not count for that. If the cluster does not become quiet, or the backend cannot
-     * tell, the method waits for the whole timeout, and passes if the assertions hold then.
+     * tell, the method waits for the whole timeout, and passes if the assertions hold then. So it also passes if the
+     * application has crashed or has not started. {@link TopicAssert#whenProcessed} rules that out.
      */
     public RecordsAssert<K, V> satisfy(Consumer<ListAssert<TypedRecord<K, V>>> assertions) {
         Objects.requireNonNull(assertions, "assertions");

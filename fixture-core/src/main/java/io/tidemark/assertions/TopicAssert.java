@@ -7,6 +7,7 @@ import io.tidemark.assertions.RecordReading.Part;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
+import io.tidemark.backend.Capability;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.clients.KafkaReaders;
 import io.tidemark.clients.RecordDeserializer;
@@ -29,6 +30,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,15 +54,76 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Stable
 public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
     private final RecordSelection selection;
+    private final @Nullable AwaitedInput input;
 
     TopicAssert(TopicHandle topic, RecordSelection selection, @Nullable Eventually eventually) {
+        this(topic, selection, eventually, null);
+    }
+
+    private TopicAssert(
+            TopicHandle topic,
+            RecordSelection selection,
+            @Nullable Eventually eventually,
+            @Nullable AwaitedInput input) {
         super(topic, TopicAssert.class, eventually);
         this.selection = selection;
+        this.input = input;
     }
 
     @Override
     TopicAssert waiting(@Nullable Eventually patience) {
-        return new TopicAssert(actual, selection, patience);
+        return new TopicAssert(actual, selection, patience, input);
+    }
+
+    /**
+     * Makes each of the following assertions wait for proof that the application has processed its input, and then check the
+     * topic once. Use it for "nothing was sent" and for "exactly these records".
+     *
+     * <pre>{@code
+     * producer.send(new ProducerRecord<>("orders", "order-2", "cancelled"));
+     * assertThat(cluster.topic("bills")).whenProcessed("orders").hasNoRecords();
+     * }</pre>
+     *
+     * <p>The proof is that there is input, that a group reads it, that all groups have received and committed their records,
+     * also those of intermediate topics, and that all sends have arrived. Without that proof, the assertion fails after 20
+     * seconds, and says who has not finished what. {@link #eventually(Duration)} only changes that limit.
+     *
+     * <p>It cannot see work after the commit, for example in the application's own threads, in a timer or through an outbox.
+     * Nor can it know of a second group that has not joined yet. Sends are seen in the JMX metrics of producers, so the
+     * application has to run in this JVM, unless it commits its offsets in transactions.
+     *
+     * @param inputTopic the topic that the test writes to
+     * @param moreTopics other input, or intermediate topics; if one of them has records, a group must read it too
+     * @throws io.tidemark.errors.UnsupportedByBackendException on a backend that does not show the requests of clients
+     */
+    public TopicAssert whenProcessed(String inputTopic, String... moreTopics) {
+        isNotNull();
+        actual.cluster().require(Capability.REQUEST_FAULTS);
+        return of(
+                selection,
+                new AwaitedInput(Stream.of(
+                                input == null ? Stream.<String>empty() : input.topics().stream(),
+                                Stream.of(inputTopic),
+                                Stream.of(moreTopics))
+                        .flatMap(names -> names)
+                        .distinct()
+                        .toList()));
+    }
+
+    boolean awaitsProof() {
+        return input != null;
+    }
+
+    @Override
+    <S> TopicAssert check(Subject<S> subject, Expectation<S> expectation, @Nullable Eventually patience) {
+        if (input == null) {
+            return super.check(subject, expectation, patience);
+        }
+        super.check(
+                input.subject(actual, selection),
+                input.expectation(),
+                (patience == null ? new Eventually(PATIENCE) : patience).every(AwaitedInput.INTERVAL));
+        return super.check(subject, expectation, null);
     }
 
     /**
@@ -116,8 +179,12 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
     }
 
     private TopicAssert of(RecordSelection selected) {
+        return of(selected, input);
+    }
+
+    private TopicAssert of(RecordSelection selected, @Nullable AwaitedInput awaited) {
         isNotNull();
-        TopicAssert same = new TopicAssert(actual, selected, patience());
+        TopicAssert same = new TopicAssert(actual, selected, patience(), awaited);
         same.info.description(info.description());
         return same;
     }
@@ -197,8 +264,8 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
     }
 
     /**
-     * Verifies that the existing topic has no records. To prove that an application writes none, wait for it first with
-     * {@code assertThat(cluster).eventually().isQuiet()}.
+     * Verifies that the existing topic has no records. To prove that an application writes none, call
+     * {@link #whenProcessed} first.
      */
     public TopicAssert hasNoRecords() {
         return hasRecords(0);
@@ -284,7 +351,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
 
     /**
      * Verifies that none of these values occurs. With {@link #eventually()} it passes at the first check that finds
-     * none of them, which does not prove that none arrives later.
+     * none of them, which does not prove that none arrives later. {@link #whenProcessed} proves that.
      */
     public TopicAssert doesNotContainValues(@Nullable String @Nullable ... values) {
         GivenValues given = GivenValues.of(values);

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 @ApiStatus.Stable
 public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends AbstractAssert<A, T> {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private final @Nullable Eventually eventually;
 

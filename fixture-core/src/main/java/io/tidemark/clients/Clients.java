@@ -15,6 +15,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
@@ -57,6 +58,7 @@ public final class Clients implements AutoCloseable {
     private final String place;
     private final Set<String> forEveryKind;
     private final Deque<AutoCloseable> closings = new ArrayDeque<>();
+    volatile LocalClients local = new LocalClients();
 
     private Clients(TargetCluster cluster, String place, Set<String> forEveryKind) {
         this.cluster = cluster;
@@ -118,7 +120,12 @@ public final class Clients implements AutoCloseable {
             all.put("enable.idempotence", "true");
         }
         Producer<K, V> producer = new KafkaProducer<>(all, key, value);
-        return closedLater(producer, () -> producer.close(CLOSE_TIMEOUT));
+        ProducerBuffer buffer = new ProducerBuffer(producer);
+        local.addProducer(buffer);
+        return closedLater(producer, () -> {
+            local.removeProducer(buffer);
+            producer.close(CLOSE_TIMEOUT);
+        });
     }
 
     /**
@@ -157,7 +164,15 @@ public final class Clients implements AutoCloseable {
             @Nullable Deserializer<K> key, @Nullable Deserializer<V> value, Map<String, ?> settings) {
         check("Consumer", settings, ConsumerConfig.configNames());
         Map<String, Object> all = consumerSettings(settings);
-        Consumer<K, V> consumer = new KafkaConsumer<>(all, key, value);
+        LocalClients.Polled polled =
+                local.addConsumer(String.valueOf(all.get("client.id")), settings.containsKey("group.id"));
+        Consumer<K, V> consumer = new KafkaConsumer<K, V>(all, key, value) {
+            @Override
+            public ConsumerRecords<K, V> poll(Duration timeout) {
+                polled.thread = Thread.currentThread();
+                return super.poll(timeout);
+            }
+        };
         return closedLater(consumer, () -> consumer.close(CLOSE_TIMEOUT));
     }
 

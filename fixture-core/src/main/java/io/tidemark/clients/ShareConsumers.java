@@ -55,6 +55,7 @@ public final class ShareConsumers {
      */
     public static Object create(Clients clients, Class<?> key, Class<?> value, Map<String, ?> settings) {
         Map<String, Object> all = clients.reader("share-consumer", clients.withDeserializers(key, value, settings));
+        clients.local.addConsumer(String.valueOf(all.get("client.id")), settings.containsKey("group.id"));
         readFromTheBeginning(clients, String.valueOf(all.get("group.id")));
         try {
             Class<?> type = Class.forName(TYPE);

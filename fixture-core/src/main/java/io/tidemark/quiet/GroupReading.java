@@ -38,7 +38,7 @@ final class GroupReading {
         return GroupSurvey.of(nodes).stream().map(this::workOf).toList();
     }
 
-    private GroupWork workOf(SubscribedGroup subscribed) {
+    GroupWork workOf(SubscribedGroup subscribed) {
         GroupState group = subscribed.state();
         SortedMap<String, Long> unfinished = new TreeMap<>();
         SortedSet<String> withoutOffset = new TreeSet<>();

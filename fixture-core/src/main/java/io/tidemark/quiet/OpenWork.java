@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Decides who still has something to do. Each result is a list of sentences, which is empty if there is nothing to do.
@@ -45,8 +46,10 @@ final class OpenWork {
      * Judges the requests of clients.
      *
      * @param activities what the clients do, by broker
+     * @param isIgnored tells the clients whose fetches do not count
      */
-    static List<String> ofClients(SortedMap<Integer, ClientActivity> activities, Collection<GroupWork> groups) {
+    static List<String> ofClients(
+            SortedMap<Integer, ClientActivity> activities, Collection<GroupWork> groups, Predicate<String> isIgnored) {
         List<String> open = new ArrayList<>();
         SortedMap<String, List<Fetched>> fetches = new TreeMap<>();
         activities.forEach((broker, activity) -> {
@@ -55,7 +58,7 @@ final class OpenWork {
                     open.add(connection.pendingChange() + " of " + nameOf(connection.clientId())
                             + " is not answered yet by broker " + broker);
                 }
-                if (connection.fetched() != Fetched.NEVER) {
+                if (connection.fetched() != Fetched.NEVER && !isIgnored.test(connection.clientId())) {
                     fetches.computeIfAbsent(connection.clientId(), id -> new ArrayList<>())
                             .add(connection.fetched());
                 }

@@ -3,6 +3,7 @@ package io.tidemark.quiet;
 import io.tidemark.broker.faults.control.BrokerCommand.WatchClients;
 import io.tidemark.broker.faults.network.ClientActivity;
 import io.tidemark.broker.types.InternalTopics;
+import io.tidemark.clients.LocalClients;
 import io.tidemark.inspection.CoordinatorRequests;
 import io.tidemark.inspection.TransactionInspection;
 import io.tidemark.node.ClusterNodes;
@@ -38,41 +39,47 @@ public final class QuietCheck {
 
     private final ClusterNodes nodes;
 
-    public QuietCheck(ClusterNodes nodes) {
+    private final LocalClients local;
+
+    public QuietCheck(ClusterNodes nodes, LocalClients local) {
+        this.local = local;
         this.nodes = nodes;
     }
 
     /** Returns a sentence for everything that is still to do; empty if there is nothing. */
     public List<String> openWork() {
-        return openWork(group -> true);
+        return openWork(group -> true, client -> false);
     }
 
-    /** Returns the same without the groups that have no members, such as those that earlier tests have left behind. */
+    /**
+     * Returns the same without those who cannot go on: groups that have no members, such as those that earlier tests have left
+     * behind, and consumers of the fixture that the calling thread polls.
+     */
     public List<String> workInProgress() {
-        return openWork(group -> !group.members().isEmpty());
+        return openWork(group -> !group.members().stream().allMatch(local::isIdle), local::isIdle);
     }
 
-    private List<String> openWork(Predicate<GroupWork> counts) {
-        SortedMap<Integer, ClientActivity> before = clients();
+    private List<String> openWork(Predicate<GroupWork> counts, Predicate<String> isIgnored) {
+        SortedMap<Integer, ClientActivity> before = clients(nodes);
         ClusterView view = nodes.view();
-        List<String> open = new ArrayList<>(ofNodes());
-        open.addAll(ofPartitions(view));
+        List<String> open = new ArrayList<>(ofNodes(nodes));
+        open.addAll(ofPartitions(view, topic -> true));
         List<GroupWork> groups = new GroupReading(nodes, view).groups();
         groups.stream().filter(counts).forEach(group -> open.addAll(OpenWork.ofGroup(group)));
         TransactionInspection.unfinished(nodes)
                 .forEach((id, state) -> open.add("transaction " + id + " is not complete (" + state + ")"));
-        open.addAll(OpenWork.ofClients(before, groups));
+        open.addAll(OpenWork.ofClients(before, groups, isIgnored));
         if (!open.isEmpty()) {
             return open;
         }
         Wait.upTo(HOLD, "the cluster to be quiet").every(HOLD).until(() -> false);
-        SortedMap<Integer, ClientActivity> after = clients();
+        SortedMap<Integer, ClientActivity> after = clients(nodes);
         open.addAll(OpenWork.between(before, after));
-        open.addAll(OpenWork.ofClients(after, groups));
+        open.addAll(OpenWork.ofClients(after, groups, isIgnored));
         return open;
     }
 
-    private SortedMap<Integer, ClientActivity> clients() {
+    static SortedMap<Integer, ClientActivity> clients(ClusterNodes nodes) {
         SortedMap<Integer, ClientActivity> activities = new TreeMap<>();
         for (Node broker : nodes.brokers()) {
             CoordinatorRequests.command(broker, new WatchClients(), TIMEOUT_MS)
@@ -82,16 +89,19 @@ public final class QuietCheck {
     }
 
     /** A node that is down has no requests. One that is paused may have some that it has not read. */
-    private List<String> ofNodes() {
+    static List<String> ofNodes(ClusterNodes nodes) {
         return nodes.all().stream()
                 .filter(node -> node.state() == NodeState.PAUSED || node.state() == NodeState.STARTING)
                 .map(node -> node + " is " + node.state())
                 .toList();
     }
 
-    private static List<String> ofPartitions(ClusterView view) {
+    static List<String> ofPartitions(ClusterView view, Predicate<String> counts) {
         List<String> open = new ArrayList<>();
         for (PartitionState partition : view.partitions()) {
+            if (!counts.test(partition.topic())) {
+                continue;
+            }
             if (!view.hasLeaderInOffice(partition.topic(), partition.partition())) {
                 open.add(partition.name() + " has no leader that is ready");
                 continue;

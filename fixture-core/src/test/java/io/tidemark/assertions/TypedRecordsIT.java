@@ -23,6 +23,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
@@ -198,14 +200,13 @@ class TypedRecordsIT {
     }
 
     @Test
-    void claimAboutAllRecordsWaitsForAConsumerThatHasNotFinished() {
+    void claimAboutAllRecordsWaitsForAConsumerThatHasNotFinished() throws Exception {
+        ExecutorService thread = Executors.newSingleThreadExecutor();
         send(0, "a", "{'amount':30}");
         try (Consumer<String, String> application =
                 cluster.clients().consumer(String.class, String.class, Map.of("enable.auto.commit", "false"))) {
             application.subscribe(List.of(topic.name()));
-            while (application.poll(SHORT).isEmpty()) {
-                cluster.requireNoHalt();
-            }
+            assertThat(thread.submit(() -> application.poll(LONG)).get()).hasSize(1);
 
             bills(LONG).anySatisfy(bill -> assertThat(bill.key()).isEqualTo("a"));
             assertThat(topic).eventually(LONG).jsonValues().contains(json("{'amount':30}"));
@@ -229,6 +230,8 @@ class TypedRecordsIT {
                 all.hasSize(run > 5 ? 2 : 1);
             });
             assertThat(runs).hasValueGreaterThan(5);
+        } finally {
+            thread.shutdown();
         }
     }
 

@@ -28,6 +28,10 @@ class OpenWorkTest {
         return new Connection(clientId, "", fetched);
     }
 
+    private static List<String> ofClients(SortedMap<Integer, ClientActivity> activities, List<GroupWork> groups) {
+        return OpenWork.ofClients(activities, groups, client -> false);
+    }
+
     @Test
     void finishedGroupHasNothingToDo() {
         assertThat(OpenWork.ofGroup(FINISHED)).isEmpty();
@@ -69,21 +73,21 @@ class OpenWorkTest {
 
     @Test
     void namesARequestThatWaits() {
-        assertThat(OpenWork.ofClients(on(2, 1, new Connection("shop", "PRODUCE", Fetched.NEVER)), List.of()))
+        assertThat(ofClients(on(2, 1, new Connection("shop", "PRODUCE", Fetched.NEVER)), List.of()))
                 .containsExactly("PRODUCE of shop is not answered yet by broker 2");
     }
 
     @Test
     void consumerThatWaitsForRecordsHasNothingToDo() {
-        assertThat(OpenWork.ofClients(on(1, 0, fetching("audit", Fetched.NOTHING)), List.of()))
+        assertThat(ofClients(on(1, 0, fetching("audit", Fetched.NOTHING)), List.of()))
                 .isEmpty();
     }
 
     @Test
     void consumerWithRecordsIsBusy() {
-        assertThat(OpenWork.ofClients(on(1, 0, fetching("audit", Fetched.RECORDS)), List.of()))
+        assertThat(ofClients(on(1, 0, fetching("audit", Fetched.RECORDS)), List.of()))
                 .containsExactly("consumer audit has received records and not asked for more since");
-        assertThat(OpenWork.ofClients(on(1, 0, fetching("billing-1", Fetched.RECORDS)), List.of(FINISHED)))
+        assertThat(ofClients(on(1, 0, fetching("billing-1", Fetched.RECORDS)), List.of(FINISHED)))
                 .containsExactly("consumer billing-1 has received records and not asked for more since");
     }
 
@@ -91,18 +95,17 @@ class OpenWorkTest {
     void connectionThatAMemberNoLongerUsesDoesNotCount() {
         SortedMap<Integer, ClientActivity> activities = on(1, 0, fetching("billing-1", Fetched.RECORDS));
         activities.putAll(on(2, 0, fetching("billing-1", Fetched.NOTHING)));
-        assertThat(OpenWork.ofClients(activities, List.of(FINISHED))).isEmpty();
+        assertThat(ofClients(activities, List.of(FINISHED))).isEmpty();
 
         GroupWork withoutPartitions =
                 new GroupWork("billing", "Stable", List.of("billing-1"), List.of(), new TreeMap<>(), Set.of());
-        assertThat(OpenWork.ofClients(on(1, 0, fetching("billing-1", Fetched.RECORDS)), List.of(withoutPartitions)))
+        assertThat(ofClients(on(1, 0, fetching("billing-1", Fetched.RECORDS)), List.of(withoutPartitions)))
                 .isEmpty();
     }
 
     @Test
     void restoredStateStoresAreNoWork() {
-        assertThat(OpenWork.ofClients(
-                        on(1, 0, fetching("counts-StreamThread-1-restore-consumer", Fetched.RECORDS)), List.of()))
+        assertThat(ofClients(on(1, 0, fetching("counts-StreamThread-1-restore-consumer", Fetched.RECORDS)), List.of()))
                 .isEmpty();
     }
 

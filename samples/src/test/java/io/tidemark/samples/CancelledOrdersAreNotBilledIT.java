@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * An application must not bill cancelled orders. A test that looks for a bill at once passes even if the application
- * writes one, because the bill comes later. A test that waits until the cluster is quiet finds it.
+ * writes one, because the bill comes later. A test that waits until the order is processed finds it.
  */
 class CancelledOrdersAreNotBilledIT {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -34,12 +34,13 @@ class CancelledOrdersAreNotBilledIT {
     @KafkaCluster(topics = {@Topic(name = "orders"), @Topic(name = "bills")})
     void cancelledOrderIsNotBilled(Cluster cluster, Producer<String, String> producer) throws Exception {
         try (Billing billing = new Billing(cluster, order -> !order.equals("cancelled"), new CountDownLatch(0))) {
-            cluster.group("billing").awaitStable(1, PATIENCE);
+
             producer.send(new ProducerRecord<>("orders", "order-3", "cancelled"))
                     .get();
 
-            assertThat(cluster).eventually().isQuiet(); // the application has finished with the order
-            assertThat(cluster.topic("bills")).hasNoRecords();
+            // docs: nothing was sent
+            assertThat(cluster.topic("bills")).whenProcessed("orders").hasNoRecords();
+            // docs: end
         }
     }
 
@@ -56,11 +57,14 @@ class CancelledOrdersAreNotBilledIT {
             story.tell("The application bills every order. A test that checks at once passes.");
 
             taxService.countDown();
-            assertThat(cluster).eventually(PATIENCE).isQuiet();
+
             assertThatExceptionOfType(AssertionError.class)
-                    .isThrownBy(() -> assertThat(cluster.topic("bills")).hasNoRecords())
+                    .isThrownBy(() -> assertThat(cluster.topic("bills"))
+                            .eventually(PATIENCE)
+                            .whenProcessed("orders")
+                            .hasNoRecords())
                     .withMessageContaining("order-3=bill");
-            story.tell("A test that first waits until the cluster is quiet finds the bill.")
+            story.tell("A test that first waits until the order is processed finds the bill.")
                     .end();
         }
     }

@@ -1,5 +1,6 @@
 package io.tidemark.clients.injection;
 
+import io.tidemark.ClusterWork;
 import io.tidemark.clients.ApplicationSerdes;
 import io.tidemark.clients.ClientConfig;
 import io.tidemark.clients.Clients;
@@ -43,7 +44,7 @@ public final class ClientParameters implements ParameterProvider {
     public Object provide(InjectionPoint point, InjectionScope scope) {
         Clients clients = Clients.of(
                 scope.cluster(), point.toString(), scope.clientSettings().keySet());
-        scope.closeLater(clients);
+        scope.closeLater(ClusterWork.localClients(scope.cluster()).watch(clients));
         Map<String, String> settings = settings(point, scope.clientSettings());
         try {
             return make(point, scope, clients, settings);

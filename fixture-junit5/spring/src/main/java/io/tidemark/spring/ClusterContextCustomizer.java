@@ -46,6 +46,7 @@ record ClusterContextCustomizer(DeclaredClusters declared) implements ContextCus
         }
         addProperties(context.getEnvironment().getPropertySources(), clusters);
         clusters.byName().values().forEach(cluster -> RetriedRecords.reportTo(cluster, context));
+        clusters.byName().values().forEach(cluster -> ContextClients.announceTo(cluster, context));
     }
 
     /**

@@ -65,7 +65,7 @@ class ApplicationSerdesIT {
 
         assertThat(cluster.topic("bills"))
                 .sinceTestBegan()
-                .eventually()
+                .whenProcessed("orders")
                 .records(String.class, Bill.class)
                 .satisfy(bills -> bills.extracting("value").containsExactly(new Bill("order-1", 3000)));
     }

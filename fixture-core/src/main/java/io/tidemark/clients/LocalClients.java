@@ -1,0 +1,104 @@
+package io.tidemark.clients;
+
+import io.tidemark.broker.types.ApiStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What this JVM knows about the clients of one cluster, and their requests do not show. It needs no kafka-clients. Thread-safe.
+ *
+ * <pre>{@code
+ * Clients clients = ClusterWork.localClients(cluster).watch(Clients.of(cluster));
+ * }</pre>
+ *
+ * @hidden
+ */
+@ApiStatus.Internal
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
+public final class LocalClients {
+    private final Set<Supplier<SendBuffer>> producers = ConcurrentHashMap.newKeySet();
+    private final Map<String, Polled> consumers = new ConcurrentHashMap<>();
+    private final List<Application> applications = new CopyOnWriteArrayList<>();
+
+    /** An application that a test framework runs in this JVM. */
+    public interface Application {
+        /** Returns the buffers of the producers that it shows. */
+        List<SendBuffer> buffers();
+    }
+
+    /** A producer holds a record from {@code send} until the broker has acknowledged it, or the send has failed. */
+    public record SendBuffer(String clientId, boolean holdsRecords) {}
+
+    /** A consumer of the fixture, and the thread that has polled it last. */
+    static final class Polled {
+        private final boolean hasNamedGroup;
+        volatile @Nullable Thread thread;
+
+        Polled(boolean hasNamedGroup) {
+            this.hasNamedGroup = hasNamedGroup;
+        }
+
+        private boolean isIdle() {
+            Thread last = thread;
+            return last != null && (last.equals(Thread.currentThread()) || !last.isAlive());
+        }
+    }
+
+    /** Makes a factory announce its clients here, because they have no MBeans. */
+    public Clients watch(Clients factory) {
+        factory.local = this;
+        return factory;
+    }
+
+    public void add(Application application) {
+        applications.add(application);
+    }
+
+    public List<Application> applications() {
+        return List.copyOf(applications);
+    }
+
+    void addProducer(Supplier<SendBuffer> producer) {
+        producers.add(producer);
+    }
+
+    void removeProducer(Supplier<SendBuffer> producer) {
+        producers.remove(producer);
+    }
+
+    /** It stays known after it is closed, because its group stays too. */
+    Polled addConsumer(String clientId, boolean hasNamedGroup) {
+        Polled polled = new Polled(hasNamedGroup);
+        consumers.put(clientId, polled);
+        return polled;
+    }
+
+    public boolean hasConsumer(String clientId) {
+        return consumers.containsKey(clientId);
+    }
+
+    /** Returns true for a consumer of the fixture that cannot work while the calling thread waits. */
+    public boolean isIdle(String clientId) {
+        Polled polled = consumers.get(clientId);
+        return polled != null && polled.isIdle();
+    }
+
+    /** Returns true for an idle consumer with which the test only looks at records: it has not given it a group. */
+    public boolean isObserver(String clientId) {
+        Polled polled = consumers.get(clientId);
+        return polled != null && !polled.hasNamedGroup && polled.isIdle();
+    }
+
+    public List<SendBuffer> buffers() {
+        return Stream.concat(
+                        producers.stream().map(Supplier::get),
+                        applications.stream().flatMap(application -> application.buffers().stream()))
+                .toList();
+    }
+}
