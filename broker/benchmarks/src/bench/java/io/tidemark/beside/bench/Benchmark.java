@@ -21,14 +21,20 @@ final class Benchmark {
     /** The test kit is measured with the settings of Tidemark's fixture that make a test shorter. */
     private static final List<String> CONTENDERS = List.of("tidemark", "same-settings");
 
+    /** The later JVMs only add pairs to the cold figures. */
+    private static final int WARM_JVMS = 3;
+
     private Benchmark() {}
 
     public static void main(String[] args) throws Exception {
         System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "off");
         Results results = new Results(CONTENDERS);
         for (int fork = 0; fork < Integer.parseInt(args[0]); fork++) {
-            for (String contender : CONTENDERS) {
-                run(results, StartMeasurement.class, List.of(contender), args[1]);
+            List<String> order = fork % 2 == 0 ? CONTENDERS : List.of(CONTENDERS.get(1), CONTENDERS.get(0));
+            for (String contender : order) {
+                run(results, StartMeasurement.class, List.of(contender), fork < WARM_JVMS ? args[1] : "0");
+            }
+            for (String contender : order) {
                 run(results, JUnitMeasurement.class, List.of(contender));
             }
             // One test before the measured one warms the brokers of this JVM up.
@@ -49,7 +55,8 @@ final class Benchmark {
                 Runtime.getRuntime().availableProcessors(),
                 LocalDate.now(ZoneOffset.UTC));
         Path page = Files.writeString(Path.of("target", "benchmark.html"), results.page(conditions));
-        System.out.println(conditions + "\n" + results.table() + "\nPlots: " + page.toUri());
+        System.out.println(
+                conditions + "\n" + results.table() + "\n" + results.coldRatios() + "\nPlots: " + page.toUri());
     }
 
     /** Runs a measurement in one JVM for each contender. The JVMs take {@link Turns} until all have ended. */

@@ -5,9 +5,11 @@ import java.util.function.ObjDoubleConsumer;
 /** A quantity that the benchmark measures. A forked JVM prints each value, and the benchmark collects the lines. */
 enum Figure {
     READY_COLD("three brokers ready, cold JVM", "ms"),
+    READY_COLD_CPU("CPU time of that start", "ms"),
     READY("three brokers ready", "ms"),
     JUNIT_PROCESS("a JUnit process with one whole test", "ms"),
-    JUNIT_ON_RUNNING("the same on a cluster that already runs", "ms"),
+    JUNIT_CPU("CPU time of that process", "ms"),
+    JUNIT_ON_RUNNING("that process on a cluster that already runs", "ms"),
     WHOLE_TEST("a whole test", "ms"),
     CLOSE("close three brokers", "ms"),
     FAILOVER("from the death of a leader to the next acknowledged write", "ms"),
@@ -36,6 +38,11 @@ enum Figure {
 
     void reportMillisSince(long startNanos) {
         report((System.nanoTime() - startNanos) / 1e6);
+    }
+
+    /** Returns the CPU time of all threads of this JVM so far. */
+    static long cpuMs() {
+        return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis();
     }
 
     /** Returns megabytes per second. */

@@ -32,6 +32,9 @@ final class JUnitMeasurement {
         if (hasPassed) {
             Figure figure = isRunning ? Figure.JUNIT_ON_RUNNING : Figure.JUNIT_PROCESS;
             figure.report(ManagementFactory.getRuntimeMXBean().getUptime());
+            if (!isRunning) {
+                Figure.JUNIT_CPU.report(Figure.cpuMs());
+            }
         }
         outcome.getSummary().getFailures().forEach(failure -> failure.getException()
                 .printStackTrace());

@@ -59,6 +59,25 @@ final class Results {
         return text.toString();
     }
 
+    /** Returns a line for each figure of which a JVM has one value. */
+    String coldRatios() {
+        StringBuilder text =
+                new StringBuilder("Tidemark's share of the test kit's time, pair by pair (95 % interval)\n");
+        for (Figure figure :
+                List.of(Figure.READY_COLD, Figure.READY_COLD_CPU, Figure.JUNIT_PROCESS, Figure.JUNIT_CPU)) {
+            text.append(String.format("%-66s%s%n", figure, PairedRatio.of(all(figure, 0), all(figure, 1))));
+        }
+        return text
+                + String.format(
+                        "%-66s%s%n",
+                        "that process, divided by the one on a running cluster",
+                        PairedRatio.of(all(Figure.JUNIT_PROCESS, 0), all(Figure.JUNIT_ON_RUNNING, 0)));
+    }
+
+    private List<Double> all(Figure figure, int contender) {
+        return List.copyOf(valuesOf(figure)).get(contender).all();
+    }
+
     /** Returns Tidemark's median. */
     double ours(Figure figure) {
         return valuesOf(figure).iterator().next().median();

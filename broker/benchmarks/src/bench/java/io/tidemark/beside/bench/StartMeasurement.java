@@ -21,7 +21,11 @@ final class StartMeasurement {
 
     public static void main(String[] args) throws Exception {
         Contender contender = Contender.named(args[0]);
-        wholeTest(contender, Figure.READY_COLD::reportMillisSince);
+        long cpuMs = Figure.cpuMs();
+        wholeTest(contender, start -> {
+            Figure.READY_COLD.reportMillisSince(start);
+            Figure.READY_COLD_CPU.report(Figure.cpuMs() - cpuMs);
+        });
         for (int round = 0; round < Integer.parseInt(args[1]); round++) {
             long start = System.nanoTime();
             long closeStart = wholeTest(contender, Figure.READY::reportMillisSince);
