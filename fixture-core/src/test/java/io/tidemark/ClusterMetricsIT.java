@@ -13,9 +13,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.Map;
 import javax.management.AttributeNotFoundException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -114,6 +117,32 @@ class ClusterMetricsIT {
 
             own.broker(1).kill();
             assertThat(own.metrics()).fires(late + "{instance=\"broker-2\"} == 1");
+        }
+    }
+
+    @Test
+    void anAdvanceOfTheClockAgesOnlyTheTransactionsThatAreOpen() throws Exception {
+        String late = "kafka_server_replicamanager_partitionswithlatetransactionscount > 0";
+        try (Cluster own = Cluster.builder().topic("orders").start()) {
+            own.clock().advance(Duration.ofMinutes(21));
+            Producer<String, String> producer =
+                    own.clients().producer(String.class, String.class, Map.of("transactional.id", "shop"));
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("orders", "new")).get();
+            assertThat(own.metrics()).doesNotFire(late);
+
+            long oldMs = System.currentTimeMillis() - Duration.ofMinutes(21).toMillis();
+            producer.send(new ProducerRecord<>("orders", 0, oldMs, "key", "old"))
+                    .get();
+            assertThat(own.metrics()).fires(late);
+            producer.commitTransaction();
+            assertThat(own.topic("orders")).readCommitted().eventually().hasRecords(2);
+
+            own.transactions().orphan(own.partition("orders", 0), "one");
+            assertThat(own.metrics()).doesNotFire(late);
+            own.clock().advance(Duration.ofMinutes(21));
+            assertThat(own.metrics()).fires(late);
         }
     }
 

@@ -53,6 +53,11 @@ public final class LogProducers {
         return states.hasLateTransaction(olderThanMs);
     }
 
+    /** See {@link ProducerStates#discountAge}. */
+    public void discountAge(long producerId, long pushedMs, long nowMs) {
+        states.discountAge(producerId, pushedMs, nowMs);
+    }
+
     /**
      * Starts the verification of a transaction (KIP-890). The caller asks the transaction coordinator whether it knows
      * the transaction, then passes the returned guard to the append. Returns {@link VerificationGuard#NONE} if the

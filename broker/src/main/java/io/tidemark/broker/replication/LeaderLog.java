@@ -12,6 +12,7 @@ import io.tidemark.broker.partition.RemoteReplica;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.record.AppendTerms;
 import io.tidemark.broker.record.CorruptBatchException;
+import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.record.RecordsRejectedException;
 import io.tidemark.broker.time.Clock;
 import java.io.IOException;
@@ -52,9 +53,11 @@ public final class LeaderLog {
             }
         }
         PartitionLog log = partition.log();
+        int position = batches.readerIndex();
+        long nowMs = clock.wallTimeMs();
         AppendResult result;
         try {
-            result = log.appendAsLeader(batches, leader.leaderEpoch(), terms, clock.wallTimeMs());
+            result = log.appendAsLeader(batches, leader.leaderEpoch(), terms, nowMs);
         } catch (RecordsRejectedException e) {
             return new LocalAppend.Refused(e.errorCode(), e.getMessage(), e.recordErrors());
         } catch (CorruptBatchException e) {
@@ -64,6 +67,10 @@ public final class LeaderLog {
             return LocalAppend.Refused.of(ErrorCode.KAFKA_STORAGE_ERROR);
         }
         if (!result.duplicate()) {
+            if (clock.wallPushedMs() > 0 && result.sizeInBytes() > 0) {
+                log.producers()
+                        .discountAge(new RecordBatch(batches, position).producerId(), clock.wallPushedMs(), nowMs);
+            }
             partition.traffic().onAppended(result.lastOffset() - result.firstOffset() + 1, result.sizeInBytes());
             events.onChanged(partition);
             partition.perform(leader.onAppend(log.logEndOffset(), clock.monotonicMs()));

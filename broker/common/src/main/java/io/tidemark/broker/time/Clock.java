@@ -13,6 +13,11 @@ public interface Clock {
      */
     long monotonicMs();
 
+    /** Returns how much of the wall time a test has added and not reset, in milliseconds. The clocks of clients lack it. */
+    default long wallPushedMs() {
+        return 0;
+    }
+
     /** Returns how much of the monotonic time a test has added, in milliseconds. */
     default long pushedMs() {
         return 0;

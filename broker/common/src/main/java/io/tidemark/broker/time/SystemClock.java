@@ -55,6 +55,11 @@ public final class SystemClock implements Clock {
     }
 
     @Override
+    public long wallPushedMs() {
+        return wallOffsetMs.get();
+    }
+
+    @Override
     public long pushedMs() {
         return monotonicOffsetMs.get();
     }

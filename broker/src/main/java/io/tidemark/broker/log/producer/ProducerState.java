@@ -21,6 +21,9 @@ public final class ProducerState {
     private long lastTimestamp;
     private long openTransactionOffset = NO_OFFSET;
 
+    /** How much of the age of the last batch is time that a test had added before its append. Only its leader knows that. */
+    private long addedAgeMs;
+
     /**
      * A batch that was appended.
      *
@@ -73,6 +76,14 @@ public final class ProducerState {
 
     public int coordinatorEpoch() {
         return coordinatorEpoch;
+    }
+
+    long addedAgeMs() {
+        return addedAgeMs;
+    }
+
+    void discountAge(long pushedMs, long nowMs) {
+        addedAgeMs = Math.max(0, Math.min(pushedMs, nowMs - lastTimestamp));
     }
 
     long lastTimestamp() {
@@ -145,6 +156,7 @@ public final class ProducerState {
         enter(batch.producerEpoch());
         remember(new Batch(batch.lastSequence(), batch.lastOffset(), batch.lastOffsetDelta(), batch.maxTimestamp()));
         lastTimestamp = batch.maxTimestamp();
+        addedAgeMs = 0;
         if (batch.isTransactional() && openTransactionOffset == NO_OFFSET) {
             openTransactionOffset = batch.baseOffset();
         }

@@ -148,7 +148,17 @@ public final class ProducerStates {
     public boolean hasLateTransaction(long olderThanMs) {
         ProducerState earliest =
                 open.isEmpty() ? null : states.get(open.firstEntry().getValue());
-        return earliest != null && earliest.lastTimestamp() > 0 && earliest.lastTimestamp() < olderThanMs;
+        return earliest != null
+                && earliest.lastTimestamp() > 0
+                && earliest.lastTimestamp() + earliest.addedAgeMs() < olderThanMs;
+    }
+
+    /** Notes by how much a test had advanced the clock of the node, and not that of the producer, when its last batch came. */
+    public void discountAge(long producerId, long pushedMs, long nowMs) {
+        ProducerState state = states.get(producerId);
+        if (state != null) {
+            state.discountAge(pushedMs, nowMs);
+        }
     }
 
     /** Removes producers whose last batch is older, unless they have an open transaction. */

@@ -26,6 +26,11 @@ public record SkewedClock(Clock real, AtomicLong skewMs) implements Clock {
     }
 
     @Override
+    public long wallPushedMs() {
+        return real.wallPushedMs();
+    }
+
+    @Override
     public long pushedMs() {
         return real.pushedMs();
     }
