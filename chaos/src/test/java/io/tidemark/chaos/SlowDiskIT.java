@@ -180,6 +180,28 @@ class SlowDiskIT {
     }
 
     @Test
+    void aNewCoordinatorLoadsUntilItsReadsAreFastAgain() throws Exception {
+        cluster.clients()
+                .admin()
+                .alterConsumerGroupOffsets("billing", Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0)))
+                .all()
+                .get();
+        assertThat(cluster).eventually().hasNoUnderReplicatedPartitions();
+        int first = cluster.group("billing").snapshot().coordinator();
+        int next = 3 - first;
+        chaos.disk(next).slowReads(HUNG);
+
+        chaos.kill(first);
+
+        awaitDelay(next);
+        assertThat(cluster.group("billing").snapshotIfPresent()).isEmpty();
+        assertThat(cluster.timeline()).noneMatch(event -> event.text().contains("had not settled"));
+
+        chaos.heal();
+        assertThat(cluster.group("billing")).hasCommitted("orders", 0, 0);
+    }
+
+    @Test
     void aShareConsumerWaitsForColdData() throws Exception {
         send(0, "old").get();
         chaos.disk(1).evict("orders", 0).slowColdReads(HUNG);

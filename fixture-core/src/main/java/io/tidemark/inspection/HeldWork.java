@@ -38,7 +38,17 @@ record HeldWork(ClusterView view, ClusterControl control) {
     /** Returns true if the partition has no leader, or one that cannot do its work. */
     boolean holdsLeader(PartitionState partition) {
         return partition.leader().isEmpty()
-                || holdsReplica(partition, partition.leader().getAsInt());
+                || holdsReplica(partition, partition.leader().getAsInt())
+                || holdsLoading(partition, partition.leader().getAsInt());
+    }
+
+    private boolean holdsLoading(PartitionState partition, int leader) {
+        ReplicaSnapshot log = logOn(partition, leader);
+        return log != null
+                && log.loading()
+                && diskFaults(leader)
+                        .anyMatch(
+                                fault -> fault instanceof DiskFault.SlowReads slow && slow.delayMs() > SHORT_DELAY_MS);
     }
 
     /** Returns true if a record that is appended now would not be committed. */

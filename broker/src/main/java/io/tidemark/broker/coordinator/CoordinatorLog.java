@@ -47,6 +47,11 @@ public interface CoordinatorLog {
     Records read(TopicPartition partition, int leaderEpoch, long startOffset, int maxBytes)
             throws CoordinatorLogException;
 
+    /** Runs a task when a slow disk would have delivered what {@link #read} has just returned; during this call if it is fast. */
+    default void afterRead(Records records, Runnable task) {
+        task.run();
+    }
+
     /**
      * Returns true if the ISR is smaller than {@code min.insync.replicas}. Records that are appended in that state are
      * not committed before the ISR has grown.

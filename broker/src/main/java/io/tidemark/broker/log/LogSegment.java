@@ -134,6 +134,10 @@ final class LogSegment {
         return path;
     }
 
+    DiskWait beforeLoad(int position, int bytes) {
+        return disk.beforeLoad(path, position, bytes);
+    }
+
     DiskWait beforeRead(int position, int bytes) {
         return disk.beforeRead(path, position, bytes);
     }

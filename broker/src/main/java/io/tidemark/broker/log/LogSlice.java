@@ -74,6 +74,11 @@ public final class LogSlice implements BatchSlice {
         return size;
     }
 
+    /** Announces that a coordinator loads these batches, and returns what that has to wait for. */
+    public DiskWait beforeLoad() {
+        return segment == null || size == 0 ? DiskWait.NONE : segment.beforeLoad(start, size);
+    }
+
     @Override
     public DiskWait beforeSend() {
         return segment == null || size == 0 ? DiskWait.NONE : segment.beforeRead(start, size);

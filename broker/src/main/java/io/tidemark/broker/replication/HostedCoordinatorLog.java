@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.coordinator.CoordinatorLog;
 import io.tidemark.broker.coordinator.CoordinatorLogException;
 import io.tidemark.broker.disk.DiskWait;
+import io.tidemark.broker.log.LogSlice;
 import io.tidemark.broker.log.OffsetOutOfRangeException;
 import io.tidemark.broker.partition.EpochFence;
 import io.tidemark.broker.partition.LeaderPartition;
@@ -110,6 +111,11 @@ public final class HostedCoordinatorLog implements CoordinatorLog {
             led.failed("read at offset " + startOffset, e);
             throw new CoordinatorLogException(ErrorCode.KAFKA_STORAGE_ERROR, message(e), e);
         }
+    }
+
+    @Override
+    public void afterRead(Records records, Runnable task) {
+        partitions.after(records instanceof LogSlice slice ? slice.beforeLoad() : DiskWait.NONE, task);
     }
 
     private static String message(Exception e) {

@@ -117,6 +117,11 @@ public interface Disk {
         return DiskWait.NONE;
     }
 
+    /** Announces that a coordinator loads a part of a file, and returns what that has to wait for. */
+    default DiskWait beforeLoad(Path file, long position, long bytes) {
+        return DiskWait.NONE;
+    }
+
     /** Announces that a part of a file is to be sent, and returns what that has to wait for. */
     default DiskWait beforeRead(Path file, long position, long bytes) {
         return DiskWait.NONE;

@@ -125,10 +125,7 @@ final class ShardHost<S extends CoordinatorShard> {
             return;
         }
         try {
-            if (loader.loadMore()) {
-                shard.onCommitted(with.log().bounds(partition, leaderEpoch).highWatermark());
-                with.loop().execute(() -> loadMore(loader));
-            } else {
+            if (!loader.loadMore(() -> with.loop().execute(() -> loadMore(loader)))) {
                 onLoaded(loader.nextOffset());
             }
         } catch (CoordinatorLogException | IOException | RuntimeException e) {

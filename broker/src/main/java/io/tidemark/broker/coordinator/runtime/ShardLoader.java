@@ -53,10 +53,11 @@ final class ShardLoader {
     /**
      * Replays the next chunk.
      *
+     * @param next runs when the disk is ready for another chunk, unless the result is false
      * @return false if the end of the log was already reached
      * @throws CoordinatorLogException if the log cannot be read
      */
-    boolean loadMore() throws CoordinatorLogException, IOException {
+    boolean loadMore(Runnable next) throws CoordinatorLogException, IOException {
         if (nextOffset >= log.bounds(partition, leaderEpoch).logEndOffset()) {
             return false;
         }
@@ -72,6 +73,8 @@ final class ShardLoader {
             }
             nextOffset = Math.max(nextOffset, batch.nextOffset());
         }
+        shard.onCommitted(log.bounds(partition, leaderEpoch).highWatermark());
+        log.afterRead(records, next);
         return true;
     }
 

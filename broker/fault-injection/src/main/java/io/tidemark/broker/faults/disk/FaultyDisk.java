@@ -219,6 +219,11 @@ public final class FaultyDisk implements Disk {
     }
 
     @Override
+    public DiskWait beforeLoad(Path file, long position, long bytes) {
+        return faults.waitForRead(file, position, bytes);
+    }
+
+    @Override
     public DiskWait beforeRead(Path file, long position, long bytes) {
         Runnable warming = cold.missOf(file, position, bytes);
         DiskWait always = faults.waitForRead(file, position, bytes);
