@@ -17,6 +17,7 @@ public final class ServiceFault {
     private final LongSupplier triggerCount;
     private final Runnable heal;
     private final AtomicBoolean isHealed = new AtomicBoolean();
+    private volatile boolean isMaybe;
 
     private ServiceFault(String text, LongSupplier triggerCount, Runnable heal) {
         this.text = text;
@@ -45,6 +46,17 @@ public final class ServiceFault {
     /** Returns how often the fault has had an effect. */
     public long triggerCount() {
         return triggerCount.getAsLong();
+    }
+
+    /** Allows the fault to remain untriggered. Otherwise a test that uses {@code Chaos} fails then. */
+    public ServiceFault maybe() {
+        isMaybe = true;
+        return this;
+    }
+
+    /** Returns true if the fault may remain untriggered, see {@link #maybe()}. */
+    public boolean isMaybe() {
+        return isMaybe;
     }
 
     /** Ends the fault. Calling it again has no effect. */

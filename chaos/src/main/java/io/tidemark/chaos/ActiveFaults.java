@@ -173,7 +173,7 @@ final class ActiveFaults {
     }
 
     void injected(ClusterService service, ServiceFault fault) {
-        declared.add(DeclaredFault.of(service.name() + " " + fault, fault::triggerCount));
+        declared.add(DeclaredFault.of(service, fault));
         toHeal.addChange(() -> {
             // To heal a service that was stopped meanwhile could start it again.
             if (cluster.services().all().contains(service)) {

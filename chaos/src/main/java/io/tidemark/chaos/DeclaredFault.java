@@ -1,6 +1,8 @@
 package io.tidemark.chaos;
 
+import io.tidemark.ClusterService;
 import io.tidemark.LinkFault;
+import io.tidemark.ServiceFault;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.requests.AffectedRequest;
 import io.tidemark.requests.RequestFault;
@@ -36,6 +38,10 @@ public final class DeclaredFault {
 
     static DeclaredFault of(RequestFault fault) {
         return new DeclaredFault(fault.toString(), fault::triggerCount, () -> whom(fault), fault::isMaybe);
+    }
+
+    static DeclaredFault of(ClusterService service, ServiceFault fault) {
+        return new DeclaredFault(service.name() + " " + fault, fault::triggerCount, () -> "", fault::isMaybe);
     }
 
     static DeclaredFault of(LinkFault fault) {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tidemark.ServiceFault;
 import io.tidemark.chaos.Chaos;
+import io.tidemark.chaos.DeclaredFault;
 import io.tidemark.junit5.KafkaCluster;
 import java.net.SocketException;
 import java.time.Duration;
@@ -26,6 +27,15 @@ class RegistryFaultIT {
         assertThat(registry.subject("failing")).doesNotExist();
         chaos.heal();
         assertThat(rest.register("failing", EMPTY).id()).isEqualTo(1);
+    }
+
+    @Test
+    void anOptionalFaultNeedNotBeTriggered(Chaos chaos) {
+        ServiceFault fault = chaos.service(SchemaRegistry.class).answer500();
+        assertThat(chaos.declared()).noneMatch(DeclaredFault::isMaybe);
+
+        assertThat(fault.maybe()).isSameAs(fault);
+        assertThat(chaos.declared()).singleElement().matches(DeclaredFault::isMaybe);
     }
 
     @Test
