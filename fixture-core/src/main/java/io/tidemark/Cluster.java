@@ -260,7 +260,18 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      *     {@linkplain Builder#startTimeout timeout of a start}; the remaining nodes are left as they are
      */
     public void rollingRestart(Map<String, String> configs) {
-        running.restarts().roll(configs);
+        rollingRestart(configs, Duration.ZERO);
+    }
+
+    /**
+     * Restarts all nodes like {@link #rollingRestart(Map)}, and leaves each down for a time. Without that, a node is back so soon
+     * that the retries of clients hide what a restart in production does to them.
+     *
+     * @param downtime the real time between the stop and the start of each node, also of a controller
+     * @throws IllegalArgumentException if the time is negative, or if a node cannot get the configs; no node was stopped
+     */
+    public void rollingRestart(Map<String, String> configs, Duration downtime) {
+        running.restarts().roll(configs, downtime);
     }
 
     /** Returns the clock of the nodes. A test can advance it if the backend supports that. */

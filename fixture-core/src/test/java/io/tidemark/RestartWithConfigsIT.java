@@ -145,6 +145,35 @@ class RestartWithConfigsIT {
     }
 
     @Test
+    void eachNodeStaysDownForTheDowntime() {
+        try (Cluster cluster = Cluster.builder().start()) {
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> cluster.rollingRestart(Map.of(), Duration.ofMillis(-1)))
+                    .withMessageContaining("expected zero or more");
+            long startNanos = System.nanoTime();
+
+            cluster.rollingRestart(Map.of(), Duration.ofMillis(700));
+
+            assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
+                    .isGreaterThanOrEqualTo(Duration.ofMillis(1_400));
+            assertThat(cluster.nodes()).allMatch(node -> node.state() == NodeState.RUNNING);
+        }
+    }
+
+    @Test
+    void theEndOfTheClusterEndsADowntime() {
+        FutureTask<Void> roll;
+        try (Cluster cluster = Cluster.builder().start()) {
+            roll = new FutureTask<>(() -> cluster.rollingRestart(Map.of(), Duration.ofHours(1)), null);
+            new Thread(roll, "operator").start();
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> cluster.node(1001).state() == NodeState.STOPPED);
+        }
+
+        assertThatThrownBy(roll::get).hasMessageContaining("closed");
+    }
+
+    @Test
     void aRollingRestartWaitsForABrokerThatIsNotInSync() throws Exception {
         try (Cluster cluster = Cluster.builder()
                 .brokers(2)

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * The listeners for clients, by their security.
@@ -23,6 +24,22 @@ record ClientListeners(SortedMap<String, String> protocols, Map<String, String> 
         return protocols.keySet().stream()
                 .filter(name -> protocolOf(name).isEncrypted())
                 .toList();
+    }
+
+    /** Returns the names of the listeners whose clients need neither a login nor a certificate. */
+    List<String> anonymous() {
+        String ofAll = config.getOrDefault("ssl.client.auth", own == Security.MUTUAL_TLS ? "required" : "none");
+        return protocols.keySet().stream()
+                .filter(name -> !protocolOf(name).hasLogin()
+                        && !(protocolOf(name).isEncrypted()
+                                && config.getOrDefault(SaslMechanisms.prefix(name) + "ssl.client.auth", ofAll)
+                                        .strip()
+                                        .equals("required")))
+                .toList();
+    }
+
+    boolean has(Security wanted) {
+        return allWith(wanted).findAny().isPresent();
     }
 
     /** Returns the SCRAM mechanisms for which users need credentials. */
@@ -41,9 +58,7 @@ record ClientListeners(SortedMap<String, String> protocols, Map<String, String> 
      */
     String with(Security wanted) {
         String mechanism = wanted.mechanism();
-        return protocols.keySet().stream()
-                .filter(name -> wanted.protocol().equals(protocols.get(name))
-                        && (mechanism.isEmpty() || mechanismsOf(name).contains(mechanism)))
+        return allWith(wanted)
                 .min(Comparator.comparing(name -> !name.equals(wanted.protocol())))
                 .orElseThrow(
                         () -> new IllegalArgumentException("No listener has the security " + wanted + "; there are "
@@ -51,6 +66,12 @@ record ClientListeners(SortedMap<String, String> protocols, Map<String, String> 
                                 + (protocols.containsValue(wanted.protocol())
                                         ? "Add " + mechanism + " to the config sasl.enabled.mechanisms"
                                         : "Add " + wanted.protocol() + "://:0 to the config listeners")));
+    }
+
+    private Stream<String> allWith(Security wanted) {
+        return protocols.keySet().stream()
+                .filter(name -> wanted.protocol().equals(protocols.get(name))
+                        && (wanted.mechanism().isEmpty() || mechanismsOf(name).contains(wanted.mechanism())));
     }
 
     private List<String> mechanismsOf(String listener) {

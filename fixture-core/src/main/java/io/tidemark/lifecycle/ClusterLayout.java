@@ -14,6 +14,7 @@ import io.tidemark.settings.ClusterSpec;
 import io.tidemark.settings.ListenerNames;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -229,6 +230,11 @@ final class ClusterLayout implements AutoCloseable {
         String ofControllers = spec.hasAuthorizer()
                 ? security.addControllerLogin(properties, ListenerNames.CONTROLLER)
                 : ListenerNames.DEFAULT;
+        if (controllerPort != null && configs.addsAuthorizer(config)) {
+            // The listener cannot get a login while other nodes run. All clients of brokers log in, so only nodes are
+            // anonymous.
+            properties.merge(BrokerConfigs.SUPER_USERS, "User:ANONYMOUS", (users, nodes) -> users + ";" + nodes);
+        }
         properties.put(BrokerConfigs.LISTENER_SECURITY_PROTOCOL_MAP, addresses.protocolMap(ofControllers));
         if (controllerPort != null && !voterIds.contains(id)) {
             // The controller is an observer of the quorum until it becomes a voter (KIP-853).
@@ -252,7 +258,11 @@ final class ClusterLayout implements AutoCloseable {
     }
 
     ClientListeners clientListeners() {
-        return new ClientListeners(addresses.clientProtocols(), spec.config(), security.security());
+        return clientListeners(spec.config());
+    }
+
+    ClientListeners clientListeners(Map<String, String> config) {
+        return new ClientListeners(addresses.clientProtocols(), config, security.security());
     }
 
     /** Returns the addresses of the voters, each preceded by its id and {@code afterId} unless that is empty. */

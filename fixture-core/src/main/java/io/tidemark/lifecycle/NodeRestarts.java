@@ -5,6 +5,7 @@ import io.tidemark.backend.BackendNode;
 import io.tidemark.backend.Capability;
 import io.tidemark.backend.NodeSpec;
 import io.tidemark.broker.BrokerConfig;
+import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.InvalidConfigException;
 import io.tidemark.broker.config.ReleaseConfigs;
 import io.tidemark.broker.controller.ControllerFeatures;
@@ -26,6 +27,8 @@ import io.tidemark.secrets.Secrets;
 import io.tidemark.settings.ConfigChange;
 import io.tidemark.state.NodeState;
 import io.tidemark.timeline.FaultLog;
+import io.tidemark.waiting.Wait;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -42,12 +45,17 @@ import java.util.function.Supplier;
  * stops. Changes are made one at a time.
  */
 public final class NodeRestarts {
+    private static final Duration DOWNTIME_CHECK = Duration.ofMillis(50);
+
     private final ClusterNodes nodes;
     private final ClusterLayout layout;
     private final StaticConfigs configs;
     private final ClusterControl control;
     private final Supplier<Failover> failover;
     private final FaultLog faultLog;
+
+    /** The last authorizer that a restart has turned on since the reset; empty if there was none. */
+    private String addedAuthorizer = "";
 
     NodeRestarts(
             ClusterNodes nodes,
@@ -68,11 +76,15 @@ public final class NodeRestarts {
         if (nodes.all().stream().noneMatch(node::equals)) {
             throw new IllegalStateException("Cannot restart " + node + ": it was removed from the cluster");
         }
-        restartAs(node, checked(node, changes));
+        restartAs(node, checked(node, changes), Duration.ZERO);
     }
 
     /** Restarts all nodes with some configs changed, each when the cluster has recovered from the one before. */
-    public synchronized void roll(Map<String, String> changes) {
+    public synchronized void roll(Map<String, String> changes, Duration downtime) {
+        if (downtime == null || downtime.isNegative()) {
+            throw new IllegalArgumentException(
+                    "The downtime of a rolling restart is [" + downtime + "]; expected zero or more");
+        }
         Map<Node, SortedMap<String, String>> planned = new HashMap<>();
         for (Node node : nodes.all()) {
             if (node.state() != NodeState.RUNNING) {
@@ -84,7 +96,7 @@ public final class NodeRestarts {
         awaitWhole("The rolling restart cannot begin: the cluster is not in sync");
         for (Node node :
                 inOrder(nodes.all().stream().filter(planned::containsKey).toList())) {
-            restartAs(node, Objects.requireNonNull(planned.get(node)));
+            restartAs(node, Objects.requireNonNull(planned.get(node)), downtime);
             awaitWhole("The rolling restart ends with " + node + ": the cluster is not in sync again");
         }
     }
@@ -104,10 +116,25 @@ public final class NodeRestarts {
             });
         }
         for (Node node : inOrder(changed)) {
-            restartAs(node, configs.declared());
+            restartAs(node, configs.declared(), Duration.ZERO);
             awaitWhole("The cluster cannot be reset: since the restart of " + node + ", it is not in sync");
         }
         return !changed.isEmpty();
+    }
+
+    /** Deletes the ACLs of an authorizer that a restart has added. They outlast it, and only nodes that have it can delete them. */
+    synchronized void deleteAddedAcls(Runnable deletion) {
+        if (addedAuthorizer.isEmpty()) {
+            return;
+        }
+        for (Node node : inOrder(nodes.all())) {
+            if (StaticConfigs.authorizer(configs.of(node.id())).isEmpty()) {
+                restart(node, Map.of(BrokerConfigs.AUTHORIZER_CLASS_NAME, addedAuthorizer));
+                awaitWhole("The cluster cannot be reset: since the restart of " + node + ", it is not in sync");
+            }
+        }
+        deletion.run();
+        addedAuthorizer = "";
     }
 
     /** Separate controllers come before brokers, and the active one is the last of its kind, so that it changes only once. */
@@ -125,6 +152,7 @@ public final class NodeRestarts {
     private SortedMap<String, String> checked(Node node, Map<String, String> changes) {
         SortedMap<String, String> before = configs.of(node.id());
         SortedMap<String, String> after = ConfigChange.apply(before, changes);
+        requireFittingAuthorizer(node, after, changes);
         if (!StaticConfigs.release(after).equals(StaticConfigs.release(before))) {
             control.require(Capability.CHANGE_RELEASE);
         }
@@ -136,7 +164,10 @@ public final class NodeRestarts {
         NodeSpec spec = layout.specOf(node.id(), after);
         for (String name : changes.keySet()) {
             String wanted = after.get(name);
-            if (wanted != null && !wanted.equals(spec.properties().get(name))) {
+            // The fixture only adds the nodes to the super users.
+            if (wanted != null
+                    && !name.equals(BrokerConfigs.SUPER_USERS)
+                    && !wanted.equals(spec.properties().get(name))) {
                 throw new IllegalArgumentException(
                         "Config [" + name + "] of " + node + " cannot change: the fixture sets it; leave it out");
             }
@@ -148,6 +179,23 @@ public final class NodeRestarts {
         }
         control.check(spec);
         return after;
+    }
+
+    private void requireFittingAuthorizer(Node node, Map<String, String> after, Map<String, String> changes) {
+        if (changes.containsKey(BrokerConfigs.AUTHORIZER_CLASS_NAME)
+                && !StaticConfigs.authorizer(configs.declared()).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "Config [" + BrokerConfigs.AUTHORIZER_CLASS_NAME + "] cannot change with a restart:"
+                            + " the cluster is declared with an authorizer; declare it without one, and let a restart turn it on");
+        }
+        List<String> anonymous =
+                configs.addsAuthorizer(after) ? layout.clientListeners(after).anonymous() : List.of();
+        if (!anonymous.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "Cannot restart " + node + " with an authorizer: the clients of the listeners " + anonymous
+                            + " do not log in, so it could not tell them from nodes. Give all listeners a security with users,"
+                            + " or declare the cluster with an authorizer");
+        }
     }
 
     /** Describes a finalized feature that a node would not support with these configs. */
@@ -178,7 +226,7 @@ public final class NodeRestarts {
         return ControllerFeatures.supported(ReleaseConfigs.of(config).broker().parse(config));
     }
 
-    private void restartAs(Node node, SortedMap<String, String> config) {
+    private void restartAs(Node node, SortedMap<String, String> config, Duration downtime) {
         SortedMap<String, String> before = configs.of(node.id());
         config.forEach((name, value) -> faultLog.secrets().addAll(SecretRule.secretsIn(name, value)));
         BackendNode formerRun = node.current();
@@ -188,6 +236,7 @@ public final class NodeRestarts {
             if (node.state().isUp()) {
                 node.stop();
                 failover.get().afterStop(node);
+                stayDown(node, downtime);
             }
             recordChanges(node, before, config);
             nodes.restart(node, node.isBroker() ? nodes::requireNoHaltOfQuorum : () -> {});
@@ -198,8 +247,21 @@ public final class NodeRestarts {
             }
             throw e;
         }
+        if (configs.addsAuthorizer(config)) {
+            addedAuthorizer = StaticConfigs.authorizer(config);
+        }
         if (!supported(config).equals(supported(before))) {
             awaitRegistrationAsController(node, supported(config));
+        }
+    }
+
+    /** Ends early if another thread heals the node. The view throws if the cluster is closed. */
+    private void stayDown(Node node, Duration downtime) {
+        if (!downtime.isZero()) {
+            Wait.upTo(downtime, "the end of the downtime of " + node)
+                    .every(DOWNTIME_CHECK)
+                    .failingOn(nodes::view)
+                    .until(() -> node.state().isUp());
         }
     }
 

@@ -289,8 +289,18 @@ public final class RunningCluster {
     /** Returns the settings with which clients connect as a user, to a listener with this security. */
     public Map<String, String> clientConfig(String user, Security way) {
         requireManaged();
-        String listener = layout.clientListeners().with(way);
+        // A test may want a client of a mechanism that a restart has removed, or has added to only some brokers.
+        ClientListeners listeners = Stream.concat(
+                        Stream.of(spec.config()), nodes.brokerIds().stream().map(layout.configs()::of))
+                .map(layout::clientListeners)
+                .filter(some -> some.has(way))
+                .findFirst()
+                .orElseGet(layout::clientListeners);
+        String listener = listeners.with(way);
         Map<String, String> config = security.clientConfig(user, way);
+        listeners.scramHashes().stream()
+                .filter(hash -> hash.mechanism().equals(way.mechanism()))
+                .forEach(users::addMechanism);
         config.put("bootstrap.servers", nodes.bootstrapServers(listener));
         return config;
     }
@@ -414,6 +424,7 @@ public final class RunningCluster {
     /** Removes everything that was added to the cluster, and adds what was removed, except for the declared topics. */
     private void restore() {
         Readiness.awaitNewestMetadata(nodes);
+        restarts.deleteAddedAcls(() -> aclChanges().deleteAll());
         List<String> refusals = firstFeatures.restore(nodes);
         if (restarts.restore()) {
             // Levels are lowered before a node returns to an earlier release, and raised after it returns to a later

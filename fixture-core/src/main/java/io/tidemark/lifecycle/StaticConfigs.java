@@ -53,6 +53,16 @@ final class StaticConfigs {
                 .orElse(declared);
     }
 
+    /** Returns true if these configs have an authorizer, and the cluster was set up without one. */
+    boolean addsAuthorizer(Map<String, String> config) {
+        return authorizer(declared).isEmpty() && !authorizer(config).isEmpty();
+    }
+
+    /** Returns the class of the authorizer; empty for none. */
+    static String authorizer(Map<String, String> config) {
+        return config.getOrDefault(BrokerConfigs.AUTHORIZER_CLASS_NAME, "").strip();
+    }
+
     /** Returns for example {@code 3.9}. The order of these texts is that of the releases. */
     static String release(Map<String, String> config) {
         return config.getOrDefault(BrokerConfigs.KAFKA_RELEASE, BrokerConfigs.OWN_RELEASE)

@@ -18,12 +18,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Changes the users for SCRAM. A change is in force on every running node on return. Thread-safe. */
 public final class UserChanges {
     private final ClusterNodes nodes;
     private final ClusterSecurity security;
-    /** The SCRAM mechanisms of all listeners. */
+    private final List<ScramHash> declaredMechanisms;
+
+    /** The SCRAM mechanisms for which all users have credentials. */
     private final List<ScramHash> mechanisms;
     /** The hashed passwords by user and password. A hash takes milliseconds. */
     private final Map<Login, byte[]> hashes = new ConcurrentHashMap<>();
@@ -33,7 +36,8 @@ public final class UserChanges {
     UserChanges(ClusterNodes nodes, ClusterSecurity security, List<ScramHash> mechanisms) {
         this.nodes = nodes;
         this.security = security;
-        this.mechanisms = mechanisms;
+        this.declaredMechanisms = mechanisms;
+        this.mechanisms = new CopyOnWriteArrayList<>(mechanisms);
     }
 
     /** Hashes the passwords of the declared users, so that they can be created quickly. */
@@ -51,6 +55,27 @@ public final class UserChanges {
     /** Returns a salt that is not random, because the passwords of a test need no protection. */
     private static byte[] salt(String user) {
         return user.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Gives the users credentials for a mechanism that a restart has added. Those that the test has created stay. */
+    synchronized void addMechanism(ScramHash hash) {
+        if (mechanisms.contains(hash)) {
+            return;
+        }
+        if (nodes.runningBrokerIds().isEmpty()) {
+            throw new IllegalStateException(
+                    "Cannot create the credentials for " + hash.mechanism() + ": no broker runs; restart one first");
+        }
+        AlterUserScramCredentialsRequest request = new AlterUserScramCredentialsRequest();
+        security.passwords().forEach((user, password) -> {
+            if (!mayHave(user, hash)) {
+                addTo(request, new Login(hash, user, password));
+            }
+        });
+        if (!request.upsertions().isEmpty()) {
+            alter(request, false);
+        }
+        mechanisms.add(hash);
     }
 
     /** Creates a user, or changes the password of an existing one. */
@@ -74,6 +99,7 @@ public final class UserChanges {
 
     /** Deletes the SCRAM credentials that the cluster did not start with, also those that an admin client has created. */
     void deleteUndeclared() {
+        mechanisms.retainAll(declaredMechanisms);
         Map<String, String> declared = security.declaredPasswords();
         describe().results().forEach(user -> user.credentialInfos().forEach(credential -> {
             if (!declared.containsKey(user.user())

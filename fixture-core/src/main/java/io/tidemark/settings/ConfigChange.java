@@ -30,7 +30,7 @@ public final class ConfigChange {
 
     /** Besides the layout, the configs from which the fixture derives others, or with which it starts services. */
     private static final Set<String> OF_FIRST_START =
-            Set.of(Departures.SETTING, GivenConfigs.FILE, BrokerConfigs.AUTHORIZER_CLASS_NAME, TieringConfigs.ENABLE);
+            Set.of(Departures.SETTING, GivenConfigs.FILE, TieringConfigs.ENABLE);
 
     private ConfigChange() {}
 

@@ -59,7 +59,7 @@ class UpgradeLosesNothingIT {
                             () -> admin.updateFeatures(features, options).all().get())
                     .hasCauseInstanceOf(InvalidUpdateVersionException.class); // the others are still of 3.9
 
-            cluster.rollingRestart(Map.of("tidemark.kafka.release", "4.4"));
+            cluster.rollingRestart(Map.of("tidemark.kafka.release", "4.4"), Duration.ofSeconds(2));
             admin.updateFeatures(features, options).all().get();
             // docs: end
 
