@@ -1,5 +1,6 @@
 package io.tidemark.backend.process;
 
+import io.tidemark.logged.DivertedConsole;
 import io.tidemark.waiting.Deadline;
 import java.io.File;
 import java.io.IOException;
@@ -116,6 +117,7 @@ public final class RunningProgram {
         if (!line.isEmpty()) {
             String text = line.toString();
             log.debug("{}: {}", name, text);
+            DivertedConsole.offer(name + ": " + text);
             output.add(text);
             line.setLength(0);
         }
