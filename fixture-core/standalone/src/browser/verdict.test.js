@@ -30,7 +30,10 @@ test('a pass shows its trials, and what was not tried', async () => {
   assert.ok(await topOf('.conclusion', 'HOLDS') < FIRST_SCREEN);
   assert.ok(await page.locator('.survived').count() > 3);
   assert.equal(await page.locator('.harmed').count(), 0);
-  assert.ok(await page.locator('.untried').first().isVisible());
+  const untried = page.locator('details', { hasText: 'Faults that were not tried' });
+  assert.ok(!await untried.locator('li').first().isVisible());
+  await untried.locator('summary').press('Enter');
+  assert.ok(await untried.locator('li').first().isVisible());
 });
 
 test('a loss begins with its cause and its cure, and then shows the way of the record', async () => {

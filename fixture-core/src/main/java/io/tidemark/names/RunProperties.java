@@ -30,6 +30,7 @@ public final class RunProperties {
             "tidemark.manners",
             "tidemark.manners.search.seconds",
             "tidemark.near.misses",
+            "tidemark.verdict.fail.fast",
             "tidemark.verdict.strict");
 
     /** JUnit takes the byte order mark of its file, or a pasted -D, for a part of the name. */

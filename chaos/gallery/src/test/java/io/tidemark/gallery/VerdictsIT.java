@@ -26,6 +26,7 @@ class VerdictsIT {
     private static final long FIRST_SEED = Long.getLong("tidemark.gallery.seed", 1);
     private static final int SEEDS = Integer.getInteger("tidemark.gallery.seeds", 1);
     private static final String FORMS = System.getProperty("tidemark.gallery.forms", "correct|wrong");
+    private static final boolean GOES_ON = Boolean.getBoolean("tidemark.gallery.every.cause");
     static final boolean IS_SHORT = Boolean.getBoolean("tidemark.gallery.short");
 
     /** The pairs whose mistake does only one kind of damage, so that any other finding is false. */
@@ -135,7 +136,8 @@ class VerdictsIT {
         try (Database database = new Database();
                 Cluster cluster =
                         pair.start(Cluster.builder().brokers(layout.brokers()).seed(seed), layout.partitions())) {
-            ExactlyOnceVerdict verdict = test.apply(cluster, database)
+            ExactlyOnce chosen = test.apply(cluster, database);
+            ExactlyOnceVerdict verdict = (GOES_ON ? chosen : chosen.stopAtFirstFinding())
                     .pipeline(
                             layout.instances(),
                             pair.application.pipeline(pair.ledgerUrl(database), form.equals("wrong"), config))

@@ -4,6 +4,7 @@ import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.exactlyonce.Finding.Kind;
 import io.tidemark.chaos.judge.report.Gap;
+import io.tidemark.chaos.judge.report.Mistake;
 import io.tidemark.chaos.judge.report.Redaction;
 import io.tidemark.chaos.judge.report.Report;
 import io.tidemark.chaos.judge.report.ReportLines;
@@ -11,9 +12,12 @@ import io.tidemark.chaos.judge.report.ReportText;
 import io.tidemark.chaos.judge.report.Violation;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -47,11 +51,21 @@ public record ExactlyOnceVerdict(
                 ReportLines.summaryOf(result),
                 result.kills(),
                 result.killsAtWork(),
-                result.violations().stream()
-                        .map(one ->
-                                new Finding(Kind.valueOf(one.damage().name()), one.number(), one.key(), one.evidence()))
-                        .toList(),
+                findingsOf(result.violations()),
                 new ReportLines(ReportText.unknown(result), result));
+    }
+
+    private static List<Finding> findingsOf(List<Violation> violations) {
+        return violations.stream()
+                .map(one -> new Finding(Kind.valueOf(one.damage().name()), one.number(), one.key(), one.evidence()))
+                .toList();
+    }
+
+    /** Returns the report if it tells causes apart, and a test has not copied the verdict with other findings. */
+    private Optional<Report> byCause() {
+        return Optional.of(ReportLines.reportOf(unknown))
+                .filter(report -> report.namesMistakes()
+                        && findingsOf(report.violations()).equals(findings));
     }
 
     /**
@@ -100,11 +114,17 @@ public record ExactlyOnceVerdict(
      * the writes of its output, or if the run had to end early, because then an application that loses records in a crash
      * would pass too. Unknown outcomes are not failures.
      *
-     * @throws AssertionError if the conclusion is BROKEN or SHOWN_NOTHING; the message contains {@link #report()}
+     * @throws AssertionError if the conclusion is BROKEN or SHOWN_NOTHING; the message contains {@link #report()}. After findings of
+     *     {@link ExactlyOnce#verify}, it has their causes and leaves the rest to the page
      */
     public ExactlyOnceVerdict assertHolds() {
         if (conclusion() == Conclusion.BROKEN) {
-            throw new AssertionError("\nExpecting each record to be processed as promised, but:\n\n" + report());
+            throw new AssertionError("\nExpecting each record to be processed as promised, but:\n\n"
+                    + byCause()
+                            .filter(report -> !report.page().isEmpty())
+                            .map(report -> Redaction.inMessage(
+                                    head(false).toString().stripTrailing() + ReportText.besideFindings(report)))
+                            .orElseGet(this::report));
         }
         if (conclusion() == Conclusion.SHOWN_NOTHING && !questions().isEmpty()) {
             throw new AssertionError(
@@ -135,8 +155,7 @@ public record ExactlyOnceVerdict(
         return this;
     }
 
-    /** Returns the conclusion, the findings with the evidence for the first three of a kind, and what was tried. */
-    public String report() {
+    private StringBuilder head(boolean hasDetails) {
         StringBuilder text = new StringBuilder(conclusion().toString())
                 .append(": ")
                 .append(summary.lines().findFirst().orElse(""))
@@ -145,7 +164,54 @@ public record ExactlyOnceVerdict(
                 .append(" times, ")
                 .append(killsAtWork)
                 .append(" of them in the middle of its work\n");
-        Arrays.stream(Kind.values()).forEach(kind -> append(text, kind));
+        List<Mistake> mistakes = byCause().map(Report::mistakes).orElse(List.of());
+        if (mistakes.isEmpty()) {
+            Arrays.stream(Kind.values()).forEach(kind -> append(text, findings(kind), MOST_OF_A_KIND));
+        }
+        for (int i = 0; i < mistakes.size(); i++) {
+            text.append("\n  Cause " + (i + 1) + " of " + mistakes.size() + ", "
+                    + mistakes.get(i).extent() + "\n");
+            append(text, mistakes.get(i), hasDetails);
+        }
+        return text;
+    }
+
+    /** Shows each kind of damage as the first trial with it has left it. */
+    private static void append(StringBuilder text, Mistake mistake, boolean hasDetails) {
+        Set<String> said = new HashSet<>();
+        for (Violation example : mistake.examples()) {
+            List<Finding> alike = new ArrayList<>(findingsOf(mistake.violations().stream()
+                    .filter(one -> one.damage() == example.damage()
+                            && one.cause().trial().equals(example.cause().trial()))
+                    .toList()));
+            alike.set(
+                    0,
+                    new Finding(
+                            alike.get(0).kind(),
+                            example.number(),
+                            example.key(),
+                            example.evidence().stream()
+                                    .filter(line -> !said.contains(line)
+                                            && (hasDetails || !example.details().contains(line)))
+                                    .toList()));
+            said.addAll(example.cause().lines());
+            append(text, alike, 1);
+        }
+        List<String> others = mistake.trials().stream().skip(1).toList();
+        int shown = hasDetails ? others.size() : Math.min(others.size(), MOST_OF_A_KIND);
+        if (shown > 0) {
+            text.append("  also after: ")
+                    .append(String.join("; ", others.subList(0, shown)))
+                    .append(shown < others.size() ? "; and " + (others.size() - shown) + " more\n" : "\n");
+        }
+    }
+
+    /**
+     * Returns the conclusion, the findings with the evidence for the first three of a kind, and what was tried. After
+     * {@link ExactlyOnce#verify}, it has each cause once, with its trials.
+     */
+    public String report() {
+        StringBuilder text = head(true);
         if (!unknown.isEmpty()) {
             text.append("  unknown (").append(unknown.size()).append(")\n");
             unknown.stream()
@@ -156,12 +222,15 @@ public record ExactlyOnceVerdict(
         return Redaction.inMessage(text.toString());
     }
 
-    private void append(StringBuilder text, Kind kind) {
-        List<Finding> some = findings(kind);
+    private static void append(StringBuilder text, List<Finding> some, int mostInFull) {
         if (some.isEmpty()) {
             return;
         }
-        text.append("  ").append(kind).append(" (").append(some.size()).append("): ");
+        text.append("  ")
+                .append(some.get(0).kind())
+                .append(" (")
+                .append(some.size())
+                .append("): ");
         text.append(some.stream()
                 .limit(MOST_NUMBERS)
                 .map(finding ->
@@ -169,7 +238,7 @@ public record ExactlyOnceVerdict(
                 .distinct()
                 .collect(Collectors.joining(", ")));
         text.append(some.size() > MOST_NUMBERS ? " and more\n" : "\n");
-        for (int i = 0; i < Math.min(some.size(), MOST_OF_A_KIND); i++) {
+        for (int i = 0; i < Math.min(some.size(), mostInFull); i++) {
             text.append("    ")
                     .append(withoutRepeats(some.get(i), some.subList(0, i)))
                     .append('\n');

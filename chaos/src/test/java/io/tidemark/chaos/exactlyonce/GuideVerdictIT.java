@@ -42,6 +42,7 @@ class GuideVerdictIT {
                 .to("bills")
                 .group("billing")
                 .atLeastOnce()
+                .stopAtFirstFinding()
                 .pipeline(1, instance -> Pipeline.of(() -> new Billing(instance)))
                 .verify();
     }

@@ -36,7 +36,8 @@ class VerdictPagesIT extends Bookshop {
                 .contains(
                         "HOLDS after",
                         "survived, ",
-                        "not tried: left out by the test",
+                        "<summary>Faults that were not tried",
+                        ": left out by the test",
                         "only the number of the input record in each output is compared");
         assertThat(verdict.page().orElseThrow())
                 .hasParent(Path.of("target", "tidemark", getClass().getName() + ".passListsWhatWasTriedAndWhatWasNot")
@@ -57,6 +58,9 @@ class VerdictPagesIT extends Bookshop {
                         "LOST: record",
                         "Bookshop.tryToBook(Bookshop.java:",
                         "usual cure",
+                        "topic = orders",
+                        "Expected in the sink",
+                        "nothing",
                         "delivered: orders-0",
                         "the fault: an error of",
                         "is past the record",

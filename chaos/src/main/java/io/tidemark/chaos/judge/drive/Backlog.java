@@ -49,6 +49,8 @@ final class Backlog implements AutoCloseable {
     private int size;
     private int fetchesAtProbe;
     private long changes;
+    private boolean hasProvenLack;
+    private boolean wasCutShort;
     private Duration latency = Duration.ZERO;
 
     Backlog(Harness harness) {
@@ -163,6 +165,34 @@ final class Backlog implements AutoCloseable {
     /** See {@link OutputCheck#confirm}. */
     void confirm() {
         checks.forEach(OutputCheck::confirm);
+    }
+
+    boolean canWriteOff() {
+        return checks.stream().allMatch(OutputCheck::canWriteOff);
+    }
+
+    /** See {@link OutputCheck#writeOff}. Returns true if a wait since the last call has not had the whole patience. */
+    boolean writeOff() {
+        boolean wasShort = wasCutShort;
+        wasCutShort = false;
+        hasProvenLack |= size() > 0 && !wasShort;
+        checks.forEach(OutputCheck::writeOff);
+        size();
+        compare();
+        return wasShort;
+    }
+
+    /** See {@link OutputCheck#stillLacking}. */
+    Set<Long> stillLacking() {
+        size();
+        return checks.stream().flatMap(check -> check.stillLacking().stream()).collect(Collectors.toSet());
+    }
+
+    /** Returns true if the application is past all input, as far as that can be seen. */
+    boolean isPastInput() {
+        return harness.test().source() != null || harness.commits().committed().isEmpty()
+                ? isDelivered()
+                : isAllCommitted();
     }
 
     boolean hasAggregation() {
@@ -364,12 +394,15 @@ final class Backlog implements AutoCloseable {
         private Map<String, Long> endOffsets = harness.input().endOffsets();
         private int updates;
         private int probes;
+        private boolean hasRestarted;
+        private int idleExaminations;
 
         @Override
         public Look look() {
             boolean hasChanged = changes != seenChanges;
             seenChanges = changes;
             if (hasChanged) {
+                idleExaminations = 0;
                 endOffsets = harness.input().endOffsets();
                 // An aggregate is wrong until the last record of its key, however steadily it is updated.
                 updates += hasAggregation() && updates < inputs.size() && !isAllCommitted() ? 1 : 0;
@@ -379,7 +412,27 @@ final class Backlog implements AutoCloseable {
 
         @Override
         public boolean isWrongForGood(Runnable onInput) {
-            return checks.stream().anyMatch(check -> isWrongForGood(check, onInput));
+            return checks.stream().anyMatch(check -> isWrongForGood(check, onInput)) || cutsShort();
+        }
+
+        /**
+         * A run that has failed already goes on when the application is idle, and no restart is left that could bring the output.
+         * {@link Resumption} gives that output the rest of the patience. A total or an overwritten value cannot be looked at again, so
+         * the first wait for one is a whole one.
+         */
+        private boolean cutsShort() {
+            boolean isIdle = harness.phase().hasResumed()
+                    && (hasRestarted || !harness.instances().hasDisturbed())
+                    && isPastInput()
+                    && harness.areGroupsStable(false);
+            idleExaminations = isIdle ? idleExaminations + 1 : 0;
+            boolean cuts = idleExaminations > 1
+                    && (hasProvenLack
+                            || (!laterRecordsCover()
+                                    && !laterRecordsCoverAPart()
+                                    && violations().stream().anyMatch(one -> one.isLack() && one.isOfOneInput())));
+            wasCutShort |= cuts;
+            return cuts;
         }
 
         /** An output that the test may be misreading proves nothing. */
@@ -406,6 +459,8 @@ final class Backlog implements AutoCloseable {
 
         @Override
         public void onRestart() {
+            hasRestarted = true;
+            idleExaminations = 0;
             probes = 0;
         }
 

@@ -1,6 +1,9 @@
 package io.tidemark.chaos.judge.drive;
 
 import io.tidemark.chaos.judge.check.Observation.InputFate;
+import io.tidemark.chaos.judge.inject.Cure;
+import io.tidemark.chaos.judge.inject.Faults;
+import io.tidemark.chaos.judge.inject.Symptoms;
 import io.tidemark.chaos.judge.report.Cause;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Violation;
@@ -13,11 +16,32 @@ record Causes(Harness harness, Backlog backlog) {
     List<Violation> blame(Function<Violation, Cause> cause) {
         backlog.confirm();
         List<Violation> wrong = backlog.violations();
-        wrong.forEach(violation -> harness.coverage().blame(violation, () -> cause.apply(violation)));
+        List<String> logged = harness.logged().quotes();
+        wrong.forEach(violation ->
+                harness.coverage().blame(violation, () -> completed(cause.apply(violation), violation, logged)));
         if (!wrong.isEmpty()) {
             harness.phase().markBroken();
         }
         return wrong;
+    }
+
+    /** Only a strict run quotes the log and tells mistakes apart. */
+    Cause completed(Cause cause, Violation violation, List<String> logged) {
+        if (!harness.test().policy().isStrict()) {
+            return cause.with(List.of(), "");
+        }
+        return cause.with(
+                logged.isEmpty() ? cause.logged() : logged,
+                cause.mistake().isEmpty() ? mistakeOf(violation) : cause.mistake());
+    }
+
+    private Symptoms symptomsOf(Violation violation) {
+        return Symptoms.of(violation, harness.traffic().cycle(0));
+    }
+
+    /** What harms an application between the trials is a restart or a rebalance, whose effect is that of a kill. */
+    private String mistakeOf(Violation violation) {
+        return Faults.kill(true).mistake(symptomsOf(violation));
     }
 
     /** Returns the cause of a violation that has appeared apart from the faults of the trials. */
@@ -26,7 +50,11 @@ record Causes(Harness harness, Backlog backlog) {
             return Cause.withoutTrial("", cureOfAbortedInput());
         }
         if (harness.phase().hasFaults() || harness.test().effects() != null) {
-            return Cause.withoutTrial(harness.test().hasTrials() ? "appeared between the trials" : "", "");
+            return Cause.withoutTrial(
+                    harness.test().hasTrials() ? "appeared between the trials" : "",
+                    harness.test().policy().isStrict() && harness.phase().hasFaults()
+                            ? Faults.kill(true).cure(symptomsOf(violation))
+                            : "");
         }
         return Cause.withoutTrial(
                 "appeared without any fault, so the test may expect an output"
@@ -35,10 +63,7 @@ record Causes(Harness harness, Backlog backlog) {
     }
 
     String cureOfAbortedInput() {
-        return harness.readsUncommitted()
-                ? "read with isolation.level=read_committed; or, if no producer of the input"
-                        + " ever uses transactions, declare withoutAbortedInput()"
-                : "";
+        return harness.readsUncommitted() ? Cure.READ_COMMITTED.text("", false) : "";
     }
 
     private String cure(Violation violation) {

@@ -1,5 +1,7 @@
 package io.tidemark.chaos.judge.drive;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.tidemark.chaos.judge.check.ExactlyOnceChecker;
 import io.tidemark.chaos.judge.check.FinalValues;
 import io.tidemark.chaos.judge.check.Observation;
@@ -12,7 +14,9 @@ import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.chaos.judge.observe.Step.Role;
 import io.tidemark.chaos.judge.observe.TopicTraffic;
 import io.tidemark.chaos.judge.report.Damage;
+import io.tidemark.chaos.judge.report.Exhibit;
 import io.tidemark.chaos.judge.report.Violation;
+import io.tidemark.effects.Fields;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
@@ -42,6 +47,8 @@ final class DescribedOutput implements OutputCheck {
     private List<Input> inputs = List.of();
     private List<Output> all = List.of();
     private List<Output> visible = List.of();
+    private Set<Long> writtenOff = Set.of();
+    private List<Input> earlier = List.of();
     private int outstanding;
     private int abortedOutputs;
     /** The first number that was sent after the output was last complete. */
@@ -107,7 +114,49 @@ final class DescribedOutput implements OutputCheck {
     }
 
     @Override
-    public int compare(List<Input> now) {
+    public boolean canWriteOff() {
+        return !isAggregation();
+    }
+
+    @Override
+    public void writeOff() {
+        writtenOff = Stream.concat(earlier.stream(), inputs.stream())
+                .map(Input::number)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public Set<Long> stillLacking() {
+        return promise.missing(isChecked ? earlier : List.of(), visible).stream()
+                .map(Promise.Expected::number)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public Exhibit exhibit(Violation one) {
+        return new Exhibit(
+                List.of(),
+                "in " + target.name(),
+                promise.expected(one.number()).stream()
+                        .filter(expected -> one.damage() != Damage.ABORTED_VISIBLE)
+                        .map(expected -> expected.value() == null ? "one " + expected : shown(expected.value()))
+                        .toList(),
+                visible.stream()
+                        .filter(output -> output.number() == one.number())
+                        .map(output -> shown(output.content().value()))
+                        .toList());
+    }
+
+    private static String shown(String value) {
+        return Exhibit.textOf(Fields.of("value", value.getBytes(UTF_8)), path -> false);
+    }
+
+    @Override
+    public int compare(List<Input> sent) {
+        earlier = sent.stream().filter(one -> writtenOff.contains(one.number())).toList();
+        List<Input> now = sent.stream()
+                .map(one -> writtenOff.contains(one.number()) ? one.excused() : one)
+                .toList();
         inputs = now;
         outstanding = !isChecked
                 ? 0
@@ -123,7 +172,9 @@ final class DescribedOutput implements OutputCheck {
     @Override
     public List<Violation> violations() {
         List<Violation> found = isChecked
-                ? ExactlyOnceChecker.check(promise, observation(inputs, Observation.Background.NONE))
+                ? ExactlyOnceChecker.check(promise, observation(inputs, Observation.Background.NONE)).stream()
+                        .filter(one -> !writtenOff.contains(one.number()))
+                        .toList()
                 : List.of();
         if (found.isEmpty() && !inputs.isEmpty()) {
             sinceRight = harness.input().nextNumber();

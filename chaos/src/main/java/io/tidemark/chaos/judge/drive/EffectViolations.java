@@ -5,10 +5,12 @@ import io.tidemark.chaos.judge.check.Observation;
 import io.tidemark.chaos.judge.check.Observation.Input;
 import io.tidemark.chaos.judge.effects.Deviation;
 import io.tidemark.chaos.judge.effects.Doubt;
+import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Question;
 import io.tidemark.chaos.judge.report.Violation;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,6 +22,17 @@ import java.util.Set;
  */
 record EffectViolations(Map<Long, Map<String, List<String>>> fields, Observation.Background background) {
     Violation of(Deviation one) {
+        Set<Violation.Trait> traits = EnumSet.noneOf(Violation.Trait.class);
+        if (one.place().kind() == Place.Kind.REQUESTS) {
+            traits.add(Violation.Trait.OF_REQUEST);
+        }
+        if (!one.isFinal() && (one.isUnfinished() || one.input() == null)) {
+            traits.add(Violation.Trait.UNFINISHED);
+        }
+        return withEvidence(one).with(traits);
+    }
+
+    private Violation withEvidence(Deviation one) {
         Observation seen = new Observation("", List.of(), List.of(), Set.of(), false, background);
         List<String> lines = new ArrayList<>(one.evidence());
         Doubt doubt = one.doubt();

@@ -15,11 +15,14 @@ import io.tidemark.chaos.judge.effects.Model;
 import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.judge.effects.Preconditions;
 import io.tidemark.chaos.judge.effects.Rounds;
+import io.tidemark.chaos.judge.effects.SideBySide;
 import io.tidemark.chaos.judge.effects.Snapshot;
 import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.chaos.judge.read.Places;
 import io.tidemark.chaos.judge.record.Confirmation;
 import io.tidemark.chaos.judge.record.Recorder;
+import io.tidemark.chaos.judge.report.Damage;
+import io.tidemark.chaos.judge.report.Exhibit;
 import io.tidemark.chaos.judge.report.Policy;
 import io.tidemark.chaos.judge.report.Question;
 import io.tidemark.chaos.judge.report.Violation;
@@ -45,6 +48,9 @@ final class EffectsCheck implements OutputCheck {
     private final long firstFreeInInput;
 
     private Assessment assessment = Assessment.NONE;
+
+    /** The findings of the inputs that are written off. They stay if the run gives up later. */
+    private List<Deviation> writtenOff = List.of();
 
     /** True if the trials could show nothing. */
     private boolean hasGivenUp;
@@ -205,8 +211,48 @@ final class EffectsCheck implements OutputCheck {
         if (model().isEmpty()) {
             return harness.phase().isBroken() || count(false) > 0 ? 0 : 1;
         }
-        assessment = recorder.assess(subject.last());
+        take(recorder.assessAll(subject.last()));
         return assessment.outstanding();
+    }
+
+    private void take(Assessment all) {
+        assessment = recorder.withoutWrittenOff(all);
+        if (all.end().isEmpty()) {
+            writtenOff = all.findings().stream().filter(recorder::isWrittenOff).toList();
+        }
+    }
+
+    @Override
+    public boolean canWriteOff() {
+        return model().isPresent();
+    }
+
+    @Override
+    public void writeOff() {
+        confirmation.writeOff();
+    }
+
+    @Override
+    public Set<Long> stillLacking() {
+        return writtenOff.stream()
+                .filter(Deviation::isUnfinished)
+                .flatMap(one -> Stream.ofNullable(one.input()))
+                .map(Input::number)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public Exhibit exhibit(Violation violation) {
+        return subject.last().samples().stream()
+                .filter(sample ->
+                        sample.input().number() == violation.number() && violation.damage() != Damage.ABORTED_VISIBLE)
+                .flatMap(sample -> Stream.concat(writtenOff.stream(), assessment.findings().stream())
+                        .filter(one -> one.input() != null
+                                && one.input().number() == violation.number()
+                                && one.what().equals(violation.what()))
+                        .map(one -> SideBySide.of(recorder.model().orElseThrow(), one.place(), sample)))
+                .findFirst()
+                .orElse(Exhibit.NONE);
     }
 
     private boolean isDisturbed() {
@@ -309,9 +355,11 @@ final class EffectsCheck implements OutputCheck {
         subject.onInput(inputs);
         recorder.model().ifPresent(model -> {
             History history = recorder.history(subject.last());
-            Assessment last = recorder.assess(subject.last());
+            Assessment last = recorder.assessAll(subject.last());
             new Accounting(model, history, last, harness.coverage()).report();
-            assessment = hasGivenUp ? Assessment.NONE : last;
+            if (!hasGivenUp) {
+                take(last);
+            }
         });
         reader.report(harness.coverage());
         harness.coverage()
@@ -319,7 +367,10 @@ final class EffectsCheck implements OutputCheck {
                         "mistakes that happen without a fault too, and the order of effects",
                         "the effects are only compared with those of input without a fault. To check content and"
                                 + " order, describe the output with to(...), toSink(...) or expect(...)");
-        return violations(background);
+        return Stream.concat(
+                        writtenOff.stream().map(new EffectViolations(subject.fields(), background)::of),
+                        violations(background).stream())
+                .toList();
     }
 
     @Override

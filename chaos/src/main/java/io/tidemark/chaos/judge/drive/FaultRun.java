@@ -10,6 +10,7 @@ import io.tidemark.chaos.judge.observe.Traffic;
 import io.tidemark.chaos.judge.observe.Trigger;
 import io.tidemark.chaos.judge.report.Cause;
 import io.tidemark.chaos.judge.report.Damage;
+import io.tidemark.chaos.judge.report.Exhibit;
 import io.tidemark.chaos.judge.report.Moment;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.TrialResult.Outcome;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -83,7 +85,9 @@ final class FaultRun implements TestRun, Workload {
                     List.of(),
                     List.of(),
                     new Cause("appeared after: " + result.story(), name(), code, "", "", ""),
-                    way));
+                    way,
+                    Set.of(),
+                    Exhibit.NONE));
             throw e;
         } finally {
             result = result.since(startNanos);

@@ -6,7 +6,9 @@ import io.tidemark.chaos.judge.observe.Traffic;
 import io.tidemark.chaos.judge.report.Coverage;
 import io.tidemark.chaos.judge.report.Moment;
 import io.tidemark.chaos.judge.report.Progress;
+import io.tidemark.chaos.judge.report.RunOutput;
 import io.tidemark.chaos.judge.run.Instances;
+import io.tidemark.chaos.judge.run.LoggedExceptions;
 import io.tidemark.chaos.judge.run.Waits;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -20,7 +22,9 @@ record Harness(
         Waits waits,
         Phase phase,
         Coverage coverage,
-        Progress progress) {
+        Progress progress,
+        RunOutput output,
+        LoggedExceptions logged) {
     Instances instances() {
         return session.instances;
     }
@@ -32,7 +36,15 @@ record Harness(
     /** Ends the trials, because they could show nothing. */
     void giveUp(String why) {
         coverage.notShown(why);
-        phase.markBroken();
+        phase.giveUp(why);
+    }
+
+    /** Lets what the application logs from now on belong to a trial. */
+    void beginLog(String trial) {
+        if (test.policy().isStrict()) {
+            output.beginLog(trial);
+            logged.beginTrial();
+        }
     }
 
     /** Lets undisturbed work show its steps again, because some of them came late. */

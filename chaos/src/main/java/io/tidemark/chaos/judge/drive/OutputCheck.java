@@ -3,6 +3,7 @@ package io.tidemark.chaos.judge.drive;
 import io.tidemark.chaos.judge.check.Observation;
 import io.tidemark.chaos.judge.check.Observation.Input;
 import io.tidemark.chaos.judge.observe.Step;
+import io.tidemark.chaos.judge.report.Exhibit;
 import io.tidemark.chaos.judge.report.Violation;
 import java.util.List;
 import java.util.Optional;
@@ -56,6 +57,18 @@ interface OutputCheck extends AutoCloseable {
 
     /** Returns what is wrong with the output that was compared last, without evidence. */
     List<Violation> violations();
+
+    /** Returns false if the output of later input would stay wrong because of the damage so far. */
+    boolean canWriteOff();
+
+    /** Leaves the input so far out of {@link #compare} and {@link #violations}, but not out of {@link #finish}. */
+    void writeOff();
+
+    /** Returns the numbers of the inputs that are written off, and lacked output when it was last compared. */
+    Set<Long> stillLacking();
+
+    /** Returns the expected and the actual output of a violation that {@link #finish} has returned. */
+    Exhibit exhibit(Violation violation);
 
     /**
      * Returns true if waiting cannot mend the output. Called from time to time while it is incomplete and does not change.

@@ -1,10 +1,12 @@
 package io.tidemark.chaos.judge.drive;
 
-/** How far a run has come. Each fact stays true once it is. */
+/** How far a run has come.  */
 final class Phase {
     private boolean hasFaults;
     private boolean hasErrors;
     private boolean isBroken;
+    private String whyGivenUp = "";
+    private boolean hasResumed;
 
     void beginFaults() {
         hasFaults = true;
@@ -28,8 +30,30 @@ final class Phase {
         isBroken = true;
     }
 
-    /** Returns true if the run has a finding, or has given up. */
+    /** Returns true if the run has a finding that it has not gone past, or has given up. */
     boolean isBroken() {
-        return isBroken;
+        return isBroken || hasGivenUp();
+    }
+
+    void giveUp(String why) {
+        whyGivenUp = why;
+    }
+
+    boolean hasGivenUp() {
+        return !whyGivenUp.isEmpty();
+    }
+
+    String whyGivenUp() {
+        return whyGivenUp;
+    }
+
+    void resume() {
+        isBroken = false;
+        hasResumed = true;
+    }
+
+    /** Returns true if the run has gone on after a finding, and so can no longer pass. */
+    boolean hasResumed() {
+        return hasResumed;
     }
 }

@@ -49,6 +49,7 @@ record RedeliveryTrial(Harness harness, Backlog backlog, Causes causes) {
         }
         long startNanos = System.nanoTime();
         harness.progress().doing(Selection.SECOND_DELIVERY);
+        harness.beginLog(Selection.SECOND_DELIVERY);
         harness.phase().beginFaults();
         harness.input().beginTrial(Selection.SECOND_DELIVERY);
         boolean isInjected = trial.run() > 0;

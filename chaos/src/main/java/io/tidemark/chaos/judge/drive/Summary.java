@@ -4,32 +4,43 @@ import io.tidemark.chaos.judge.check.Observation;
 import io.tidemark.chaos.judge.check.Observation.Event;
 import io.tidemark.chaos.judge.check.Observation.Input;
 import io.tidemark.chaos.judge.check.Observation.InputFate;
-import io.tidemark.chaos.judge.report.Cause;
+import io.tidemark.chaos.judge.read.RecordFields;
 import io.tidemark.chaos.judge.report.Damage;
+import io.tidemark.chaos.judge.report.Exhibit;
+import io.tidemark.chaos.judge.report.Mistake;
 import io.tidemark.chaos.judge.report.Report;
+import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.Violation;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Makes the report of a run with numbered input, when its application has stopped. */
 record Summary(
         Harness harness, Causes causes, Backlog backlog, List<OutputCheck> checks, List<DescribedOutput> described) {
-    Report of(List<Input> inputs) {
+    Report of(List<Input> inputs, Resumption resumption) {
         List<Event> events = harness.session().events();
         Observation.Background background = new Observation.Background(
                 List.of(), harness.commits().ofRun(), harness.commits().committed(), events);
-        Set<Damage> drawn = new HashSet<>();
-        List<Violation> violations = checks.stream()
-                .flatMap(check -> check.finish(inputs, background).stream())
+        Map<Violation, OutputCheck> found = new LinkedHashMap<>();
+        checks.forEach(check -> check.finish(inputs, background).stream()
                 .filter(backlog.supervisor()::isProven)
-                .distinct()
+                .forEach(one -> found.putIfAbsent(explained(one), check)));
+        List<Violation> all = resumption.all(List.copyOf(found.keySet())).stream()
                 .sorted(Comparator.comparing(Violation::damage).thenComparing(Violation::number))
-                .toList()
-                .stream()
-                .map(one -> explained(one, drawn.add(one.damage())))
                 .toList();
+        List<TrialResult> trials = harness.coverage().trials();
+        Map<Violation, Violation> examples = new HashMap<>();
+        for (Mistake mistake : Mistake.allIn(all, trials)) {
+            mistake.examples()
+                    .forEach(one -> examples.put(
+                            one, drawn(one.explained(mistake.withSurestCall(one, trials), List.of()), found.get(one))));
+        }
+        List<Violation> violations =
+                all.stream().map(one -> examples.getOrDefault(one, one)).toList();
         Limits.report(harness, backlog, described);
         inputs.stream().filter(input -> input.fate() == InputFate.UNKNOWN).forEach(input -> harness.coverage()
                 .unknown(
@@ -48,14 +59,28 @@ record Summary(
                 .report(title, harness.instances().kills(), harness.instances().killsAtWork(), violations);
     }
 
-    private Violation explained(Violation one, boolean isDrawn) {
-        Cause cause = harness.coverage().causeOf(one).orElseGet(() -> causes.withoutTrial(one));
-
+    private Violation explained(Violation one) {
         return one.explained(
-                cause,
-                isDrawn
-                        ? harness.traceOf(one.damage() == Damage.WRONG_VALUE ? -1 : one.number(), cause.trial())
-                        : List.of());
+                harness.coverage()
+                        .causeOf(one)
+                        .orElseGet(() -> causes.completed(causes.withoutTrial(one), one, List.of())),
+                List.of());
+    }
+
+    /** Adds what only the page shows. */
+    private Violation drawn(Violation one, @Nullable OutputCheck check) {
+        Violation traced = one.explained(
+                one.cause(),
+                harness.traceOf(
+                        one.damage() == Damage.WRONG_VALUE ? -1 : one.number(),
+                        one.cause().trial()));
+        if (check == null || !one.isOfOneInput() || !harness.input().hasSent(one.number())) {
+            return traced;
+        }
+        return traced.with(check.exhibit(one)
+                .withInput(harness.input().sentRecords(one.number()).stream()
+                        .map(record -> Exhibit.textOf(RecordFields.of(List.of(record)), path -> false))
+                        .toList()));
     }
 
     private static long count(List<Input> inputs, InputFate fate) {

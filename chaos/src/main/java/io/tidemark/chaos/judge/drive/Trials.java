@@ -12,6 +12,7 @@ import io.tidemark.chaos.judge.observe.Trigger;
 import io.tidemark.chaos.judge.plan.Plan;
 import io.tidemark.chaos.judge.report.Cause;
 import io.tidemark.chaos.judge.report.Damage;
+import io.tidemark.chaos.judge.report.FailedTrials;
 import io.tidemark.chaos.judge.report.Question;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.TrialResult.Outcome;
@@ -20,6 +21,7 @@ import io.tidemark.requests.ClientFault;
 import io.tidemark.state.PartitionState;
 import io.tidemark.waiting.Deadline;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,6 +42,9 @@ final class Trials {
     /** How often records are sent for a step that only some records cause. */
     private static final int MOST_TRIES = 4;
 
+    /** How often a strict run injects the fault that a test names. Its harm may depend on what other threads do at that moment. */
+    private static final int MOST_ATTEMPTS = 3;
+
     private static final Set<ClientFault> AT_ONE_REQUEST = Set.of(
             ClientFault.KILL,
             ClientFault.SERVICE_ERROR,
@@ -57,6 +62,7 @@ final class Trials {
     private final Nemesis nemesis;
     private final Overlaps overlaps;
     private final Supervisor supervisor;
+    private final Resumption resumption;
     /** The faults that were repeated because a restart had left a trial open. */
     private final Set<String> repeatedFaults = new HashSet<>();
     /** The first trial that each running instance has lived through. Its memory may have something of all since then. */
@@ -65,8 +71,10 @@ final class Trials {
     private final List<String> names = new ArrayList<>();
     private Set<String> replicated = Set.of();
     private boolean commitsAll;
+    private boolean isAheadOfTurn;
 
-    Trials(Harness harness, Backlog backlog, List<DescribedOutput> described) {
+    Trials(Harness harness, Backlog backlog, List<DescribedOutput> described, Resumption resumption) {
+        this.resumption = resumption;
         this.harness = harness;
         this.backlog = backlog;
         this.causes = new Causes(harness, backlog);
@@ -93,12 +101,13 @@ final class Trials {
 
     /** Runs the trials. Returns false if they have ended because output stays missing. */
     boolean run() {
-        boolean isComplete = learning.run();
+        boolean isComplete = resumption.goOn(learning.run());
         commitsAll = harness.traffic().cycle(0).has(Cycle.Trait.COMMITS_PROMPTLY) && backlog.isAllCommitted();
         replicated = Leaders.movable(test.cluster()).stream()
                 .map(PartitionState::topic)
                 .collect(Collectors.toSet());
         harness.input().source().ifPresent(source -> source.expectFaults(true));
+        isComplete = isComplete && runFailedFirst();
         while (isComplete) {
             Optional<Trial> next = plan.next(harness.phase().isBroken());
             if (next.isEmpty()
@@ -112,13 +121,67 @@ final class Trials {
             if (next.isEmpty()) {
                 break;
             }
-            isComplete = run(next.get(), false) && runWithoutLaterRecords(next.get());
+            isComplete = runInTurn(next.get());
         }
         harness.input().source().ifPresent(source -> source.expectFaults(false));
         if (test.isTransactional()) {
             plan.suspicions().forEach(harness.coverage()::suspect);
         }
-        plan.reportRest(harness.coverage(), harness.phase().isBroken());
+        plan.reportRest(harness.coverage(), harness.phase().isBroken(), resumption.whyEnded());
+        return isComplete;
+    }
+
+    private boolean runInTurn(Trial trial) {
+        boolean isNamed =
+                test.policy().isStrict() && trial.name().equals(test.selection().lastTrial());
+        int attempts = isNamed && trial.fault().kind() != ClientFault.SERVICE_OUTAGE ? MOST_ATTEMPTS : 1;
+        boolean isComplete;
+        do {
+            isComplete = run(trial, false) && runWithoutLaterRecords(trial);
+        } while (--attempts > 0
+                && isComplete
+                && !harness.phase().isBroken()
+                && !harness.coverage().hasDoubts());
+        return isNamed ? isComplete : resumption.goOn(isComplete);
+    }
+
+    /** Runs the trials that have failed last time, and prints the result for each cause at once. */
+    private boolean runFailedFirst() {
+        FailedTrials failed = harness.output().failedLastTime();
+        List<Trial> ahead = plan.ahead(failed.all(), harness.output()::hide);
+        List<Outcome> outcomes = new ArrayList<>();
+        boolean isComplete = true;
+        isAheadOfTurn = true;
+        for (int i = 0; i < ahead.size() && isComplete && !harness.phase().isBroken(); i++) {
+            Trial trial = ahead.get(i);
+            isComplete = run(trial, false) && runWithoutLaterRecords(trial);
+            List<TrialResult> results = harness.coverage().trials();
+            Outcome outcome = results.get(results.size() - 1).outcome();
+            String name = harness.output().hide(trial.name());
+            boolean isLeading = failed.leading().contains(name);
+            if (isLeading || (outcome == Outcome.HARMED && !outcomes.contains(outcome))) {
+                harness.progress()
+                        .tell("[" + name + "] failed last time, and "
+                                + switch (outcome) {
+                                    case HARMED -> "fails again";
+                                    case SURVIVED -> "has no finding now";
+                                    default -> "is undecided now";
+                                });
+            }
+            outcomes.add(outcome);
+            // A cause may need what earlier trials leave in the instances, so its first trial also runs in its turn.
+            if (outcome == Outcome.HARMED || (outcome == Outcome.SURVIVED && !isLeading)) {
+                plan.settle(trial);
+            }
+            isComplete = resumption.goOn(isComplete);
+            firstTrials.clear();
+        }
+        isAheadOfTurn = false;
+        if (outcomes.size() > failed.leading().size()) {
+            harness.progress()
+                    .tell("of " + outcomes.size() + " trials that failed last time, "
+                            + Collections.frequency(outcomes, Outcome.HARMED) + " failed again");
+        }
         return isComplete;
     }
 
@@ -140,7 +203,10 @@ final class Trials {
 
     private boolean run(Trial trial, boolean isRepetition) {
         long startNanos = System.nanoTime();
-        harness.progress().doing(plan.progress() + ", " + trial.name());
+        harness.progress()
+                .doing((isAheadOfTurn ? "a trial that failed last time" : plan.progress()) + ", " + trial.name());
+        harness.beginLog(trial.name());
+        int startsBefore = harness.instances().starts();
         harness.phase().beginFaults();
         if (!trial.isKill()) {
             backlog.beginErrors();
@@ -161,6 +227,9 @@ final class Trials {
         Hit hit = trigger.hit().orElse(null);
         TrialResult ended = end(trial, hit);
         harness.instances().startAll();
+        List<String> beforeRestart = harness.instances().starts() == startsBefore
+                ? harness.output().printedException().stream().toList()
+                : List.of();
         Supervisor.Fault fault = faultOf(trial, hit != null);
         supervisor.follow(fault);
         isComplete = (isComplete || hit != null) && recover();
@@ -179,14 +248,20 @@ final class Trials {
             return isComplete || backlog.hasCaughtUp();
         }
         Cycle cycle = harness.traffic().cycle(trial.step().stage());
+        // What an instance in this JVM prints after its kill says nothing about the application.
+        List<String> printed = harness.instances().starts() == startsBefore
+                        || harness.instances().isProcess(trial.step().stage())
+                ? harness.output().printedException().stream().toList()
+                : beforeRestart;
         boolean isHarmed = !causes.blame(one -> Cause.of(
-                        result,
-                        hit.code(),
-                        one.damage() == Damage.ABORTED_VISIBLE
-                                ? causes.cureOfAbortedInput()
-                                : trial.fault().cure(new Symptoms(one.damage(), one.topic(), cycle)),
-                        test.seed(),
-                        firstTrial))
+                                result,
+                                hit.code(),
+                                one.damage() == Damage.ABORTED_VISIBLE
+                                        ? causes.cureOfAbortedInput()
+                                        : trial.fault().cure(Symptoms.of(one, cycle)),
+                                test.seed(),
+                                firstTrial)
+                        .with(printed, trial.fault().mistake(Symptoms.of(one, cycle))))
                 .isEmpty();
         if (supervisor.conclude(!isHarmed && isComplete)) {
             // The next attempt may show the loss that this restart may have hidden.
@@ -245,7 +320,9 @@ final class Trials {
     private TrialResult end(Trial trial, @Nullable Hit hit) {
         boolean isAtOutput = backlog.writesOutput(trial.step());
         if (hit == null) {
-            plan.missed(trial);
+            if (!isAheadOfTurn) {
+                plan.missed(trial);
+            }
             return trial.result(isAtOutput, Outcome.NOT_REACHED, "the application did not come to this step again");
         }
         TrialResult ended = harness.instances().disturb(hit.instance(), () -> nemesis.end(trial, hit, isAtOutput));

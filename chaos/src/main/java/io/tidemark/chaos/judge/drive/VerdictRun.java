@@ -12,8 +12,9 @@ import io.tidemark.chaos.judge.observe.Focus;
 import io.tidemark.chaos.judge.report.Coverage;
 import io.tidemark.chaos.judge.report.Progress;
 import io.tidemark.chaos.judge.report.Report;
-import io.tidemark.chaos.judge.report.ReportFiles;
+import io.tidemark.chaos.judge.report.RunOutput;
 import io.tidemark.chaos.judge.run.Instances;
+import io.tidemark.chaos.judge.run.LoggedExceptions;
 import io.tidemark.chaos.judge.run.Waits;
 import io.tidemark.diagnosis.LastVerdict;
 import io.tidemark.requests.ClientFault;
@@ -41,9 +42,12 @@ public final class VerdictRun implements AutoCloseable {
     private final SeededInput input;
     private final Waits waits;
     private final Progress progress;
+    private final RunOutput output;
+    private final LoggedExceptions logged;
     private final List<DescribedOutput> described;
     private final List<OutputCheck> checks;
     private final Backlog backlog;
+    private final Resumption resumption;
     private final Cluster cluster;
     private final Harness harness;
     private final Set<Integer> killedBrokers = new TreeSet<>();
@@ -60,22 +64,30 @@ public final class VerdictRun implements AutoCloseable {
         this.session = new Session(
                 cluster, test.setup(), test.source() == null ? Focus.ALL : new Focus(true, firstOutputs, ""));
         this.instances = session.instances;
-        this.progress = new Progress(session.traffic::joining);
+        this.output = new RunOutput(test.policy(), () -> ClusterSecrets.of(test.cluster()));
+        this.logged = new LoggedExceptions(instances);
+        this.progress = new Progress(session.traffic::joining, output::print);
+        if (test.policy().isStrict()) {
+            progress.beSparing();
+        }
         this.waits = new Waits(this::supervise);
         try {
             test.stages().forEach(stage -> instances.add(stage.instances(), stage.factory()));
             GroupCommits commits =
                     new GroupCommits(cluster, test.group(), test.inputs(), session.traffic.groups()::working);
             this.input = new SeededInput(test, session);
-            this.harness = new Harness(test, session, input, commits, waits, new Phase(), coverage, progress);
+            this.harness =
+                    new Harness(test, session, input, commits, waits, new Phase(), coverage, progress, output, logged);
             this.backlog = new Backlog(harness);
+            this.resumption = new Resumption(harness, backlog);
             this.described = test.outputs().stream()
                     .map(target -> new DescribedOutput(harness, backlog, target))
                     .toList();
             Description.Effects effects = test.effects();
             this.checks =
                     effects == null ? List.copyOf(described) : List.of(new EffectsCheck(harness, backlog, effects));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
+            output.close();
             progress.close();
             session.close();
             throw e;
@@ -186,9 +198,10 @@ public final class VerdictRun implements AutoCloseable {
         List.copyOf(killedBrokers).forEach(this::restartBroker);
         instances.startAll();
         boolean isComplete = true;
+
         if (test.hasTrials()) {
             session.gateways.shortenFetches();
-            isComplete = new Trials(harness, backlog, described).run()
+            isComplete = new Trials(harness, backlog, described, resumption).run()
                     && checks.stream().allMatch(OutputCheck::runOwnTrials);
         } else {
             Stream.of(ClientFault.values())
@@ -198,6 +211,7 @@ public final class VerdictRun implements AutoCloseable {
                         .probe(() -> input.sendTogether(input.keys(TrialInput.KEYS, TrialInput.KEYS))));
             }
         }
+        harness.beginLog("after the trials");
         if (isComplete) {
             progress.doing("processing the rest of the input");
             input.send(test.records());
@@ -205,6 +219,7 @@ public final class VerdictRun implements AutoCloseable {
             backlog.supervisor().conclude(isComplete);
         }
         checks.forEach(OutputCheck::confirm);
+        resumption.awaitLateOutput();
         if (!isComplete) {
             // Stopping the application ends them.
             LongTransactions.in(cluster, test.writtenTopics(), test.patience().dividedBy(2))
@@ -217,11 +232,10 @@ public final class VerdictRun implements AutoCloseable {
         session.gateways.requireAlive();
         List<Input> inputs = backlog.readInput();
         endTransactions();
-        published = Optional.of(ReportFiles.publish(
+        published = Optional.of(output.publish(
                 testName,
                 new Summary(harness, new Causes(harness, backlog), backlog, checks, described)
-                        .of(backlog.finish(inputs)),
-                ClusterSecrets.of(cluster)));
+                        .of(backlog.finish(inputs), resumption)));
         return published.get();
     }
 
@@ -245,7 +259,9 @@ public final class VerdictRun implements AutoCloseable {
     @Override
     public void close() {
         // The brokers come before the gateways, which need the coordinators to end the sessions of the instances.
-        try (backlog;
+        try (output;
+                logged;
+                backlog;
                 input;
                 session;
                 progress) {

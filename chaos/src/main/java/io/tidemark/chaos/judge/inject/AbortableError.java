@@ -37,7 +37,7 @@ final class AbortableError extends StepFault {
     }
 
     @Override
-    String cureOfLoss(Symptoms seen) {
-        return "after abortTransaction(), seek back to the committed offsets";
+    Cure cureOfLoss(Symptoms seen) {
+        return Cure.SEEK_AFTER_ABORT;
     }
 }

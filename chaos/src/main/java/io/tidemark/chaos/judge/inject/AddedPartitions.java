@@ -17,7 +17,7 @@ final class AddedPartitions extends InputFault {
     }
 
     @Override
-    String cureOfLoss(Symptoms seen) {
-        return "subscribe to the whole topic, with auto.offset.reset=earliest";
+    Cure cureOfLoss(Symptoms seen) {
+        return Cure.RESET_TO_EARLIEST;
     }
 }

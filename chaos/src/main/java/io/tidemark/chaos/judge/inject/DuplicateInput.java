@@ -18,7 +18,7 @@ final class DuplicateInput extends InputFault {
     }
 
     @Override
-    public String cure(Symptoms seen) {
-        return "recognize an event by an id in its content, not by its offset, and store that id with the output";
+    Cure choose(Symptoms seen) {
+        return Cure.ID_IN_CONTENT;
     }
 }

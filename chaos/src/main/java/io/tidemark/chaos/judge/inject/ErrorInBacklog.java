@@ -70,7 +70,7 @@ final class ErrorInBacklog extends ServiceFault {
     }
 
     @Override
-    String cureOfLoss(Symptoms seen) {
-        return "after an error, seek back in every partition of the poll";
+    Cure cureOfLoss(Symptoms seen) {
+        return Cure.SEEK_EACH_PARTITION;
     }
 }

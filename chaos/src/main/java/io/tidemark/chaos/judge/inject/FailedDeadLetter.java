@@ -52,7 +52,7 @@ final class FailedDeadLetter extends ServiceFault {
     }
 
     @Override
-    String cureOfLoss(Symptoms seen) {
-        return "commit a record that was set aside only when that send is acknowledged";
+    Cure cureOfLoss(Symptoms seen) {
+        return Cure.AWAIT_DEAD_LETTER;
     }
 }

@@ -32,9 +32,7 @@ final class FailedSend extends StepFault {
     }
 
     @Override
-    String cureOfLoss(Symptoms seen) {
-        return seen.cycle().has(Cycle.Trait.WEAK_ACKS)
-                ? "send with acks=all, and check the result of each send() before the commit"
-                : "check the result of each send() before the record counts as done; flush() does not throw";
+    Cure cureOfLoss(Symptoms seen) {
+        return seen.cycle().has(Cycle.Trait.WEAK_ACKS) ? Cure.ACKS_AND_RESULTS : Cure.CHECK_SENDS;
     }
 }

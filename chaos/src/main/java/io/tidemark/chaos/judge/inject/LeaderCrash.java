@@ -91,10 +91,10 @@ final class LeaderCrash extends StepFault {
     }
 
     @Override
-    public String cure(Symptoms seen) {
+    Cure choose(Symptoms seen) {
         return seen.cycle().has(Cycle.Trait.WEAK_ACKS)
                         || (!seen.isLoss() && seen.cycle().has(Cycle.Trait.NO_IDEMPOTENCE))
-                ? "send with acks=all and enable.idempotence=true"
-                : super.cure(seen);
+                ? Cure.ACKS_ALL
+                : super.choose(seen);
     }
 }

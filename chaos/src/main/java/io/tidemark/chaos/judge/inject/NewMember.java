@@ -84,10 +84,7 @@ class NewMember extends StepFault {
     }
 
     @Override
-    public String cure(Symptoms seen) {
-        return seen.isLoss() || seen.cycle().has(Cycle.Trait.BUFFERS)
-                ? "in onPartitionsRevoked, finish or drop the records that were polled but"
-                        + " not processed, and commit only the finished ones"
-                : super.cure(seen);
+    Cure choose(Symptoms seen) {
+        return seen.isLoss() || seen.cycle().has(Cycle.Trait.BUFFERS) ? Cure.HANDLE_REVOCATION : super.choose(seen);
     }
 }

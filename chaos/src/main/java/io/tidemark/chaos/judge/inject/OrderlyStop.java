@@ -49,8 +49,7 @@ final class OrderlyStop extends StepFault {
     }
 
     @Override
-    String cureOfLoss(Symptoms seen) {
-        return "at a stop, finish the polled records or commit only the finished ones; commitSync() without offsets, and"
-                + " close() with auto-commit, commit all that was polled";
+    Cure cureOfLoss(Symptoms seen) {
+        return Cure.FINISH_AT_STOP;
     }
 }

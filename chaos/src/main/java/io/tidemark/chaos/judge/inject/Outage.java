@@ -2,7 +2,6 @@ package io.tidemark.chaos.judge.inject;
 
 import io.tidemark.chaos.gateway.BackOffClock;
 import io.tidemark.chaos.judge.observe.Activity;
-import io.tidemark.chaos.judge.observe.Cycle;
 import io.tidemark.chaos.judge.observe.Hit;
 import io.tidemark.logged.CodeLine;
 import io.tidemark.requests.ClientFault;
@@ -84,8 +83,7 @@ abstract class Outage extends ServiceFault {
     }
 
     @Override
-    String cureOfLoss(Symptoms seen) {
-        return "retry without a limit and commit afterwards, or send the record to a dead letter topic"
-                + seen.ifIt(Cycle.Trait.SPRING, IN_SPRING);
+    Cure cureOfLoss(Symptoms seen) {
+        return Cure.UNLIMITED_RETRIES;
     }
 }

@@ -43,9 +43,7 @@ final class RetriableError extends StepFault {
     }
 
     @Override
-    public String cure(Symptoms seen) {
-        return seen.cycle().has(Cycle.Trait.NO_IDEMPOTENCE)
-                ? "leave retries to the producer, with enable.idempotence=true"
-                : super.cure(seen);
+    Cure choose(Symptoms seen) {
+        return seen.cycle().has(Cycle.Trait.NO_IDEMPOTENCE) ? Cure.IDEMPOTENCE : super.choose(seen);
     }
 }

@@ -1,15 +1,12 @@
 package io.tidemark.chaos.judge.inject;
 
 import io.tidemark.chaos.gateway.Exchange;
-import io.tidemark.chaos.judge.observe.Cycle;
 import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.requests.ClientFault;
 import java.util.stream.Stream;
 
 /** A fault of a request to another service than Kafka. */
 abstract class ServiceFault extends StepFault {
-    static final String IN_SPRING = ". Spring skips a record after 10 attempts, unless a DefaultErrorHandler has"
-            + " FixedBackOff.UNLIMITED_ATTEMPTS";
 
     private final boolean answersWithError;
 
@@ -40,8 +37,7 @@ abstract class ServiceFault extends StepFault {
     }
 
     @Override
-    String cureOfLoss(Symptoms seen) {
-        return "do not go on after an error: try the record again, seek back to it, or end the application. Mark it as"
-                + " done only together with its output" + seen.ifIt(Cycle.Trait.SPRING, IN_SPRING);
+    Cure cureOfLoss(Symptoms seen) {
+        return Cure.RETRY_AFTER_ERROR;
     }
 }

@@ -34,7 +34,7 @@ final class SlowRequest extends StepFault {
     }
 
     @Override
-    String cureOfLoss(Symptoms seen) {
-        return "commit only up to the first unfinished record of a partition, not up to the last finished one";
+    Cure cureOfLoss(Symptoms seen) {
+        return Cure.LOWEST_OFFSET;
     }
 }

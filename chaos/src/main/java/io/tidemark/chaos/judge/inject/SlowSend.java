@@ -38,9 +38,7 @@ final class SlowSend extends StepFault {
     }
 
     @Override
-    public String cure(Symptoms seen) {
-        return seen.damage() == Damage.DUPLICATED
-                ? "do not send again when your own wait ends: the first send is still under way until delivery.timeout.ms"
-                : super.cure(seen);
+    Cure choose(Symptoms seen) {
+        return seen.damage() == Damage.DUPLICATED ? Cure.NO_RESEND : super.choose(seen);
     }
 }

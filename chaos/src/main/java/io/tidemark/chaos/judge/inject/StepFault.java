@@ -1,9 +1,12 @@
 package io.tidemark.chaos.judge.inject;
 
 import io.tidemark.chaos.gateway.Exchange;
+import io.tidemark.chaos.judge.observe.Cycle;
 import io.tidemark.chaos.judge.observe.Hit;
 import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.chaos.judge.observe.Step.Role;
+import io.tidemark.chaos.judge.report.Damage;
+import io.tidemark.chaos.judge.report.Violation;
 import io.tidemark.requests.ClientFault;
 import java.util.stream.Stream;
 
@@ -92,27 +95,59 @@ public abstract class StepFault {
         return false;
     }
 
-    /** Returns what usually mends an application to which this fault does such damage; empty if nothing usual fits it. */
-    public String cure(Symptoms seen) {
-        return switch (seen.damage()) {
-            case LOST, UNPROCESSED -> cureOfLoss(seen);
-            case DUPLICATED -> seen.cureOfRepeat();
-            case REORDERED ->
-                "finish a record before the next one of its key begins, also when it is retried; or declare inAnyOrder()";
-            case WRONG_VALUE -> seen.cureOfWrongValue();
-            default -> "";
+    /** Returns what usually mends an application to which this fault does such damage. */
+    public final String cure(Symptoms seen) {
+        return choose(read(seen)).text(seen.topic(), seen.cycle().has(Cycle.Trait.SPRING));
+    }
+
+    /**
+     * Returns a name that is equal for all damage that one change of the application mends. Many faults deliver a record again, many
+     * interrupt its work, and many make a request fail. Of each group, the plainest fault comes first and has the most general cure.
+     */
+    public final String mistake(Symptoms symptoms) {
+        Symptoms seen = read(symptoms);
+        if (this instanceof InputFault || seen.damage() == Damage.ABORTED_VISIBLE) {
+            return choose(seen).name();
+        }
+        if (seen.damage() == Damage.REORDERED) {
+            return "order";
+        }
+        if (!seen.isLoss()) {
+            return "repeat: " + seen.cureOfRepeat();
+        }
+        return switch (kind) {
+            case SERVICE_ERROR, BROKEN_CONNECTION, SERVICE_OUTAGE, LOSE_SERVICE_ANSWER -> Cure.RETRY_AFTER_ERROR.name();
+            case KILL, ORDERLY_STOP, NEW_MEMBER, REBALANCE, SLOW_REQUEST ->
+                Faults.kill(true).choose(seen).name();
+            default -> choose(seen).name();
         };
     }
 
-    String cureOfLoss(Symptoms seen) {
+    /** A total that falls short is a loss. So is a row that keeps another value after its update was refused. */
+    private Symptoms read(Symptoms seen) {
+        boolean refuses = (this instanceof ServiceFault && !beginsAtAnswer()) || kind == ClientFault.FAILED_SEND;
+        return seen.traits().contains(Violation.Trait.UNFINISHED) && (refuses || seen.damage() == Damage.WRONG_VALUE)
+                ? new Symptoms(Damage.LOST, seen.topic(), seen.cycle(), seen.traits())
+                : seen;
+    }
+
+    Cure choose(Symptoms seen) {
+        return switch (seen.damage()) {
+            case LOST, UNPROCESSED -> cureOfLoss(seen);
+            case DUPLICATED -> seen.cureOfRepeat();
+            case REORDERED -> Cure.ONE_AT_A_TIME;
+            case WRONG_VALUE -> seen.cureOfWrongValue();
+            case ABORTED_VISIBLE -> Cure.READ_COMMITTED;
+            case UNEXPECTED, FAILED_TEST -> seen.isOfRequest() ? Cure.IDEMPOTENCY_HEADER : Cure.SAME_RESULT;
+        };
+    }
+
+    Cure cureOfLoss(Symptoms seen) {
         if (!seen.topic().isEmpty()
                 && seen.cycle().has(Role.END)
                 && seen.cycle().has(Role.SERVICE)) {
-            return "a committed row stays when the Kafka transaction is aborted, so send the"
-                    + " output again even if its row exists; or use an outbox";
+            return Cure.SEND_DESPITE_ROW;
         }
-        return seen.cycle().isAtomic()
-                ? ""
-                : "commit or mark a record as done only together with its output, or after it is acknowledged";
+        return seen.cycle().isAtomic() ? Cure.SEEK_AFTER_ABORT : Cure.COMMIT_LAST;
     }
 }

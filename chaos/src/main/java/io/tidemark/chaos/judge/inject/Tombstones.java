@@ -19,7 +19,7 @@ final class Tombstones extends InputFault {
     }
 
     @Override
-    String cureOfLoss(Symptoms seen) {
-        return "handle a record whose value is null, and go on with the rest of its batch";
+    Cure cureOfLoss(Symptoms seen) {
+        return Cure.HANDLE_NULL;
     }
 }

@@ -2,7 +2,6 @@ package io.tidemark.chaos.judge.inject;
 
 import io.tidemark.broker.protocol.message.EndTxnRequest;
 import io.tidemark.chaos.gateway.Gateways;
-import io.tidemark.chaos.judge.observe.Cycle;
 import io.tidemark.chaos.judge.observe.Hit;
 import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.chaos.judge.observe.Step.Role;
@@ -37,10 +36,7 @@ final class TransactionTimeout extends StepFault {
     }
 
     @Override
-    String cureOfLoss(Symptoms seen) {
-        return !seen.cycle().has(Role.COMMIT)
-                ? "an application that commits a prepared transaction later needs a transaction.timeout.ms above 60 s"
-                : "when the producer is fenced, begin again at the committed offsets"
-                        + seen.ifIt(Cycle.Trait.SPRING, "; in Spring, setStopContainerWhenFenced(true)");
+    Cure cureOfLoss(Symptoms seen) {
+        return !seen.cycle().has(Role.COMMIT) ? Cure.LONGER_TIMEOUT : Cure.SEEK_WHEN_FENCED;
     }
 }

@@ -26,7 +26,7 @@ final class UnorderedTimestamps extends InputFault {
     }
 
     @Override
-    public String cure(Symptoms seen) {
-        return "order the changes of a key by their offsets or by a version in the record, not by their timestamps";
+    Cure choose(Symptoms seen) {
+        return Cure.ORDER_BY_OFFSET;
     }
 }

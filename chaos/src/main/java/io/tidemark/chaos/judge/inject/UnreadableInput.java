@@ -1,6 +1,5 @@
 package io.tidemark.chaos.judge.inject;
 
-import io.tidemark.chaos.judge.observe.Cycle;
 import io.tidemark.chaos.judge.observe.Hit;
 import io.tidemark.requests.ClientFault;
 
@@ -17,8 +16,7 @@ final class UnreadableInput extends InputFault {
     }
 
     @Override
-    String cureOfLoss(Symptoms seen) {
-        return "skip or set aside only the unreadable record, not its batch"
-                + seen.ifIt(Cycle.Trait.SPRING, "; in Spring, use an ErrorHandlingDeserializer");
+    Cure cureOfLoss(Symptoms seen) {
+        return Cure.SKIP_ONE_RECORD;
     }
 }

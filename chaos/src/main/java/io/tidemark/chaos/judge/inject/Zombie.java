@@ -96,17 +96,13 @@ final class Zombie extends StepFault {
     }
 
     @Override
-    public String cure(Symptoms seen) {
+    Cure choose(Symptoms seen) {
         if (seen.damage() != Damage.DUPLICATED && seen.damage() != Damage.WRONG_VALUE) {
-            return super.cure(seen);
+            return super.choose(seen);
         }
-        if (seen.topic().isEmpty()) {
-            return "let the database or service refuse the writes of an instance that has lost its"
-                    + " partition, with a unique key or a compare-and-set. A check before the write is not enough";
+        if (seen.topic().isEmpty() && !seen.isOfRequest()) {
+            return Cure.FENCED_WRITES;
         }
-        return seen.cycle().has(Cycle.Trait.NO_GENERATION)
-                ? "pass consumer.groupMetadata() to the transaction, so that the"
-                        + " coordinator refuses an instance that has lost its partition"
-                : super.cure(seen);
+        return seen.cycle().has(Cycle.Trait.NO_GENERATION) ? Cure.GROUP_METADATA : super.choose(seen);
     }
 }

@@ -15,10 +15,13 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -51,6 +54,28 @@ public final class Plan {
                 .findFirst();
         next.ifPresent(begun::add);
         return next;
+    }
+
+    /**
+     * Returns the trials with these names, to run them ahead of their turn; none if the test has chosen trials or counts its kills.
+     *
+     * @param shown returns a name as a report has it
+     */
+    public List<Trial> ahead(List<String> names, UnaryOperator<String> shown) {
+        if (names.isEmpty() || selection.namesTrials() || selection.kills().isPresent()) {
+            return List.of();
+        }
+        Map<String, List<Trial>> byName =
+                remaining().stream().collect(Collectors.groupingBy(trial -> shown.apply(trial.name())));
+        return names.stream()
+                .distinct()
+                .flatMap(name -> byName.getOrDefault(name, List.of()).stream())
+                .toList();
+    }
+
+    /** Records that a trial has run ahead of its turn, and need not run again. */
+    public void settle(Trial trial) {
+        begun.add(trial);
     }
 
     /** Records that the application did not come to the step of a trial. */
@@ -150,6 +175,11 @@ public final class Plan {
 
     /** Reports each trial and each kind of fault that was not tried, and why. */
     public void reportRest(Coverage coverage, boolean isBroken) {
+        reportRest(coverage, isBroken, "the run had already ended");
+    }
+
+    /** @param whyEnded why a broken run has left out its remaining trials */
+    public void reportRest(Coverage coverage, boolean isBroken, String whyEnded) {
         for (ClientFault kind : ClientFault.values()) {
             if (begun.stream().noneMatch(trial -> trial.fault().kind() == kind)) {
                 coverage.notTried(kind.name(), whyNot(kind, isBroken));
@@ -158,8 +188,7 @@ public final class Plan {
         if (isBroken) {
             remaining().stream()
                     .distinct()
-                    .forEach(trial ->
-                            coverage.add(trial.result(false, Outcome.NOT_NEEDED, "the run had already ended")));
+                    .forEach(trial -> coverage.add(trial.result(false, Outcome.NOT_NEEDED, whyEnded)));
             return;
         }
         if (selection.namesTrials()) {

@@ -107,6 +107,18 @@ public final class Confirmation {
         }
     }
 
+    /** Lets further trials follow a finding. Each of their findings is confirmed anew. */
+    public void writeOff() {
+        recorder.completeRound();
+        if (recorder.checker().model().hasTotals()) {
+            // Work that is still under way would count for the next trial.
+            quiescence.settle();
+        }
+        recorder.writeOff();
+        isConfirmed = false;
+        startsWhenRight = subject.starts();
+    }
+
     /** Returns false if there is a new deviation in doubt that further work may mend, and remembers it. */
     private boolean isSettled(Assessment assessment) {
         return !settled.addAll(assessment.doubted().stream()

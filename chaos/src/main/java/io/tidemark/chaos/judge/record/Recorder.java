@@ -4,6 +4,7 @@ import io.tidemark.chaos.judge.effects.Allowances;
 import io.tidemark.chaos.judge.effects.Assessment;
 import io.tidemark.chaos.judge.effects.Baseline;
 import io.tidemark.chaos.judge.effects.Checker;
+import io.tidemark.chaos.judge.effects.Deviation;
 import io.tidemark.chaos.judge.effects.History;
 import io.tidemark.chaos.judge.effects.Model;
 import io.tidemark.chaos.judge.effects.Place;
@@ -36,6 +37,7 @@ public final class Recorder {
     private final Quiescence quiescence;
     private final List<History.Phase> phases = new ArrayList<>();
     private final Set<String> occupied = new HashSet<>();
+    private final Set<Long> writtenOff = new HashSet<>();
     private long startMs;
     private int attempts;
     private @Nullable Baseline baseline;
@@ -131,8 +133,33 @@ public final class Recorder {
                 Objects.requireNonNull(baseline), List.copyOf(phases), subject.writes(), Set.copyOf(occupied), now);
     }
 
-    /** Returns what the history up to a snapshot shows so far. */
+    /** Lets the further trials count from now, whatever is wrong with the input so far. */
+    void writeOff() {
+        end(History.Kind.WRITE_OFF)
+                .samples()
+                .forEach(sample -> writtenOff.add(sample.input().number()));
+    }
+
+    public boolean isWrittenOff(Deviation one) {
+        return one.input() != null && writtenOff.contains(one.input().number());
+    }
+
+    /** Returns what the history up to a snapshot shows so far, without the findings that are written off. */
     public Assessment assess(Snapshot now) {
+        return withoutWrittenOff(assessAll(now));
+    }
+
+    public Assessment withoutWrittenOff(Assessment all) {
+        return new Assessment(
+                all.findings().stream().filter(one -> !isWrittenOff(one)).toList(),
+                all.doubted(),
+                all.setAside(),
+                all.incomparable(),
+                all.end(),
+                all.isOutdated());
+    }
+
+    public Assessment assessAll(Snapshot now) {
         now.places().values().stream()
                 .filter(place -> !place.effects().isEmpty())
                 .forEach(place -> occupied.add(place.name()));

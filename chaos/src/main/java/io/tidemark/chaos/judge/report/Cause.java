@@ -12,9 +12,27 @@ import java.util.stream.Stream;
  * @param cure empty if no usual one fits the application
  * @param repeat the calls that repeat the violation; may be empty
  * @param quicker the calls that repeat it if the earlier trials play no part; empty if {@code repeat} has none
+ * @param logged the exceptions that the application has logged in the trial
+ * @param mistake is equal for violations that one change of the application mends; empty unless the run is strict
  */
-public record Cause(String when, String trial, List<String> code, String cure, String repeat, String quicker) {
+public record Cause(
+        String when,
+        String trial,
+        List<String> code,
+        String cure,
+        String repeat,
+        String quicker,
+        List<String> logged,
+        String mistake) {
     public static final Cause UNKNOWN = withoutTrial("", "");
+
+    public Cause(String when, String trial, List<String> code, String cure, String repeat, String quicker) {
+        this(when, trial, code, cure, repeat, quicker, List.of(), "");
+    }
+
+    public Cause with(List<String> exceptions, String knownMistake) {
+        return new Cause(when, trial, code, cure, repeat, quicker, exceptions, knownMistake);
+    }
 
     public static Cause withoutTrial(String when, String cure) {
         return new Cause(when, "", List.of(), cure, "", "");
@@ -44,11 +62,26 @@ public record Cause(String when, String trial, List<String> code, String cure, S
         return Stream.of(
                         line("", when),
                         line("the application waited in: ", String.join(", called by ", code)),
+                        logged.stream().flatMap(error -> line("the application logged: ", error)),
                         line("usual cure: ", cure),
                         line("to repeat it: ", repeat),
                         line("this is quicker, and repeats it unless it depends on earlier trials: ", quicker))
                 .flatMap(line -> line)
                 .toList();
+    }
+
+    /** Returns the lines that say what to do. */
+    List<String> advice() {
+        return new Cause(
+                        trial.isEmpty() ? when : "",
+                        trial,
+                        List.of(),
+                        cure,
+                        repeat,
+                        "",
+                        logged.stream().limit(1).toList(),
+                        mistake)
+                .lines();
     }
 
     private static Stream<String> line(String label, String text) {

@@ -24,6 +24,7 @@ public final class Coverage {
     private final Map<String, Integer> firstSeen = new HashMap<>();
 
     private final Policy policy;
+    private boolean hasBlamed;
 
     public Coverage() {
         this(Policy.LENIENT);
@@ -101,15 +102,46 @@ public final class Coverage {
 
     /** Records what led to a violation, unless it was seen earlier. */
     public void blame(Violation violation, Supplier<Cause> cause) {
-        causes.computeIfAbsent(violation.identity(), first -> cause.get());
+        Cause known = cause.get();
+        hasBlamed = true;
+        // One fault may harm an input in a table and in a topic, and each has its own cure.
+        if (causes.computeIfAbsent(violation.identity(), first -> known).when().equals(known.when())
+                && violation.isOfOneInput()) {
+            causes.putIfAbsent(inPlace(violation), known);
+        }
+    }
+
+    private static List<Object> inPlace(Violation one) {
+        return List.of(one.number(), one.damage(), one.topic(), one.traits());
     }
 
     public Optional<Cause> causeOf(Violation violation) {
-        return Optional.ofNullable(causes.get(violation.identity()));
+        return Optional.ofNullable(causes.getOrDefault(inPlace(violation), causes.get(violation.identity())));
+    }
+
+    /** Lets a total that goes wrong again get another cause. */
+    public void forget(Violation total) {
+        causes.remove(total.identity());
+    }
+
+    /** Says that all which a trial seemed to have lost has come. */
+    public void cameLate(String name) {
+        trials.replaceAll(trial -> trial.name().equals(name) && trial.outcome() == TrialResult.Outcome.HARMED
+                ? trial.with(TrialResult.Outcome.LATE, trial.story())
+                : trial);
+    }
+
+    /** Returns true if a trial has shown something that is a question, or that the test has allowed. */
+    public boolean hasDoubts() {
+        return !firstSeen.isEmpty() || !questions.isEmpty();
+    }
+
+    public List<TrialResult> trials() {
+        return List.copyOf(trials);
     }
 
     public Report report(String title, int kills, int killsAtWork, List<Violation> violations) {
-        if (!causes.isEmpty()) {
+        if (hasBlamed) {
             notShown(
                     "the faults had to end early, because some output came only when the application was stopped. If the"
                             + " application or the machine is slow, raise patience(duration). If the application holds output"

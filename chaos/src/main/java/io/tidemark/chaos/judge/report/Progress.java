@@ -1,6 +1,7 @@
 package io.tidemark.chaos.judge.report;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,6 +13,7 @@ import java.util.function.Supplier;
 /** Prints every ten seconds what a verdict is doing. Thread-safe. */
 public final class Progress implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
+    private static final Duration LONGEST_INTERVAL = Duration.ofMinutes(1);
 
     private final Supplier<List<Integer>> joining;
     private final Consumer<String> lines;
@@ -19,6 +21,7 @@ public final class Progress implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile String doing = "starting the application";
     private volatile int outstanding;
+    private volatile boolean isSparing;
 
     /** Why an output may be missing. None of these is certain before the wait has ended. */
     public enum Guess {
@@ -28,9 +31,8 @@ public final class Progress implements AutoCloseable {
     }
 
     /** @param joining returns the instances that wait for a rebalance, which explains many long waits */
-    public Progress(Supplier<List<Integer>> joining) {
-        // Not a log line: tests often have no logger, or one that shows only warnings.
-        this(joining, INTERVAL, line -> System.err.println(Redaction.inMessage(line)));
+    public Progress(Supplier<List<Integer>> joining, Consumer<String> console) {
+        this(joining, INTERVAL, line -> console.accept(Redaction.inMessage(line)));
     }
 
     Progress(Supplier<List<Integer>> joining, Duration interval, Consumer<String> lines) {
@@ -39,6 +41,16 @@ public final class Progress implements AutoCloseable {
         Thread printer = new Thread(() -> print(interval), "exactly-once-progress");
         printer.setDaemon(true);
         printer.start();
+    }
+
+    /** Lets the intervals grow with the time that has passed, so that a long run prints few lines. */
+    public void beSparing() {
+        isSparing = true;
+    }
+
+    /** Prints a result at once. */
+    public void tell(String text) {
+        lines.accept("ExactlyOnce: " + text.replaceAll("\\p{Cc}+", " "));
     }
 
     public void doing(String text) {
@@ -62,10 +74,15 @@ public final class Progress implements AutoCloseable {
     }
 
     private void print(Duration interval) {
+        Duration due = interval;
         try {
             for (Duration passed = interval;
                     !closed.await(interval.toMillis(), TimeUnit.MILLISECONDS);
                     passed = passed.plus(interval)) {
+                if (isSparing && passed.compareTo(due) < 0) {
+                    continue;
+                }
+                due = passed.plus(Collections.min(List.of(passed.dividedBy(2), LONGEST_INTERVAL)));
                 List<Integer> waiting = joining.get();
                 lines.accept("ExactlyOnce after " + passed.toSeconds() + " s: " + doing
                         + (outstanding == 0

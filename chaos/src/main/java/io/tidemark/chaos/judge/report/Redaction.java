@@ -24,6 +24,10 @@ public record Redaction(UnaryOperator<String> hide) {
         return shown + Secrets.UNKNOWN.hide(text.substring(end));
     }
 
+    static boolean hasCall(String line) {
+        return REPEAT.matcher(line).find();
+    }
+
     static Report of(Report report, UnaryOperator<String> hide) {
         Redaction all = new Redaction(hide);
         return new Report(
@@ -65,6 +69,7 @@ public record Redaction(UnaryOperator<String> hide) {
 
     private Violation in(Violation one) {
         Cause cause = one.cause();
+        Exhibit exhibit = one.exhibit();
         return new Violation(
                 one.damage(),
                 one.number(),
@@ -79,9 +84,17 @@ public record Redaction(UnaryOperator<String> hide) {
                         cause.code(),
                         cause.cure(),
                         hide.apply(cause.repeat()),
-                        hide.apply(cause.quicker())),
+                        hide.apply(cause.quicker()),
+                        in(cause.logged()),
+                        cause.mistake()),
                 one.way().stream()
                         .map(at -> new Moment(at.afterMs(), at.instance(), at.kind(), hide.apply(at.text())))
-                        .toList());
+                        .toList(),
+                one.traits(),
+                new Exhibit(
+                        in(exhibit.input()),
+                        hide.apply(exhibit.basis()),
+                        in(exhibit.expected()),
+                        in(exhibit.actual())));
     }
 }

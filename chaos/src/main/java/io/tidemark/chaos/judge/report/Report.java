@@ -56,6 +56,15 @@ public record Report(
         return gaps(Gap.Kind.UNKNOWN_OUTCOME).isEmpty() ? Conclusion.HOLDS : Conclusion.INDETERMINATE;
     }
 
+    public List<Mistake> mistakes() {
+        return Mistake.allIn(violations, trials);
+    }
+
+    /** Returns true if it has violations, and tells their causes apart. */
+    public boolean namesMistakes() {
+        return violations.stream().anyMatch(one -> !one.cause().mistake().isEmpty());
+    }
+
     public boolean passes() {
         return conclusion() == Conclusion.HOLDS || conclusion() == Conclusion.INDETERMINATE;
     }

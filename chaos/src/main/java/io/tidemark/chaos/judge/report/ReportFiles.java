@@ -11,7 +11,9 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Publishes a report: a page and a Markdown summary beside the reports of the tests, and a few lines on the console. */
@@ -41,15 +43,29 @@ public final class ReportFiles {
      * @param test the full name of the test's class, and its method
      */
     public static Report publish(String test, Report report, Secrets secrets) {
+        return publish(test, report, secrets, Optional.empty(), Map.of(), System.err::println);
+    }
+
+    /**
+     * @param claimed the file of the page, if the run has taken one at its start
+     * @param logs the address of each log from the page, by the name of its trial
+     */
+    static Report publish(
+            String test,
+            Report report,
+            Secrets secrets,
+            Optional<Path> claimed,
+            Map<String, String> logs,
+            Consumer<String> console) {
         String title = test.replaceFirst("^([a-z_][^.]*\\.)+(?=.*\\.)", "");
         Report shown = Redaction.of(report, secrets::hide);
         String page = "";
         String problem = "";
         try {
-            Optional<Path> folder = folder().map(all -> all.resolve(nameOfFolder(test)));
-            if (folder.isPresent()) {
-                Path file = claim(Files.createDirectories(folder.get()));
-                Files.write(file, ReportPage.of(title, shown).getBytes(UTF_8));
+            Optional<Path> target = claimed.isPresent() ? claimed : claimPage(test);
+            if (target.isPresent()) {
+                Path file = target.get();
+                Files.write(file, ReportPage.of(title, shown, logs).getBytes(UTF_8));
                 Files.write(
                         file.resolveSibling(String.valueOf(file.getFileName()).replace(".html", ".md")),
                         ReportSummary.markdown(title, shown).getBytes(UTF_8));
@@ -59,8 +75,14 @@ public final class ReportFiles {
             problem = "\n  No page was written, see " + DIRECTORY + ": " + e;
         }
         // Not a log line: tests often have no logger, or one that shows only warnings.
-        System.err.println(ReportSummary.console(title, shown.withPage(page)) + problem);
+        console.accept(ReportSummary.console(title, shown.withPage(page)) + problem);
         return report.withPage(page);
+    }
+
+    /** Returns the file for the page of a verdict; nothing if no pages are written. */
+    static Optional<Path> claimPage(String test) throws IOException {
+        Optional<Path> folder = folder().map(all -> all.resolve(nameOfFolder(test)));
+        return folder.isEmpty() ? folder : Optional.of(claim(Files.createDirectories(folder.get())));
     }
 
     private static Optional<Path> folder() {

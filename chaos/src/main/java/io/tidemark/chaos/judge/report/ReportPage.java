@@ -2,10 +2,11 @@ package io.tidemark.chaos.judge.report;
 
 import io.tidemark.chaos.Conclusion;
 import io.tidemark.html.Html;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,18 +17,25 @@ public final class ReportPage {
     private static final int LONGEST_TEXT = 2_000;
 
     private final Report report;
+    private final Map<String, String> logs;
     private final StringBuilder out = new StringBuilder();
 
-    private ReportPage(Report report) {
+    private ReportPage(Report report, Map<String, String> logs) {
+        this.logs = logs;
         this.report = report;
     }
 
     /** @param test the name of the test */
     public static String of(String test, Report report) {
+        return of(test, report, Map.of());
+    }
+
+    /** @param logs the address of each log, by the name of its trial */
+    static String of(String test, Report report, Map<String, String> logs) {
         return Html.document(
                 report.conclusion() + ": " + test,
                 "<style>\n" + Html.resource(ReportPage.class, "verdict.css") + "</style>",
-                "<main>" + new ReportPage(report).body(test) + "</main>");
+                "<main>" + new ReportPage(report, logs).body(test) + "</main>");
     }
 
     private String body(String test) {
@@ -45,7 +53,10 @@ public final class ReportPage {
         section("Compared", list("", report.compared()));
         section("Set aside", list("", report.setAside()));
         section("Suspected", report.conclusion() == Conclusion.BROKEN ? list("", report.suspicions()) : "");
-        section("Faults and steps", TrialTable.of(report));
+        section("Faults and steps", new TrialTable(report, logs).html());
+        if (!logs.isEmpty()) {
+            out.append(Html.folded("The logs of the application", withLogs(logs.keySet())));
+        }
         section("Not checked", list("", ReportText.byReason(report.gaps(Gap.Kind.NOT_CHECKED))));
         out.append(Html.element("p", "note", report.title()));
         return out.toString();
@@ -57,40 +68,85 @@ public final class ReportPage {
                 + Html.element("code", question.line()) + "</div>\n";
     }
 
-    /** Shows the first violation of each kind in full, and lists the others. */
     private void findings() {
-        Set<Damage> shown = new HashSet<>();
-        List<String> others = new ArrayList<>();
-        for (Violation violation : report.violations()) {
-            if (shown.add(violation.damage())) {
-                finding(violation);
-            } else {
-                others.add(ReportText.sentence(violation));
-            }
+        List<Mistake> all = report.mistakes();
+        if (report.namesMistakes()) {
+            ReportText.earlyEnd(report).ifPresent(line -> out.append(Html.element("p", "note", line)));
         }
+        for (int i = 0; i < all.size(); i++) {
+            if (report.namesMistakes()) {
+                out.append(Html.element(
+                        "h2",
+                        "Cause " + (i + 1) + " of " + all.size() + ", "
+                                + all.get(i).extent()));
+            }
+            findings(all.get(i), all.size() == 1);
+        }
+    }
+
+    private String withLogs(Collection<String> trials) {
+        return trials.stream()
+                .map(name -> "<li>" + Html.escaped(name) + TrialTable.link(logs, name) + "</li>")
+                .collect(Collectors.joining("\n", "<ul>", "</ul>\n"));
+    }
+
+    /** Shows the first violation of each kind in full, and lists the others. */
+    private void findings(Mistake mistake, boolean isAlone) {
+        List<Violation> examples = mistake.examples();
+        Set<String> said = new HashSet<>();
+        examples.forEach(one -> finding(one, said, isAlone && one.equals(mistake.first())));
+        if (mistake.trials().size() > 1) {
+            out.append(Html.folded("The " + mistake.trials().size() + " trials", withLogs(mistake.trials())));
+        }
+        List<String> others = mistake.violations().stream()
+                .filter(one -> !examples.contains(one))
+                .map(ReportText::sentence)
+                .toList();
         if (!others.isEmpty()) {
             out.append(Html.folded(
                     others.size() + (others.size() == 1 ? " more finding" : " more findings"), list("", others)));
         }
     }
 
-    private void finding(Violation violation) {
+    /** @param said the lines about its cause that the page has already */
+    private void finding(Violation violation, Set<String> said, boolean showsWay) {
         Cause cause = violation.cause();
         out.append("<div class=\"failure\">")
                 .append(Html.element("p", "what", Html.shortened(ReportText.sentence(violation), LONGEST_TEXT)))
                 .append(list(
                         "",
-                        Stream.concat(cause.lines().stream(), violation.places().stream())
+                        Stream.concat(cause.lines().stream().filter(said::add), violation.places().stream())
                                 .toList()))
-                .append("</div>\n");
-        section(
-                violation.damage() == Damage.WRONG_VALUE || violation.number() < 0
-                        ? "The steps around the fault"
-                        : "The way of record " + violation.number(),
-                way(violation.way()));
+                .append(
+                        logs.containsKey(cause.trial()) && said.add(cause.trial())
+                                ? withLogs(List.of(cause.trial()))
+                                : "")
+                .append("</div>\n")
+                .append(exhibit(violation.exhibit()));
+        String heading = violation.damage() == Damage.WRONG_VALUE || violation.number() < 0
+                ? "The steps around the fault"
+                : "The way of record " + violation.number();
+        if (showsWay) {
+            section(heading, way(violation.way()));
+        } else if (!violation.way().isEmpty()) {
+            out.append(Html.folded(heading, way(violation.way())));
+        }
         if (!violation.details().isEmpty()) {
             out.append(Html.folded("Offsets, commits and events", list("", violation.details())));
         }
+    }
+
+    private static String exhibit(Exhibit exhibit) {
+        String columns = (exhibit.input().isEmpty() ? "" : column("Input", exhibit.input()))
+                + (exhibit.basis().isEmpty()
+                        ? ""
+                        : column("Expected " + exhibit.basis(), exhibit.expected())
+                                + column("Actual", exhibit.actual()));
+        return columns.isEmpty() ? "" : "<div class=\"exhibit\">" + columns + "</div>\n";
+    }
+
+    private static String column(String heading, List<String> items) {
+        return "<div>" + Html.element("p", heading) + list("", items.isEmpty() ? List.of("nothing") : items) + "</div>";
     }
 
     /** Draws a lane for each instance. Time runs downwards. */

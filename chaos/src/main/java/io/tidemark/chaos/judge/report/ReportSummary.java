@@ -33,11 +33,22 @@ public final class ReportSummary {
 
     private static List<String> lines(Report report) {
         List<String> lines = new ArrayList<>();
-        report.violations().stream().findFirst().ifPresent(first -> {
-            int more = report.violations().size() - 1;
-            lines.add(ReportText.sentence(first) + (more == 0 ? "" : " (and " + more + " more)"));
-            lines.addAll(first.cause().lines());
-        });
+        if (report.namesMistakes()) {
+            List<Mistake> all = report.mistakes();
+            for (int i = 0; i < all.size(); i++) {
+                Mistake one = all.get(i);
+                lines.add("Cause " + (i + 1) + " of " + all.size() + ", " + one.extent() + ". "
+                        + ReportText.sentence(one.first()));
+                one.first().cause().advice().forEach(line -> lines.add("  " + line));
+            }
+            ReportText.earlyEnd(report).ifPresent(lines::add);
+        } else {
+            report.violations().stream().findFirst().ifPresent(first -> {
+                int more = report.violations().size() - 1;
+                lines.add(ReportText.sentence(first) + (more == 0 ? "" : " (and " + more + " more)"));
+                lines.addAll(first.cause().lines());
+            });
+        }
         ReportText.whyNotShown(report).stream().limit(MOST_GAPS).forEach(lines::add);
         if (report.violations().isEmpty()) {
             report.setAside().forEach(records -> lines.add("Set aside " + records));
@@ -48,7 +59,7 @@ public final class ReportSummary {
                                     Collectors.joining("; "), all -> all.isEmpty() ? "nothing" : all))
                     + ".");
         }
-        lines.replaceAll(line -> Html.shortened(line, LONGEST_LINE));
+        lines.replaceAll(line -> Redaction.hasCall(line) ? line : Html.shortened(line, LONGEST_LINE));
         for (Question question : report.questions()) {
             // The line to paste is never cut.
             lines.add("Open: " + Html.shortened(question.seen(), LONGEST_LINE));

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,7 +19,7 @@ public final class ReportText {
     /** Returns the title, and what was tried and what was not. */
     public static String summary(Report report) {
         return report.title()
-                + section("open questions", report.questions().stream().map(one -> String.join("\n      ", lines(one))))
+                + questions(report)
                 + section("compared", report.compared().stream())
                 + section("set aside", report.setAside().stream())
                 + section("suspected", report.suspicions().stream())
@@ -30,6 +31,27 @@ public final class ReportText {
                 + section("not tried", byReason(report.gaps(Gap.Kind.NOT_TRIED)).stream())
                 + section("not checked", byReason(report.gaps(Gap.Kind.NOT_CHECKED)).stream())
                 + (report.page().isEmpty() ? "" : "\n  page: " + report.page());
+    }
+
+    /** Returns what a reader needs beside the findings. The page has the rest. */
+    public static String besideFindings(Report report) {
+        return earlyEnd(report).map(line -> "\n  " + line).orElse("") + questions(report) + "\n  page: "
+                + report.page();
+    }
+
+    private static String questions(Report report) {
+        return section("open questions", report.questions().stream().map(one -> String.join("\n      ", lines(one))));
+    }
+
+    /** Says how many trials a run with findings has left out, and why. */
+    static Optional<String> earlyEnd(Report report) {
+        List<TrialResult> left = report.trials().stream()
+                .filter(trial -> trial.outcome() == TrialResult.Outcome.NOT_NEEDED)
+                .toList();
+        return left.stream()
+                .findFirst()
+                .map(first -> "There may be further causes. " + left.size()
+                        + (left.size() == 1 ? " trial was" : " trials were") + " left out: " + first.story());
     }
 
     /** Returns a line for each reason, with all that it applies to. */
@@ -65,7 +87,7 @@ public final class ReportText {
     }
 
     /** Returns for example {@code LOST: record 17 of key c2 has no output}. */
-    static String sentence(Violation violation) {
+    public static String sentence(Violation violation) {
         String subject =
                 switch (violation.damage()) {
                     case FAILED_TEST -> "";

@@ -34,6 +34,8 @@ public record TrialResult(Label label, Outcome outcome, String story, Duration t
     public enum Outcome {
         SURVIVED,
         HARMED,
+        /** Output was missing when the run went on, and has come since. */
+        LATE,
         /** Something else happened meanwhile that could have hidden a loss, so the trial was repeated. */
         OVERLAPPED,
         /** The output came only after a restart of a live instance, which could have hidden a loss. It is an open question. */
@@ -62,7 +64,7 @@ public record TrialResult(Label label, Outcome outcome, String story, Duration t
 
     public boolean wasInjected() {
         return switch (outcome) {
-            case SURVIVED, HARMED, OVERLAPPED, RESTARTED, UNDECIDED -> true;
+            case SURVIVED, HARMED, LATE, OVERLAPPED, RESTARTED, UNDECIDED -> true;
             case NOT_REACHED, COULD_NOT_RUN, NOT_NEEDED -> false;
         };
     }

@@ -1,6 +1,7 @@
 package io.tidemark.chaos.judge.report;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
  * @param places where the outputs are
  * @param details the input, the commits and the events around it
  * @param way what became of the record in the instances; may be empty
+ * @param traits what else decides its cure
  */
 public record Violation(
         Damage damage,
@@ -22,9 +24,19 @@ public record Violation(
         List<String> places,
         List<String> details,
         Cause cause,
-        List<Moment> way) {
+        List<Moment> way,
+        Set<Trait> traits,
+        Exhibit exhibit) {
     /** The number of a violation whose key is the name of a total, such as the sum of a column. */
     public static final long OF_A_TOTAL = -2;
+
+    /** What a comparison of effects knows beside the damage. */
+    public enum Trait {
+        /** The effect is an HTTP request. */
+        OF_REQUEST,
+        /** A value is as if some work was not done. */
+        UNFINISHED
+    }
 
     public Violation(
             Damage damage,
@@ -34,16 +46,34 @@ public record Violation(
             String what,
             List<String> places,
             List<String> details) {
-        this(damage, number, key, topic, what, places, details, Cause.UNKNOWN, List.of());
+        this(damage, number, key, topic, what, places, details, Cause.UNKNOWN, List.of(), Set.of(), Exhibit.NONE);
     }
 
     /** Returns what stays the same while more input comes: a wrong value belongs to its key, not to its last record. */
     public List<Object> identity() {
-        return damage == Damage.WRONG_VALUE || number == OF_A_TOTAL ? List.of(topic, key) : List.of(number);
+        return isOfOneInput() ? List.of(number) : List.of(topic, key);
+    }
+
+    /** Returns false for a value that comes from several inputs. */
+    public boolean isOfOneInput() {
+        return damage != Damage.WRONG_VALUE && number != OF_A_TOTAL;
+    }
+
+    /** Returns true if output that comes late could mend it. */
+    public boolean isLack() {
+        return damage == Damage.LOST || damage == Damage.UNPROCESSED || traits.contains(Trait.UNFINISHED);
+    }
+
+    public Violation with(Set<Trait> known) {
+        return new Violation(damage, number, key, topic, what, places, details, cause, way, known, exhibit);
+    }
+
+    public Violation with(Exhibit known) {
+        return new Violation(damage, number, key, topic, what, places, details, cause, way, traits, known);
     }
 
     public Violation explained(Cause knownCause, List<Moment> knownWay) {
-        return new Violation(damage, number, key, topic, what, places, details, knownCause, knownWay);
+        return new Violation(damage, number, key, topic, what, places, details, knownCause, knownWay, traits, exhibit);
     }
 
     public List<String> evidence() {

@@ -4,6 +4,7 @@ import io.tidemark.chaos.judge.observe.Hit;
 import io.tidemark.chaos.judge.observe.Traffic;
 import io.tidemark.chaos.judge.observe.Trigger;
 import io.tidemark.errors.Closing;
+import io.tidemark.logged.LogTap;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -242,6 +243,8 @@ public final class Instances implements AutoCloseable {
             slot.isDisturbed = false;
             slot.consumers = new ConsumerThreads();
             life.start();
+            // Spring Boot configures its logging anew at a start.
+            LogTap.refresh();
             slot.isStarted = true;
         }
     }

@@ -7,6 +7,8 @@ import io.tidemark.chaos.judge.observe.Cycle.Membership;
 import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.chaos.judge.observe.Step.Role;
 import io.tidemark.chaos.judge.report.Damage;
+import io.tidemark.chaos.judge.report.Violation;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -29,7 +31,7 @@ class CuresTest {
         assertThat(cure(new Kill(true), Damage.DUPLICATED, ATOMIC_SEND, END, COMMIT))
                 .contains("sendOffsetsToTransaction");
         assertThat(cure(new Kill(true), Damage.DUPLICATED, ATOMIC_SEND, ATOMIC_COMMIT, END))
-                .isEmpty();
+                .contains("the offset after the last");
     }
 
     @Test
@@ -47,7 +49,8 @@ class CuresTest {
     @Test
     void noFaultAdvisesASettingThatTheApplicationHas() {
         for (StepFault fault : Faults.all()) {
-            for (Damage damage : Damage.values()) {
+            // The run advises on aborted input only if the application reads it.
+            for (Damage damage : EnumSet.complementOf(EnumSet.of(Damage.ABORTED_VISIBLE))) {
                 assertThat(cure(fault, damage, ATOMIC_SEND, ATOMIC_COMMIT, END))
                         .doesNotContain(
                                 "acks=all",
@@ -60,9 +63,51 @@ class CuresTest {
         }
     }
 
+    @Test
+    void repeatedRequestGetsTheHeaderThatTheVerdictReads() {
+        assertThat(List.of(new Kill(true), new Zombie()))
+                .allSatisfy(fault -> assertThat(fault.cure(inSpring(Damage.DUPLICATED, Violation.Trait.OF_REQUEST)))
+                        .contains("Idempotency-Key"));
+        assertThat(new Kill(true).cure(inSpring(Damage.DUPLICATED))).doesNotContain("Idempotency-Key");
+    }
+
+    @Test
+    void skippedUpdateGetsTheCureOfALoss() {
+        for (Damage damage : List.of(Damage.UNEXPECTED, Damage.WRONG_VALUE)) {
+            assertThat(new ServiceAway().cure(inSpring(damage, Violation.Trait.UNFINISHED)))
+                    .contains("DefaultErrorHandler");
+            assertThat(new ServiceAway().cure(inSpring(damage))).doesNotContain("DefaultErrorHandler");
+        }
+    }
+
+    @Test
+    void damageThatOneChangeMendsIsOneMistake() {
+        String repeat = new Kill(true).mistake(inSpring(Damage.DUPLICATED));
+        String skip = new ServiceError().mistake(inSpring(Damage.LOST));
+
+        assertThat(new Zombie().mistake(inSpring(Damage.WRONG_VALUE))).isEqualTo(repeat);
+        assertThat(new ServiceAway().mistake(inSpring(Damage.WRONG_VALUE, Violation.Trait.UNFINISHED)))
+                .isEqualTo(skip);
+        assertThat(List.of(
+                        repeat,
+                        skip,
+                        new Kill(true).mistake(inSpring(Damage.LOST)),
+                        new FailedSend().mistake(inSpring(Damage.LOST)),
+                        new Kill(true).mistake(inSpring(Damage.DUPLICATED, Violation.Trait.OF_REQUEST))))
+                .doesNotHaveDuplicates();
+    }
+
+    private static Symptoms inSpring(Damage damage, Violation.Trait... traits) {
+        return new Symptoms(
+                damage,
+                "",
+                new Cycle(List.of(FETCH, COMMIT), Set.of(), Set.of(), Membership.CLASSIC, Set.of(Cycle.Trait.SPRING)),
+                Set.of(traits));
+    }
+
     private static String cure(StepFault fault, Damage damage, Step... steps) {
         List<Step> all = Stream.concat(Stream.of(FETCH), Stream.of(steps)).toList();
-        return fault.cure(
-                new Symptoms(damage, "bills", new Cycle(all, Set.of(), Set.of(), Membership.CLASSIC, Set.of())));
+        return fault.cure(new Symptoms(
+                damage, "bills", new Cycle(all, Set.of(), Set.of(), Membership.CLASSIC, Set.of()), Set.of()));
     }
 }

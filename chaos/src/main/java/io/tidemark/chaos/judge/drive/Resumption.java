@@ -1,0 +1,186 @@
+package io.tidemark.chaos.judge.drive;
+
+import io.tidemark.broker.text.UserText;
+import io.tidemark.chaos.judge.check.Observation;
+import io.tidemark.chaos.judge.observe.Timing;
+import io.tidemark.chaos.judge.report.Damage;
+import io.tidemark.chaos.judge.report.ReportText;
+import io.tidemark.chaos.judge.report.Violation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Lets a strict run go on after a finding. It writes off the input so far, and checks that further input without a fault comes out
+ * right. So each later finding belongs to its own trial.
+ */
+final class Resumption {
+    private static final String STOP = "tidemark.verdict.fail.fast";
+    private static final String ENDED = "the run had already ended";
+
+    private final Harness harness;
+    private final Backlog backlog;
+    private final boolean stopsBySetting;
+    private final List<Harm> harms = new ArrayList<>();
+    private final Set<String> told = new HashSet<>();
+    private Set<Long> writtenOff = Set.of();
+    private String whyEnded = "";
+
+    /**
+     * What one trial has done.
+     *
+     * @param rest for how long its missing output may still come
+     */
+    private record Harm(List<Violation> violations, long sinceNanos, Duration rest) {
+        Stream<Violation> lacking() {
+            return violations.stream().filter(one -> one.isOfOneInput() && one.isLack());
+        }
+    }
+
+    Resumption(Harness harness, Backlog backlog) {
+        this.harness = harness;
+        this.backlog = backlog;
+        String value = UserText.strip(System.getProperty(STOP, "false"));
+        if (!value.matches("(?i)true|false")) {
+            throw new IllegalArgumentException(STOP + " is [" + value + "]. Set it to true or false");
+        }
+        this.stopsBySetting = Boolean.parseBoolean(value);
+    }
+
+    /**
+     * Called after each trial. Returns false if output stays missing and is not written off.
+     *
+     * @param isComplete false if output is missing
+     */
+    boolean goOn(boolean isComplete) {
+        if (!harness.test().policy().isStrict() || !harness.phase().isBroken() || !whyEnded.isEmpty()) {
+            return isComplete;
+        }
+        List<Violation> found = backlog.violations().stream()
+                .flatMap(one -> harness.coverage().causeOf(one).map(cause -> one.explained(cause, List.of())).stream())
+                .toList();
+        whyEnded = obstacle(found);
+        if (!whyEnded.isEmpty()) {
+            return isComplete;
+        }
+        found.stream().filter(one -> told.add(one.cause().mistake())).forEach(one -> harness.progress()
+                .tell(harness.output().hide(ReportText.sentence(one)) + ". The run goes on to find further causes"));
+        harness.progress().doing("checking that the application works again after a finding");
+        found.stream().filter(one -> !one.isOfOneInput()).forEach(harness.coverage()::forget);
+        Duration rest = writeOff() ? harness.test().patience() : Duration.ZERO;
+        harms.add(new Harm(found, System.nanoTime(), rest));
+        harness.phase().resume();
+        // The first records may still show what the fault has made the application forget.
+        if (works() || (backlog.isPastInput() && works())) {
+            return true;
+        }
+        harness.phase().markBroken();
+        whyEnded = "after the last finding, the output was wrong without a fault too";
+        return false;
+    }
+
+    private String obstacle(List<Violation> found) {
+        if (harness.test().selection().stopsAtFinding()) {
+            return "the test has set stopAtFirstFinding()";
+        }
+        if (stopsBySetting) {
+            return STOP + " is set";
+        }
+        if (harness.phase().hasGivenUp() || found.isEmpty()) {
+            return ENDED;
+        }
+        if (!harness.phase().hasFaults()
+                && found.stream().anyMatch(one -> one.cause().trial().isEmpty())) {
+            return "the output is wrong without a fault";
+        }
+        if (!backlog.canWriteOff()) {
+            return "the final values of an aggregation stay wrong after a finding";
+        }
+        return found.stream().anyMatch(one -> one.damage() == Damage.UNPROCESSED) && !backlog.isPastInput()
+                ? "the application does not get past the records of the last finding"
+                : "";
+    }
+
+    private boolean writeOff() {
+        boolean wasCutShort = backlog.writeOff();
+        writtenOff = harness.input().acknowledged().stream()
+                .map(Observation.Input::number)
+                .collect(Collectors.toSet());
+        return wasCutShort;
+    }
+
+    private boolean works() {
+        harness.input().sendTogether(harness.input().keys(TrialInput.RECORDS, TrialInput.RECORDS));
+        boolean isRight = backlog.awaitEmpty() && backlog.violations().isEmpty();
+        backlog.supervisor().conclude(false);
+        if (!isRight) {
+            writeOff();
+        }
+        return isRight;
+    }
+
+    /** Returns why the remaining trials were left out. */
+    String whyEnded() {
+        return harness.phase().hasResumed() && harness.phase().hasGivenUp()
+                ? harness.phase().whyGivenUp()
+                : whyEnded.isEmpty() ? ENDED : whyEnded;
+    }
+
+    /** Waits until each cause has a violation that no patience could mend, or has none left. */
+    void awaitLateOutput() {
+        if (!harms.isEmpty()) {
+            harness.progress().doing("giving missing output the rest of its patience(...)");
+            harness.waits().until(this::isEachCauseProven);
+        }
+    }
+
+    private boolean isEachCauseProven() {
+        Set<Long> lacking = backlog.stillLacking();
+        Map<String, Boolean> proven = new HashMap<>();
+        for (Harm harm : harms) {
+            harm.lacking()
+                    .filter(one -> lacking.contains(one.number()))
+                    .forEach(one -> proven.merge(
+                            one.cause().mistake(),
+                            Timing.hasPassed(harm.rest(), harm.sinceNanos()),
+                            Boolean::logicalOr));
+        }
+        return !proven.containsValue(false);
+    }
+
+    /**
+     * Returns the violations of the whole run.
+     *
+     * @param last those that the output has at the end, without the totals that were written off
+     */
+    List<Violation> all(List<Violation> last) {
+        // What went wrong while the application recovered from a finding has no cause of its own.
+        List<Violation> all = new ArrayList<>(last.stream()
+                .filter(one -> !writtenOff.contains(one.number())
+                        || harness.coverage().causeOf(one).isPresent())
+                .toList());
+        Set<Long> wrong = all.stream().map(Violation::number).collect(Collectors.toSet());
+        // Late output was missing in the totals of one trial, and was too much in those of another.
+        List<Harm> timely = harms.stream()
+                .takeWhile(harm -> harm.lacking().allMatch(one -> wrong.contains(one.number())))
+                .toList();
+        if (timely.size() < harms.size()) {
+            all.removeIf(one -> !one.isOfOneInput());
+        }
+        timely.forEach(harm ->
+                harm.violations().stream().filter(one -> !one.isOfOneInput()).forEach(all::add));
+        harms.stream()
+                .skip(timely.size())
+                .filter(harm ->
+                        harm.violations().stream().noneMatch(one -> one.isOfOneInput() && wrong.contains(one.number())))
+                .forEach(harm -> harness.coverage()
+                        .cameLate(harm.violations().get(0).cause().trial()));
+        return all;
+    }
+}

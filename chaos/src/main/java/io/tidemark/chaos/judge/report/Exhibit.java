@@ -1,0 +1,33 @@
+package io.tidemark.chaos.judge.report;
+
+import io.tidemark.secrets.SecretRule;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * An input record with its expected and its actual effects. Each record, row or request is one text, with a line for each field.
+ *
+ * @param basis where the expectation comes from, for example {@code like the undisturbed record 12}; empty if there is none
+ */
+public record Exhibit(List<String> input, String basis, List<String> expected, List<String> actual) {
+    public static final Exhibit NONE = new Exhibit(List.of(), "", List.of(), List.of());
+
+    public Exhibit withInput(List<String> records) {
+        return new Exhibit(records, basis, expected, actual);
+    }
+
+    /** Returns a line for each field. The key of an input is no secret, because each finding names it. */
+    public static String textOf(Map<String, List<String>> fields, Predicate<String> isSecret) {
+        return new TreeMap<>(fields)
+                .entrySet().stream()
+                        .map(field -> field.getKey() + " = "
+                                + ((!field.getKey().equals("key") && SecretRule.hidesField(field.getKey()))
+                                                || isSecret.test(field.getKey())
+                                        ? SecretRule.HIDDEN
+                                        : String.join(", ", field.getValue())))
+                        .collect(Collectors.joining("\n"));
+    }
+}

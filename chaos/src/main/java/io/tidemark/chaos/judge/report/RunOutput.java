@@ -1,0 +1,125 @@
+package io.tidemark.chaos.judge.report;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.tidemark.html.Html;
+import io.tidemark.logged.DivertedConsole;
+import io.tidemark.secrets.Secrets;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The console and the files of one run. A strict run takes the name of its page at its start, and keeps its logs and its failed
+ * trials beside it. If there is no place for them, the application prints to the console.
+ */
+public final class RunOutput implements AutoCloseable {
+    private final Supplier<Secrets> secrets;
+    private final Optional<Diverted> diverted;
+    private boolean isPublished;
+
+    private record Diverted(Path page, TrialLogs logs, DivertedConsole streams) {
+        Path failedTrials() {
+            return beside(page, "-failed.txt");
+        }
+    }
+
+    /** Call it in the thread of the test, before the application starts. */
+    public RunOutput(Policy policy, Supplier<Secrets> secrets) {
+        this.secrets = secrets;
+        this.diverted = policy.isStrict() ? divert(secrets) : Optional.empty();
+    }
+
+    private static Optional<Diverted> divert(Supplier<Secrets> secrets) {
+        try {
+            Path page = ReportFiles.claimPage(ReportFiles.currentTest()).orElse(null);
+            if (page == null) {
+                return Optional.empty();
+            }
+            Path folder = beside(page, "-logs");
+            Files.deleteIfExists(beside(page, ".md"));
+            Files.writeString(
+                    page,
+                    Html.document(
+                            "No verdict",
+                            "",
+                            Html.element(
+                                    "main",
+                                    "This run has not come to a verdict. Its logs are in the folder "
+                                            + folder.getFileName() + ".")));
+            TrialLogs logs = new TrialLogs(folder, secrets);
+            return Optional.of(new Diverted(page, logs, new DivertedConsole(new PrintStream(logs, false, UTF_8))));
+        } catch (IOException | InvalidPathException e) {
+            // The attempt to write the page reports it.
+            return Optional.empty();
+        }
+    }
+
+    private static Path beside(Path page, String ending) {
+        return page.resolveSibling(String.valueOf(page.getFileName()).replace(".html", ending));
+    }
+
+    /** Prints to the console, from any thread. It is no log line: tests often have no logger, or one that shows only warnings. */
+    public void print(String line) {
+        diverted.map(own -> own.streams().console()).orElse(System.err).println(line);
+        // Who reads that the run is waiting may look for the reason in the log.
+        diverted.ifPresent(own -> own.logs().save());
+    }
+
+    public String hide(String text) {
+        return secrets.get().hide(text);
+    }
+
+    /** Lets the further output of the application go to the log of a trial. */
+    public void beginLog(String trial) {
+        diverted.ifPresent(own -> own.logs().begin(trial));
+    }
+
+    /** Returns the first exception whose stack trace was printed in this trial. */
+    public Optional<String> printedException() {
+        return diverted.flatMap(own -> own.logs().firstException());
+    }
+
+    public FailedTrials failedLastTime() {
+        return diverted.map(own -> FailedTrials.read(own.failedTrials())).orElse(FailedTrials.NONE);
+    }
+
+    /** See {@link ReportFiles#publish(String, Report, Secrets)}. */
+    public Report publish(String test, Report report) {
+        Secrets known = secrets.get();
+        isPublished = true;
+        if (diverted.isPresent()) {
+            try {
+                failedLastTime()
+                        .after(Redaction.of(report, known::hide))
+                        .write(diverted.get().failedTrials());
+            } catch (IOException e) {
+                print("ExactlyOnce cannot note the failed trials for its next run: " + e);
+            }
+        }
+        return ReportFiles.publish(
+                test,
+                report,
+                known,
+                diverted.map(Diverted::page),
+                diverted.map(own -> own.logs().links()).orElse(Map.of()),
+                this::print);
+    }
+
+    @Override
+    public void close() {
+        diverted.ifPresent(own -> {
+            own.streams().close();
+            own.logs().close();
+            if (!isPublished && !own.logs().links().isEmpty()) {
+                print("ExactlyOnce has ended without a verdict. The logs of the application are in "
+                        + beside(own.page(), "-logs").toUri());
+            }
+        });
+    }
+}
