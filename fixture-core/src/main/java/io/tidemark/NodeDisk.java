@@ -100,11 +100,16 @@ public final class NodeDisk {
 
     /**
      * Delays a fetch for each partition of which it reads records, even those that were just written. If that takes longer
-     * than {@code replica.lag.time.max.ms}, a leader removes its healthy followers from the ISR (KIP-501). A new coordinator waits
-     * as long for each part of its log that it loads.
+     * than {@code replica.lag.time.max.ms}, a leader removes its healthy followers from the ISR (KIP-501).
      */
     public NodeDisk slowReads(Duration by) {
         faults.inject(new DiskFault.SlowReads(by.toMillis()), "reads slower by " + by.toMillis() + " ms");
+        return this;
+    }
+
+    /** Delays each part of its log that a new coordinator loads. It answers COORDINATOR_LOAD_IN_PROGRESS meanwhile. */
+    public NodeDisk slowLoading(Duration by) {
+        faults.inject(new DiskFault.SlowLoading(by.toMillis()), "coordinators load slower by " + by.toMillis() + " ms");
         return this;
     }
 

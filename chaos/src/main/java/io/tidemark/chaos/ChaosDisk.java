@@ -110,9 +110,14 @@ public final class ChaosDisk {
                 () -> disk.slowLogDirectory(position, by));
     }
 
-    /** Delays every fetch of records, also those of followers, and the loading of coordinators. See {@link NodeDisk#slowReads}. */
+    /** Delays every fetch of records, also those of followers. See {@link NodeDisk#slowReads}. */
     public ChaosDisk slowReads(Duration by) {
         return waiting("slow reads by " + by.toMillis() + " ms on the disk", () -> disk.slowReads(by));
+    }
+
+    /** Delays the reads with which a new coordinator loads its log. See {@link NodeDisk#slowLoading}. */
+    public ChaosDisk slowLoading(Duration by) {
+        return waiting("slow loading by " + by.toMillis() + " ms on the disk", () -> disk.slowLoading(by));
     }
 
     /**

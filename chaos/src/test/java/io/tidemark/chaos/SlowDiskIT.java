@@ -189,7 +189,7 @@ class SlowDiskIT {
         assertThat(cluster).eventually().hasNoUnderReplicatedPartitions();
         int first = cluster.group("billing").snapshot().coordinator();
         int next = 3 - first;
-        chaos.disk(next).slowReads(HUNG);
+        chaos.disk(next).slowLoading(HUNG);
 
         chaos.kill(first);
 

@@ -47,8 +47,8 @@ record HeldWork(ClusterView view, ClusterControl control) {
         return log != null
                 && log.loading()
                 && diskFaults(leader)
-                        .anyMatch(
-                                fault -> fault instanceof DiskFault.SlowReads slow && slow.delayMs() > SHORT_DELAY_MS);
+                        .anyMatch(fault ->
+                                fault instanceof DiskFault.SlowLoading slow && slow.delayMs() > SHORT_DELAY_MS);
     }
 
     /** Returns true if a record that is appended now would not be committed. */

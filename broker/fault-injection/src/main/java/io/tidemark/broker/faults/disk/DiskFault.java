@@ -69,6 +69,14 @@ public sealed interface DiskFault {
         }
     }
 
+    /** Delays each part of a log that a coordinator loads. */
+    record SlowLoading(long delayMs) implements DiskFault {
+        @Override
+        public void injectInto(DiskFaults faults) {
+            faults.slowLoading(delayMs);
+        }
+    }
+
     /** Delays every fetch of bytes that were dropped from the page cache. */
     record SlowColdReads(long delayMs) implements DiskFault {
         @Override

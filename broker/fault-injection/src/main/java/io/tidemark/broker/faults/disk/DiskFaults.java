@@ -31,6 +31,7 @@ public final class DiskFaults {
     private final List<Slowness> slow = new CopyOnWriteArrayList<>();
     private final List<Slowness> slowWhenRead = new CopyOnWriteArrayList<>();
     private final List<Slowness> slowWhenCold = new CopyOnWriteArrayList<>();
+    private final List<Slowness> slowWhenLoaded = new CopyOnWriteArrayList<>();
     private final AtomicLong heals = new AtomicLong();
     private volatile BooleanSupplier isSpared = () -> false;
 
@@ -128,6 +129,7 @@ public final class DiskFaults {
         slow.clear();
         slowWhenRead.clear();
         slowWhenCold.clear();
+        slowWhenLoaded.clear();
         heals.incrementAndGet();
         freeBytes = null;
     }
@@ -158,6 +160,10 @@ public final class DiskFaults {
         slowWhenCold.add(new Slowness(read -> true, delayMs));
     }
 
+    void slowLoading(long delayMs) {
+        slowWhenLoaded.add(new Slowness(read -> true, delayMs));
+    }
+
     boolean hasSlowWrites() {
         return !slow.isEmpty();
     }
@@ -170,6 +176,12 @@ public final class DiskFaults {
         return slowWhenRead.isEmpty()
                 ? DiskWait.NONE
                 : waitOf(slowWhenRead, new DiskOperation(DiskOperation.Kind.READ, file, position, bytes), () -> {});
+    }
+
+    DiskWait waitForLoad(Path file, long position, long bytes) {
+        return slowWhenLoaded.isEmpty()
+                ? DiskWait.NONE
+                : waitOf(slowWhenLoaded, new DiskOperation(DiskOperation.Kind.READ, file, position, bytes), () -> {});
     }
 
     DiskWait waitForCold(DiskOperation read, Runnable onRead) {
@@ -233,6 +245,7 @@ public final class DiskFaults {
                 || !slow.isEmpty()
                 || !slowWhenRead.isEmpty()
                 || !slowWhenCold.isEmpty()
+                || !slowWhenLoaded.isEmpty()
                 || isLimited();
     }
 

@@ -220,7 +220,7 @@ public final class FaultyDisk implements Disk {
 
     @Override
     public DiskWait beforeLoad(Path file, long position, long bytes) {
-        return faults.waitForRead(file, position, bytes);
+        return faults.waitForLoad(file, position, bytes);
     }
 
     @Override

@@ -45,6 +45,7 @@ import io.tidemark.broker.faults.disk.DiskFault.FailingWrites;
 import io.tidemark.broker.faults.disk.DiskFault.LimitedSpace;
 import io.tidemark.broker.faults.disk.DiskFault.SlowColdReads;
 import io.tidemark.broker.faults.disk.DiskFault.SlowFolder;
+import io.tidemark.broker.faults.disk.DiskFault.SlowLoading;
 import io.tidemark.broker.faults.disk.DiskFault.SlowReads;
 import io.tidemark.broker.faults.disk.DiskFault.SlowWrites;
 import io.tidemark.broker.faults.network.LinkScope;
@@ -108,7 +109,11 @@ public final class CommandEncoding {
                     variant(
                             SlowReads.class,
                             (out, fault) -> out.writeLong(fault.delayMs()),
-                            in -> new SlowReads(LONG.read(in)))));
+                            in -> new SlowReads(LONG.read(in))),
+                    variant(
+                            SlowLoading.class,
+                            (out, fault) -> out.writeLong(fault.delayMs()),
+                            in -> new SlowLoading(LONG.read(in)))));
 
     /** The encoding of every command. */
     public static final Encoding<NodeCommand<?>> COMMAND = new Variants<>(

@@ -107,6 +107,7 @@ class WireEncodingTest {
                 new DiskFault.SlowWrites(20),
                 new DiskFault.SlowFolder("a", 20),
                 new DiskFault.SlowReads(20),
+                new DiskFault.SlowLoading(20),
                 new DiskFault.SlowColdReads(20),
                 new DiskFault.LimitedSpace(4_096));
     }
