@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.mockito.AdditionalAnswers;
 import org.mockito.ArgumentMatcher;
 import org.mockito.ArgumentMatchers;
 import org.mockito.MockingDetails;
@@ -23,6 +24,10 @@ final class MockBeans {
     /** Returns the mocks and spies of a context by the names of their beans. */
     private static Map<String, Object> in(ConfigurableApplicationContext context) {
         Map<String, Object> mocks = ByName.singletonsOf(context);
+        // The spy of a repository is the product of a FactoryBean. Asking for all products would create some.
+        if (ByName.field(context.getBeanFactory(), "factoryBeanObjectCache") instanceof Map<?, ?> products) {
+            products.forEach((name, product) -> mocks.put(name.toString(), product));
+        }
         mocks.replaceAll((name, bean) -> ByName.targetOf(bean));
         mocks.values().removeIf(bean -> !Mockito.mockingDetails(bean).isMock());
         return mocks;
@@ -41,6 +46,15 @@ final class MockBeans {
                         .forEach(stubbing -> copy(stubbing, mock));
             }
         });
+    }
+
+    /** Spring's spy of a proxy is a mock that delegates. */
+    private static boolean isSpy(MockingDetails mock) {
+        return mock.isSpy()
+                || mock.getMockCreationSettings()
+                        .getDefaultAnswer()
+                        .getClass()
+                        .isInstance(AdditionalAnswers.delegatesTo(""));
     }
 
     private static String placeOf(Stubbing stubbing) {
@@ -68,7 +82,7 @@ final class MockBeans {
                 .orElse(-1);
         return () -> mocks.stream()
                 .flatMap(mock -> mock.getInvocations().stream()
-                        .filter(call -> call.getSequenceNumber() > before && (!mock.isSpy() || call.stubInfo() != null))
+                        .filter(call -> call.getSequenceNumber() > before && (!isSpy(mock) || call.stubInfo() != null))
                         .map(call ->
                                 mock.getMockCreationSettings().getTypeToMock().getSimpleName() + "."
                                         + call.getMethod().getName()))

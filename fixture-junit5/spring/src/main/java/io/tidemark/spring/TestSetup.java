@@ -5,6 +5,7 @@ import io.tidemark.chaos.exactlyonce.Pipeline;
 import io.tidemark.chaos.judge.report.Coverage;
 import io.tidemark.chaos.judge.report.Question;
 import io.tidemark.chaos.judge.run.RunScope;
+import io.tidemark.errors.ClusterException;
 import io.tidemark.secrets.Secrets;
 import io.tidemark.state.GroupState;
 import java.util.ArrayList;
@@ -18,6 +19,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -35,6 +38,8 @@ import org.springframework.util.StringUtils;
 
 /** Starts contexts from the configuration of a Spring test, whose own context is paused until the run ends. Thread-safe. */
 final class TestSetup implements RunScope.Part {
+    private static final Logger LOG = LoggerFactory.getLogger(TestSetup.class);
+
     /** They start servers or compute properties, which the instances take from the test's context. */
     private static final Set<String> ONLY_FOR_THE_TEST = Set.of(
             "ClusterContextCustomizer",
@@ -45,7 +50,7 @@ final class TestSetup implements RunScope.Part {
     /** The beans that stand for the world around the application. */
     private static final Pattern SERVERS = Pattern.compile(
             "io\\.tidemark\\.Cluster|org\\.testcontainers\\.lifecycle\\.Startable|org\\.h2\\.tools\\.Server"
-                    + "|.*\\.(EmbeddedKafkaBroker|WireMockServer|MockWebServer|ClientAndServer|GreenMail|EmbeddedPostgres)|redis\\.embedded\\.RedisServer");
+                    + "|.*\\.(EmbeddedKafkaBroker|WireMockServer|WireMockConfiguration|MockWebServer|ClientAndServer|GreenMail|EmbeddedPostgres)|redis\\.embedded\\.RedisServer");
 
     private static final boolean HAS_MOCKITO = ByName.isPresent("org.mockito.Mockito");
     private static final String REGISTRAR = "org.springframework.test.context.DynamicPropertyRegistrar";
@@ -150,7 +155,8 @@ final class TestSetup implements RunScope.Part {
             throw new IllegalStateException(
                     "An instance does not start from the configuration of " + testClass.getSimpleName() + ": "
                             + Secrets.UNKNOWN.hide(
-                                    NestedExceptionUtils.getMostSpecificCause(e).toString()),
+                                    NestedExceptionUtils.getMostSpecificCause(e).toString())
+                            + ". If a bean of the test starts a server that the instances are to share, pass \"tidemark.shared=<name of the bean>\"",
                     e);
         }
     }
@@ -213,7 +219,13 @@ final class TestSetup implements RunScope.Part {
 
     @Override
     public synchronized void close() {
-        paused.forEach(PausedContext::close);
+        try {
+            cluster.groups().expireDisconnectedMembers();
+        } catch (ClusterException e) {
+            LOG.debug("The test has left a coordinator down, so the sessions of the instances end by their timeout", e);
+        } finally {
+            paused.forEach(PausedContext::close);
+        }
     }
 
     private record BeforeListeners(Runnable action) implements SmartLifecycle {

@@ -11,7 +11,6 @@ import java.net.Socket;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -44,6 +43,7 @@ public final class Bypasses implements RunScope.Part {
     private final Set<Integer> knownPorts = ConcurrentHashMap.newKeySet();
     private final Set<String> unseen = new ConcurrentSkipListSet<>();
     private @Nullable CompletableFuture<SocketWrites> writes;
+    private volatile @Nullable Throwable failure;
 
     /** One life of an instance. What it sends while it starts or ends, such as a migration, is no work on input. */
     public final class Watched {
@@ -115,13 +115,9 @@ public final class Bypasses implements RunScope.Part {
         try {
             return Optional.ofNullable(writes).map(CompletableFuture::join);
         } catch (CompletionException e) {
-            onFailure(Objects.requireNonNullElse(e.getCause(), e));
+            failure = e.getCause();
             return Optional.empty();
         }
-    }
-
-    private void onFailure(Throwable cause) {
-        unseen.add("they are not seen, because the JDK's Flight Recorder does not work here: " + cause);
     }
 
     @Override
@@ -137,7 +133,7 @@ public final class Bypasses implements RunScope.Part {
                     }
                 });
             } catch (IOException | IllegalStateException e) {
-                onFailure(e);
+                failure = e;
             }
         });
         first.values().stream()
@@ -147,6 +143,13 @@ public final class Bypasses implements RunScope.Part {
                         TreeMap::new,
                         Collectors.toList()))
                 .forEach((target, found) -> coverage.ask(question(target, found)));
+        if (failure != null) {
+            coverage.ask(new Question(
+                    "unseen " + SUBJECT,
+                    "The test could not watch the connections of the application, because the JDK's Flight Recorder does not work here: "
+                            + failure,
+                    "Does the application reach all its services through the proxy?"));
+        }
         unseen.forEach(why -> coverage.notChecked(SUBJECT, why));
     }
 

@@ -1,5 +1,9 @@
 package com.example.shop;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.doReturn;
+
+import io.tidemark.spring.SpringBootPipeline;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.kafka.test.context.EmbeddedKafka;
@@ -11,8 +15,16 @@ class EmbeddedKafkaTest extends Verdicts {
     @MockitoSpyBean
     Shop shop;
 
+    @MockitoSpyBean
+    Payments spy;
+
     @Test
     void storesEachOrderOnce() throws Exception {
-        kills().verify();
+        doReturn(-1L).when(spy).count();
+
+        kills().pipeline(1, SpringBootPipeline.ofTest(this, context -> assertThat(
+                                context.getBean(Payments.class).count())
+                        .isNegative()))
+                .verify();
     }
 }
