@@ -128,7 +128,8 @@ public final class JsonValuesAssert {
                         new Part("as bytes", (name, record, bytes) -> bytes),
                         new Part(
                                 "as JSON",
-                                (name, record, bytes) -> JsonReader.read(RecordReading.textOf(record, false)))),
+                                (name, record, bytes) ->
+                                        RecordReading.jsonOf(topic.handle().cluster(), name, record))),
                 new Claim<>(
                         "JSON values",
                         expected

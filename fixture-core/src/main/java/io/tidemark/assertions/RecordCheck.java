@@ -8,6 +8,7 @@ import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.MetSoFar;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
+import io.tidemark.secrets.Secrets;
 import io.tidemark.state.PartitionState;
 import java.time.Duration;
 import java.util.List;
@@ -113,6 +114,11 @@ final class RecordCheck<K, V> {
             }
             throw failure;
         }
+        reading.losses()
+                .forEach(loss -> LOG.warn(
+                        "An assertion on topic {} may have passed wrongly. {}",
+                        topic.handle(),
+                        Secrets.UNKNOWN.hide(loss)));
         if (mustSettle && !isSettled()) {
             LOG.warn(
                     "An assertion on all records of topic {} has passed, but waited for its whole timeout, because more"
@@ -171,7 +177,8 @@ final class RecordCheck<K, V> {
             return "";
         }
         String lost = claim.isAboutAll() ? "" : topic.lostWrites(seen.records());
-        return (miss.details().get() + "\n" + lost).strip()
+        String unread = topic.awaitsProof() ? "" : String.join("\n", reading.losses());
+        return (unread + "\n" + miss.details().get() + "\n" + lost).strip()
                 + (heldCount < 0
                         ? ""
                         : "\n\nThe assertion held while there " + (heldCount == 1 ? "was " : "were ")

@@ -1,14 +1,21 @@
 package io.tidemark.assertions;
 
 import io.tidemark.Cluster;
+import io.tidemark.ClusterWork;
 import io.tidemark.clients.KafkaReaders;
 import io.tidemark.clients.PartReader;
 import io.tidemark.html.Html;
-import io.tidemark.json.UserJackson;
+import io.tidemark.json.JsonForms;
+import io.tidemark.json.JsonReader;
+import io.tidemark.json.JsonValue;
+import io.tidemark.json.ObjectReading;
+import io.tidemark.schemas.RegistryAccess;
 import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import java.io.CharConversionException;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.text.ParseException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,8 +45,15 @@ final class RecordReading<K, V> implements AutoCloseable {
     private final Part values;
     private final Map<Integer, Map<ReplicaRecord, TypedRecord<K, V>>> known = new HashMap<>();
 
-    /** @param target completes "cannot be read", for example {@code as Bill} */
-    record Part(String target, PartReader reader) {}
+    /**
+     * @param target completes "cannot be read", for example {@code as Bill}
+     * @param lostFields collects the fields of JSON that have stayed empty in the objects
+     */
+    record Part(String target, PartReader reader, Set<String> lostFields) {
+        Part(String target, PartReader reader) {
+            this(target, reader, Set.of());
+        }
+    }
 
     /** A record that cannot be deserialized. The message says which one, and why. */
     static final class Unreadable extends Exception {
@@ -55,22 +70,30 @@ final class RecordReading<K, V> implements AutoCloseable {
     }
 
     /** Chooses how to read a class, as {@link TopicAssert#records(Class, Class)} describes it. */
-    static Part partOf(Cluster cluster, Class<?> type, boolean isKey) {
-        PartReader reader = readerOf(cluster, type, isKey);
-        return new Part("as " + type.getSimpleName(), new PartReader() {
-            @Override
-            public @Nullable Object read(String topic, ReplicaRecord record, byte[] bytes) throws Exception {
-                return type.cast(reader.read(topic, record, bytes));
-            }
+    static Part partOf(Cluster cluster, Class<?> type, boolean isKey, boolean isStrict) {
+        Set<String> lost = new TreeSet<>();
+        PartReader reader = readerOf(cluster, type, isKey, lost);
+        return new Part(
+                "as " + type.getSimpleName(),
+                new PartReader() {
+                    @Override
+                    public @Nullable Object read(String topic, ReplicaRecord record, byte[] bytes) throws Exception {
+                        Object read = type.cast(reader.read(topic, record, bytes));
+                        if (isStrict && !lost.isEmpty()) {
+                            throw new IOException(loss(lost));
+                        }
+                        return read;
+                    }
 
-            @Override
-            public void close() {
-                reader.close();
-            }
-        });
+                    @Override
+                    public void close() {
+                        reader.close();
+                    }
+                },
+                lost);
     }
 
-    private static PartReader readerOf(Cluster cluster, Class<?> type, boolean isKey) {
+    private static PartReader readerOf(Cluster cluster, Class<?> type, boolean isKey, Set<String> lost) {
         if (type.isPrimitive()) {
             throw new IllegalArgumentException("Cannot read records as the primitive type [" + type
                     + "]; use its wrapper class, such as Long.class");
@@ -87,10 +110,60 @@ final class RecordReading<K, V> implements AutoCloseable {
         if (OF_KAFKA.contains(type) || needsDeserializer(type)) {
             // This call explains what to do if kafka-clients is missing.
             cluster.clients();
-            return KafkaReaders.of(cluster, type, isKey);
+            return KafkaReaders.of(
+                    cluster,
+                    type,
+                    isKey,
+                    RegistryAccess.of(cluster)
+                            .registry()
+                            .map(RegistryAccess.Registry::readerConfig)
+                            .orElse(Map.of()));
         }
-        UserJackson jackson = UserJackson.readerOf(type);
-        return (topic, record, bytes) -> jackson.read(textOf(record, isKey));
+        ObjectReading objects = new ObjectReading(
+                type,
+                ClusterWork.localClients(cluster).applications().stream()
+                        .flatMap(application -> application.jsonMappers(isKey).stream())
+                        .toList());
+        return (topic, record, bytes) -> {
+            JsonValue forms = formsOf(cluster, topic, record, isKey);
+            ObjectReading.Result result = objects.read(
+                    forms == null
+                            ? textOf(record, isKey)
+                            : JsonForms.forClass(forms, type).toString());
+            lost.addAll(result.lostFields());
+            return result.value();
+        };
+    }
+
+    static JsonValue jsonOf(Cluster cluster, String topic, ReplicaRecord record) throws IOException, ParseException {
+        JsonValue forms = formsOf(cluster, topic, record, false);
+        return forms == null ? JsonReader.read(textOf(record, false)) : forms;
+    }
+
+    /** Returns null unless the data has a schema by which it means something else than its text. */
+    private static @Nullable JsonValue formsOf(Cluster cluster, String topic, ReplicaRecord record, boolean isKey)
+            throws IOException, ParseException {
+        String stored = textOf(record, isKey);
+        String meant = textOf(
+                RegistryAccess.of(cluster)
+                        .registry()
+                        .map(registry -> registry.interpret(topic, record))
+                        .orElse(record),
+                isKey);
+        return stored.equals(meant) ? null : JsonForms.both(JsonReader.read(stored), JsonReader.read(meant));
+    }
+
+    private static String loss(Set<String> fields) {
+        return "the fields " + Difference.shown(fields)
+                + " have values in the JSON, but stay empty in the object. Give the class their names with @JsonNaming or @JsonProperty, or pass your own deserializer: records(RecordDeserializer.of(key, value))";
+    }
+
+    /** Returns a sentence for the keys and one for the values, if fields of them could not be read. */
+    List<String> losses() {
+        return Stream.of(keys, values)
+                .filter(part -> !part.lostFields().isEmpty())
+                .map(part -> "Not all of a record could be read " + part.target() + ": " + loss(part.lostFields()))
+                .toList();
     }
 
     private static boolean needsDeserializer(@Nullable Class<?> type) {

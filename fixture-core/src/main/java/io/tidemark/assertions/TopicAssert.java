@@ -200,6 +200,8 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
      *       Confluent or Apicurio must be on the class path.
      *   <li>Any other class is read from JSON, with the Jackson 2 or 3 on the class path and its modules for types such as those
      *       of {@code java.time}. Fields that the class lacks are ignored. Data with a schema is first decoded to JSON.
+     *       In a Spring test, the mappers of the application are used too. If a field of the JSON stays empty in the object, the
+     *       assertion fails after {@link #whenProcessed}, and otherwise logs a warning.
      * </ul>
      *
      * <pre>{@code
@@ -210,9 +212,9 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
     public <K, V> RecordsAssert<K, V> records(Class<K> key, Class<V> value) {
         isNotNull();
         return new RecordsAssert<>(this, () -> {
-            Part keys = RecordReading.partOf(actual.cluster(), key, true);
+            Part keys = RecordReading.partOf(actual.cluster(), key, true, awaitsProof());
             try {
-                return new RecordReading<>(keys, RecordReading.partOf(actual.cluster(), value, false));
+                return new RecordReading<>(keys, RecordReading.partOf(actual.cluster(), value, false, awaitsProof()));
             } catch (RuntimeException e) {
                 keys.reader().close();
                 throw e;

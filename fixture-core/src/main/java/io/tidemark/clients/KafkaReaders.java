@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Reads keys and values for assertions with Kafka's deserializers. It needs kafka-clients.
  *
  * <pre>{@code
- * PartReader ofKeys = KafkaReaders.of(cluster, Long.class, true);
+ * PartReader ofKeys = KafkaReaders.of(cluster, Long.class, true, Map.of());
  * }</pre>
  *
  * @hidden
@@ -35,7 +35,7 @@ public final class KafkaReaders {
      *
      * @throws IllegalArgumentException if the type needs a schema registry, and the cluster has none
      */
-    public static PartReader of(TargetCluster cluster, Class<?> type, boolean isKey) {
+    public static PartReader of(TargetCluster cluster, Class<?> type, boolean isKey, Map<String, String> overrides) {
         if (SerdeTypes.isKnown(type)) {
             return new Reader(SerdeTypes.of(type).deserializer(), true);
         }
@@ -47,6 +47,7 @@ public final class KafkaReaders {
                             + " no schema registry. Add schemaRegistry = true to @KafkaCluster, or pass your own deserializer:"
                             + " records(RecordDeserializer.of(key, value))");
         }
+        config.putAll(overrides);
         cluster.clientConfig().forEach(config::putIfAbsent);
         ConfigDef definition = new ConfigDef().define(setting, ConfigDef.Type.CLASS, ConfigDef.Importance.HIGH, "");
         Deserializer<?> deserializer =

@@ -30,6 +30,9 @@ public final class LocalClients {
     public interface Application {
         /** Returns the buffers of the producers that it shows. */
         List<SendBuffer> buffers();
+
+        /** Returns the mappers of Jackson with which it may write keys or values, the likeliest first. */
+        List<Object> jsonMappers(boolean isKey);
     }
 
     /** A producer holds a record from {@code send} until the broker has acknowledged it, or the send has failed. */

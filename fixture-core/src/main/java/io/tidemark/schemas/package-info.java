@@ -1,7 +1,7 @@
 /**
  * Declares a schema registry. The registry itself is in the module {@code tidemark-schema-registry}.
  *
- * <p>These types have no state, and any thread may use them.
+ * <p>Any thread may use these types.
  */
 @NullMarked
 package io.tidemark.schemas;

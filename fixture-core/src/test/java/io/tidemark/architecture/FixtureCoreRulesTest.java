@@ -52,27 +52,22 @@ class FixtureCoreRulesTest {
                         GeneralRules.NO_STATIC_STATE,
                         Map.of("ErrorBook", "only its thread connects a logged error with a cluster"),
                         GeneralRules.NO_REFLECTION,
-                        Map.of(
-                                "LogHook",
-                                "listens to the logging library of the application",
-                                "BackendProvider",
-                                "finds the backends of modules that users add",
-                                "ClusterClients",
-                                "finds out whether kafka-clients is on the class path",
-                                "ClusterPage",
-                                "finds the live page, which depends on the cluster",
-                                "ClusterStartListener",
-                                "finds the module that gives habits to the clusters of a test run",
-                                "KafkaPlugins",
-                                "creates the classes that configs name",
-                                "SchemaRegistryProvider",
-                                "finds the module of the schema registry",
-                                "KafkaRemoteStore",
-                                "kafka-clients has TopicIdPartition from 3.0 on",
-                                "ShareConsumers",
-                                "kafka-clients has them from 4.0 on",
-                                "UserJackson",
-                                "uses the user's Jackson, whose two major versions have different packages")));
+                        Map.ofEntries(
+                                Map.entry("LogHook", "listens to the logging library of the application"),
+                                Map.entry("BackendProvider", "finds the backends of modules that users add"),
+                                Map.entry("ClusterClients", "finds out whether kafka-clients is on the class path"),
+                                Map.entry("ClusterPage", "finds the live page, which depends on the cluster"),
+                                Map.entry(
+                                        "ClusterStartListener",
+                                        "finds the module that gives habits to the clusters of a test run"),
+                                Map.entry("KafkaPlugins", "creates the classes that configs name"),
+                                Map.entry("SchemaRegistryProvider", "finds the module of the schema registry"),
+                                Map.entry("KafkaRemoteStore", "kafka-clients has TopicIdPartition from 3.0 on"),
+                                Map.entry("ShareConsumers", "kafka-clients has them from 4.0 on"),
+                                Map.entry(
+                                        "UserJackson",
+                                        "uses the user's Jackson, whose two major versions have different packages"),
+                                Map.entry("ClassShape", "compares JSON with the fields of a class of the user"))));
     }
 
     @Test

@@ -141,6 +141,24 @@ class ProcessingProofIT {
         assertLacks(assertThat(cluster.topic(small)).whenProcessed("orders"), "refused them with MESSAGE_TOO_LARGE");
     }
 
+    record Bill(String orderId) {}
+
+    @Test
+    void fieldThatCannotBeReadIsNamed() throws Exception {
+        receive("orders", "billing").commitSync();
+        producer.send(new ProducerRecord<>("bills", "{\"order_id\":\"a\"}")).get();
+
+        assertThatThrownBy(() -> bills.records(String.class, Bill.class)
+                        .satisfy(all -> all.extracting("value").doesNotContain(new Bill("a"))))
+                .hasMessageContaining("the fields [$.order_id] have values");
+        var withoutProof = assertThat(cluster.topic("bills"))
+                .records(String.class, Bill.class)
+                .satisfy(all -> all.hasSize(1));
+        assertThatThrownBy(() ->
+                        withoutProof.satisfy(all -> all.extracting("value").contains(new Bill("a"))))
+                .hasMessageContaining("the fields [$.order_id] have values");
+    }
+
     private void write(String topic) {
         assertThat(producer.send(new ProducerRecord<>(topic, "1"))).succeedsWithin(LONG);
     }

@@ -22,8 +22,10 @@ import org.jspecify.annotations.Nullable;
  * record gets the reason.
  *
  * @param mayBeOfApicurio true if a client of Apicurio's API may have written the record
+ * @param interprets true for {@link ParsedSchema#interpret}
  */
-record RecordDecoder(SchemaStore store, String topic, ReplicaRecord record, boolean mayBeOfApicurio) {
+record RecordDecoder(
+        SchemaStore store, String topic, ReplicaRecord record, boolean mayBeOfApicurio, boolean interprets) {
     private static final int ID_PREFIX_BYTES = 5;
     private static final int GUID_PREFIX_BYTES = 17;
     private static final int MAX_LIKELY_ID = 1_000_000;
@@ -31,8 +33,13 @@ record RecordDecoder(SchemaStore store, String topic, ReplicaRecord record, bool
 
     ReplicaRecord decode() {
         List<String> problems = new ArrayList<>();
-        ReplicaRecord decoded =
-                record.decoded(decode("key", record.key(), problems), decode("value", record.value(), problems));
+        DecodedData key = decode("key", record.key(), problems);
+        DecodedData value = decode("value", record.value(), problems);
+        if (interprets && key == null && value == null) {
+            // Another service may have decoded it.
+            return record;
+        }
+        ReplicaRecord decoded = record.decoded(key, value);
         return problems.isEmpty() ? decoded : decoded.withDecodingProblem(String.join("; ", problems));
     }
 
@@ -64,13 +71,21 @@ record RecordDecoder(SchemaStore store, String topic, ReplicaRecord record, bool
     /** Confluent's serializers write a value of the type bytes as it is. Apicurio's write its length first. */
     private String json(ParsedSchema schema, byte[] payload) throws IOException {
         if (!schema.isBytes()) {
-            return schema.decode(payload);
+            return decode(schema, payload);
         }
         try {
-            return mayBeOfApicurio ? schema.decode(payload) : Json.write(payload);
+            return mayBeOfApicurio ? decode(schema, payload) : plain(schema, payload);
         } catch (IOException hasNoLength) {
-            return Json.write(payload);
+            return plain(schema, payload);
         }
+    }
+
+    private String decode(ParsedSchema schema, byte[] payload) throws IOException {
+        return interprets ? schema.interpret(payload) : schema.decode(payload);
+    }
+
+    private String plain(ParsedSchema schema, byte[] bytes) {
+        return Json.write(interprets ? schema.meaningOf(bytes) : bytes);
     }
 
     /** The header has the bytes that would otherwise begin the data. */

@@ -11,6 +11,7 @@ import io.tidemark.registry.store.Registration;
 import io.tidemark.registry.store.RegistryState;
 import io.tidemark.registry.store.SchemaStore;
 import io.tidemark.registry.store.SubjectName;
+import io.tidemark.schemas.RegistryAccess;
 import io.tidemark.state.ReplicaRecord;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
@@ -50,6 +51,19 @@ public final class SchemaRegistry implements FaultyService<RegistryFaults> {
         loadDeclared();
         this.server = new RegistryServer(
                 spec.address(), store, cluster.clusterId(), spec.usesPlain409(), security.login(), security.tls());
+        RegistryAccess.of(cluster).offer(new ForAssertions(store, server));
+    }
+
+    private record ForAssertions(SchemaStore store, RegistryServer server) implements RegistryAccess.Registry {
+        @Override
+        public ReplicaRecord interpret(String topic, ReplicaRecord record) {
+            return new RecordDecoder(store, topic, record, server.hasApicurioClients(), true).decode();
+        }
+
+        @Override
+        public Map<String, String> readerConfig() {
+            return server.readerConfig();
+        }
     }
 
     /** Returns the default settings, for {@link Cluster.Builder#service}. */
@@ -124,7 +138,7 @@ public final class SchemaRegistry implements FaultyService<RegistryFaults> {
 
     @Override
     public ReplicaRecord decode(String topic, ReplicaRecord record) {
-        return new RecordDecoder(store, topic, record, server.hasApicurioClients()).decode();
+        return new RecordDecoder(store, topic, record, server.hasApicurioClients(), false).decode();
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -156,8 +157,12 @@ public final class ClientParameters implements ParameterProvider {
         } catch (IllegalArgumentException e) {
             String refusal = "Cannot inject " + point + ": " + e.getMessage() + ", or name yours with @ClientConfig(\""
                     + serializer + "=...\")";
-            ApplicationSerdes application =
-                    scope.applicationSerdes().orElseThrow(() -> new IllegalArgumentException(refusal, e));
+            Optional<JsonSerdes> json = argument instanceof Class<?> named && named.isRecord()
+                    ? Optional.of(new JsonSerdes(named))
+                    : Optional.empty();
+            ApplicationSerdes application = scope.applicationSerdes()
+                    .or(() -> json)
+                    .orElseThrow(() -> new IllegalArgumentException(refusal, e));
             try {
                 settings.putAll(GivenSerde.settings(application, argument, serializer));
                 return Object.class;

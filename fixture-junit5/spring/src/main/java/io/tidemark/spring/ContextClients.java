@@ -7,8 +7,12 @@ import io.tidemark.clients.LocalClients.SendBuffer;
 import io.tidemark.clients.ProducerBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.clients.producer.Producer;
+import org.springframework.beans.BeanUtils;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
 
@@ -28,6 +32,35 @@ record ContextClients(ConfigurableApplicationContext context) implements LocalCl
             }
         }
         return buffers;
+    }
+
+    /** The beans count too, because an application may write JSON itself and send it as text. */
+    @Override
+    public List<Object> jsonMappers(boolean isKey) {
+        Set<Object> mappers = new LinkedHashSet<>();
+        try {
+            FactorySerde.ofProducers(context, isKey).forEach(serde -> addMapper(serde, mappers));
+            FactorySerde.ofConsumers(context, isKey).forEach(serde -> addMapper(serde, mappers));
+        } catch (RuntimeException e) {
+            // The context is closed, or a factory does not show its serializer. A field that is lost without it is
+            // reported.
+        }
+        mappers.addAll(beansOf("tools.jackson.databind.ObjectMapper"));
+        mappers.addAll(beansOf("com.fasterxml.jackson.databind.ObjectMapper"));
+        return List.copyOf(mappers);
+    }
+
+    private void addMapper(FactorySerde serde, Set<Object> mappers) {
+        Class<?> own = serde.isObject()
+                ? serde.setting().getClass()
+                : ClassUtils.resolveClassName(serde.className(), context.getClassLoader());
+        for (Class<?> type = own; type != null; type = type.getSuperclass()) {
+            if (ContextSerdes.hasMapper(type)) {
+                Optional.ofNullable(ContextSerdes.mapperOf(
+                                serde.isObject() ? serde.setting() : BeanUtils.instantiateClass(own), type))
+                        .ifPresent(mappers::add);
+            }
+        }
     }
 
     private Collection<?> beansOf(String className) {

@@ -163,8 +163,21 @@ record ContextSerdes(ConfigurableApplicationContext context) implements Applicat
 
     /** Returns the Jackson mapper of one of Spring's JSON serializers or deserializers; null for any other object. */
     private static @Nullable Object mapperOf(Object serde) {
-        String field = MAPPERS.get(serde.getClass().getName().replaceFirst("(Des|S)erializer$", ""));
+        return mapperOf(serde, serde.getClass());
+    }
+
+    /** Returns the same for an object of a subclass, if the given class is Spring's. */
+    static @Nullable Object mapperOf(Object serde, Class<?> type) {
+        String field = MAPPERS.get(stemOf(type));
         return field == null ? null : ByName.field(serde, field);
+    }
+
+    static boolean hasMapper(Class<?> type) {
+        return MAPPERS.containsKey(stemOf(type));
+    }
+
+    private static String stemOf(Class<?> type) {
+        return type.getName().replaceFirst("(Des|S)erializer$", "");
     }
 
     private static Object construct(Class<?> type, Object... arguments) {

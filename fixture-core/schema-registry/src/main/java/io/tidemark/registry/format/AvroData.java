@@ -21,15 +21,17 @@ final class AvroData {
     private final BinaryDecoder in;
     private final DecodedText text = new DecodedText();
     private final int sizeBytes;
+    private final boolean interprets;
     private int valueCount;
 
-    private AvroData(byte[] payload) {
+    private AvroData(byte[] payload, boolean interprets) {
+        this.interprets = interprets;
         in = DecoderFactory.get().binaryDecoder(payload, null);
         sizeBytes = payload.length;
     }
 
-    static String decode(Schema schema, byte[] payload) throws IOException {
-        AvroData data = new AvroData(payload);
+    static String decode(Schema schema, byte[] payload, boolean interprets) throws IOException {
+        AvroData data = new AvroData(payload, interprets);
         try {
             data.read(schema);
         } catch (EOFException e) {
@@ -48,18 +50,22 @@ final class AvroData {
         return switch (schema.getType()) {
             case NULL -> text.value(null);
             case BOOLEAN -> text.value(in.readBoolean());
-            case INT, LONG -> text.value(in.readLong());
+            case INT, LONG -> value(schema, in.readLong());
             case FLOAT -> text.value(in.readFloat());
             case DOUBLE -> text.value(in.readDouble());
             case STRING -> text.value(string());
-            case BYTES -> text.value(bytes(in.readLong()));
-            case FIXED -> text.value(bytes(schema.getFixedSize()));
+            case BYTES -> value(schema, bytes(in.readLong()));
+            case FIXED -> value(schema, bytes(schema.getFixedSize()));
             case ENUM -> text.value(chosen(schema.getEnumSymbols(), "enum [" + schema.getName() + "]"));
             case UNION -> read(chosen(schema.getTypes(), "a union"));
             case RECORD -> fields(schema);
             case ARRAY -> array(schema.getElementType());
             case MAP -> map(schema.getValueType());
         };
+    }
+
+    private DecodedText value(Schema schema, Object stored) throws IOException {
+        return text.value(interprets ? AvroMeaning.of(schema, stored) : stored);
     }
 
     private <T> T chosen(List<T> choices, String owner) throws IOException {

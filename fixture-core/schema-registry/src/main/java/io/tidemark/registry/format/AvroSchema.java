@@ -72,6 +72,16 @@ record AvroSchema(Schema schema, String canonical, Map<String, Schema> types) im
 
     @Override
     public String decode(byte[] payload) throws IOException {
-        return AvroData.decode(schema, payload);
+        return AvroData.decode(schema, payload, false);
+    }
+
+    @Override
+    public String interpret(byte[] payload) throws IOException {
+        return AvroData.decode(schema, payload, true);
+    }
+
+    @Override
+    public Object meaningOf(byte[] bytes) {
+        return AvroMeaning.of(schema, bytes);
     }
 }

@@ -55,4 +55,14 @@ public interface ParsedSchema {
      * @throws IOException if they are not exactly one value of this schema
      */
     String decode(byte[] payload) throws IOException;
+
+    /** Decodes like {@link #decode}, but shows what logical types mean, and the defaults of fields that are left out. */
+    default String interpret(byte[] payload) throws IOException {
+        return decode(payload);
+    }
+
+    /** Returns what a value of {@linkplain #isBytes() plain bytes} means. */
+    default Object meaningOf(byte[] bytes) {
+        return bytes;
+    }
 }

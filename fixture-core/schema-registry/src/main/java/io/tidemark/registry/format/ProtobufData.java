@@ -10,6 +10,7 @@ import com.google.protobuf.Message;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes a Protobuf message to JSON. Confluent's serializers write the indexes of its type before it, and Apicurio's
@@ -21,12 +22,14 @@ final class ProtobufData {
 
     private ProtobufData() {}
 
-    static String decode(FileDescriptor file, byte[] payload) throws IOException {
+    static String decode(FileDescriptor file, byte[] payload, boolean interprets) throws IOException {
         CodedInputStream in = CodedInputStream.newInstance(payload);
         boolean hasName =
                 payload.length > 3 && payload[1] == NAME_TAG && payload[2] > 0 && payload[0] == payload[2] + 2;
         Descriptor type = hasName ? named(file, in) : indexed(file, in);
-        return write(DynamicMessage.parseFrom(type, in), new DecodedText()).toString();
+        Message message = DynamicMessage.parseFrom(type, in);
+        return write(interprets ? ProtobufMeaning.of(message) : message, new DecodedText())
+                .toString();
     }
 
     private static Descriptor named(FileDescriptor file, CodedInputStream in) throws IOException {
@@ -55,7 +58,14 @@ final class ProtobufData {
         return messages.get(index);
     }
 
-    private static DecodedText write(Object value, DecodedText text) throws IOException {
+    private static DecodedText write(@Nullable Object value, DecodedText text) throws IOException {
+        if (value instanceof Map<?, ?> map) {
+            text.add("{");
+            for (Map.Entry<?, ?> entry : map.entrySet()) {
+                write(entry.getValue(), text.member(String.valueOf(entry.getKey())));
+            }
+            return text.add("}");
+        }
         if (value instanceof Message message) {
             text.add("{");
             for (Map.Entry<FieldDescriptor, Object> field :
@@ -77,6 +87,7 @@ final class ProtobufData {
         if (value instanceof ByteString bytes) {
             return text.value(bytes.toByteArray());
         }
-        return text.value(value instanceof Number || value instanceof Boolean ? value : value.toString());
+        return text.value(
+                value == null || value instanceof Number || value instanceof Boolean ? value : value.toString());
     }
 }

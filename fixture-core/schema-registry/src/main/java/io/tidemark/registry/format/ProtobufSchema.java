@@ -191,6 +191,11 @@ record ProtobufSchema(FileDescriptor file, String canonical, boolean hasDetails)
 
     @Override
     public String decode(byte[] payload) throws IOException {
-        return ProtobufData.decode(file, payload);
+        return ProtobufData.decode(file, payload, false);
+    }
+
+    @Override
+    public String interpret(byte[] payload) throws IOException {
+        return ProtobufData.decode(file, payload, true);
     }
 }

@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -36,6 +37,9 @@ public final class RegistryServer implements AutoCloseable {
     private static final int MOST_REFUSAL_CHARS = 500;
     private static final int CLOSE_TIMEOUT_SECONDS = 10;
     private static final int OK = 200;
+
+    /** The first segment of the paths with which assertions read schemas. Faults are meant for the application only. */
+    static final String OF_ASSERTIONS = "tidemark-assertions";
 
     private final Routes routes = new Routes();
     private final List<HttpFault> faults = new CopyOnWriteArrayList<>();
@@ -105,6 +109,12 @@ public final class RegistryServer implements AutoCloseable {
         return url + ApicurioApi.ROOT;
     }
 
+    /** Returns the addresses at which no fault applies. */
+    public Map<String, String> readerConfig() {
+        String root = url + "/" + OF_ASSERTIONS;
+        return Map.of("schema.registry.url", root, "apicurio.registry.url", root + ApicurioApi.ROOT);
+    }
+
     public void add(HttpFault fault) {
         faults.add(fault);
     }
@@ -145,8 +155,10 @@ public final class RegistryServer implements AutoCloseable {
             if (foreign != null) {
                 throw Denial.forbidden(foreign);
             }
-            for (HttpFault fault : faults) {
-                fault.beforeRequest();
+            if (!exchange.getRequestURI().getPath().startsWith("/" + OF_ASSERTIONS + "/")) {
+                for (HttpFault fault : faults) {
+                    fault.beforeRequest();
+                }
             }
             login.check(exchange.getRequestHeaders().getFirst("Authorization"));
             if (isApicurio(exchange)) {
@@ -216,7 +228,8 @@ public final class RegistryServer implements AutoCloseable {
     }
 
     private static boolean isApicurio(HttpExchange exchange) {
-        return exchange.getRequestURI().getPath().startsWith("/apis/registry/");
+        String path = exchange.getRequestURI().getPath();
+        return path.startsWith("/apis/registry/") || path.startsWith("/" + OF_ASSERTIONS + "/apis/registry/");
     }
 
     private static void send(HttpExchange exchange, int status, String text) throws IOException {

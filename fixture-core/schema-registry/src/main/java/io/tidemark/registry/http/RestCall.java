@@ -30,6 +30,7 @@ record RestCall(String method, List<String> path, Map<String, List<String>> quer
     static RestCall of(String method, URI uri, String body) {
         List<String> path = Stream.of(uri.getRawPath().split("/"))
                 .filter(segment -> !segment.isEmpty())
+                .dropWhile(RegistryServer.OF_ASSERTIONS::equals)
                 .map(segment -> decode(segment.replace("+", "%2B")))
                 .toList();
         if (path.size() >= 3 && path.subList(0, 2).equals(List.of("apis", "ccompat"))) {
