@@ -1,0 +1,54 @@
+package io.tidemark.json;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Jackson 2 fills a list through its getter, and Jackson 3 does not. Only Jackson 3 reads a time without a module. */
+class BothJacksonsIT {
+    public static final class Cart {
+        private final List<String> items = new ArrayList<>();
+
+        public List<String> getItems() {
+            return items;
+        }
+    }
+
+    public record Visit(OffsetDateTime at) {}
+
+    @Test
+    void eachClassIsReadWithTheVersionThatUnderstandsIt() throws Exception {
+        List<URL> urls = new ArrayList<>();
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            urls.add(Path.of(entry).toUri().toURL());
+        }
+        try (Stream<Path> jars = Files.list(Path.of("target", "jackson3"))) {
+            for (Path jar : jars.toList()) {
+                urls.add(jar.toUri().toURL());
+            }
+        }
+        try (URLClassLoader loader =
+                new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+            assertThat(read(loader, Cart.class, "{\"items\":[\"tea\"]}"))
+                    .extracting("items")
+                    .isEqualTo(List.of("tea"));
+            assertThat(read(loader, Visit.class, "{\"at\":\"2026-03-01T10:00:00+02:00\"}"))
+                    .hasToString("Visit[at=2026-03-01T10:00+02:00]");
+        }
+    }
+
+    private static Object read(ClassLoader loader, Class<?> type, String json) throws Exception {
+        return new ObjectReading(loader.loadClass(type.getName()), List.of())
+                .read(json)
+                .value();
+    }
+}
