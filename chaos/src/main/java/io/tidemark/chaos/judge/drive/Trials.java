@@ -95,7 +95,8 @@ final class Trials {
                         harness.traffic().cycle(stage),
                         harness.instances().instancesOf(stage),
                         harness.instances().hasHiddenWrites(stage),
-                        replicated))
+                        replicated,
+                        test.policy().isStrict()))
                 .toList();
     }
 

@@ -11,8 +11,10 @@ import java.util.Set;
  * @param instances the numbers of its instances
  * @param hasHiddenWrites true if it writes to its sink without a gateway
  * @param replicated the topics that have a partition with two replicas in sync
+ * @param isStrict true if the run may have more trials than that of a released call
  */
-public record Profile(Cycle cycle, List<Integer> instances, boolean hasHiddenWrites, Set<String> replicated) {
+public record Profile(
+        Cycle cycle, List<Integer> instances, boolean hasHiddenWrites, Set<String> replicated, boolean isStrict) {
     boolean hasPeers() {
         return instances.size() > 1;
     }

@@ -37,7 +37,15 @@ final class Zombie extends StepFault {
         if (!profile.isInGroup()) {
             return Stream.empty();
         }
-        Stream<Step> outputs = cycle.suspects().stream().filter(Step::isOutput).limit(profile.hasPeers() ? 1 : 0);
+        List<Step> writes = profile.hasPeers()
+                ? cycle.suspects().stream().filter(Step::isOutput).toList()
+                : List.of();
+        // In an unknown protocol, the first request may be the check for a duplicate, and a later one the write.
+        Stream<Step> outputs = writes.stream()
+                .filter(step -> step.equals(writes.get(0))
+                        || (profile.isStrict()
+                                && step.isToService()
+                                && cycle.opaque().contains(step)));
         return cycle.has(Role.COMMIT) ? Stream.concat(cycle.with(Role.COMMIT), outputs) : cycle.atWork();
     }
 

@@ -38,6 +38,22 @@ class PlanTest {
     private OptionalInt kills = OptionalInt.empty();
     private String firstTrial = "";
     private String onlyTrial = "";
+    private boolean isStrict;
+
+    @Test
+    void strictRunHasAZombieBeforeEachRequestThatItCannotRead() {
+        Step find = new Step(0, Role.SERVICE, "find", "db", false);
+        opaque.addAll(List.of(find, INSERT));
+
+        assertThat(trials(FETCH, find, INSERT, COMMIT))
+                .extracting(Trial::name)
+                .contains("a zombie before find")
+                .doesNotContain("a zombie before insert");
+        isStrict = true;
+        assertThat(trials(FETCH, find, INSERT, COMMIT))
+                .extracting(Trial::name)
+                .contains("a zombie before find", "a zombie before insert");
+    }
 
     @Test
     void eachKindHasATrialWithANameOfItsOwn() {
@@ -152,7 +168,7 @@ class PlanTest {
         Cycle cycle =
                 new Cycle(List.of(steps), opaque, Set.of(), Membership.CLASSIC, Set.of(Cycle.Trait.COMMITS_PROMPTLY));
         return new Plan(
-                () -> List.of(new Profile(cycle, List.of(0, 1), false, Set.of("bills"))),
+                () -> List.of(new Profile(cycle, List.of(0, 1), false, Set.of("bills"), isStrict)),
                 new Selection(kinds, kills, firstTrial.isEmpty() ? onlyTrial : firstTrial, onlyTrial));
     }
 
