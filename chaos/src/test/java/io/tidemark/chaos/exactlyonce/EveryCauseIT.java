@@ -22,6 +22,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.IntegerSerializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,13 +67,18 @@ class EveryCauseIT extends Bookshop {
     @Test
     @Tag("slow")
     void describedOutputHasEachCauseOnceWithItsExceptionAndItsLog() throws Exception {
-        ExactlyOnceVerdict verdict =
-                test.toSink(this::payments).pipeline(1, careless(PAY)).run(true);
+        ExactlyOnceVerdict verdict = test.inputRecord(
+                        number -> new ProducerRecord<>("orders", 7, "" + number),
+                        new IntegerSerializer(),
+                        new StringSerializer())
+                .toSink(this::payments)
+                .pipeline(1, careless(PAY))
+                .run(true);
 
         Cause skip = assertRepeatAndSkip(verdict);
         assertThatThrownBy(verdict::assertHolds)
                 .message()
-                .containsSubsequence("Cause 1 of 2", "also after:", "Cause 2 of 2", "page: ")
+                .containsSubsequence("Cause 1 of 2", "of key 7", "also after:", "Cause 2 of 2", "page: ")
                 .satisfies(message -> assertThat(message.lines()).hasSizeLessThan(40));
         Path page = verdict.page().orElseThrow();
         Matcher link = Pattern.compile(Pattern.quote(skip.trial()) + " <a class=\"log\" href=\"([^\"]+)")

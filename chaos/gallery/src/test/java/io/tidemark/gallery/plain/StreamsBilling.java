@@ -41,15 +41,24 @@ public final class StreamsBilling implements AutoCloseable {
      * <p>The mistake: the store has no changelog, so the counts begin again when a task moves.
      */
     public static StreamsBilling counting(Environment environment) {
+        return counting(environment, !environment.hasMistake(), "exactly_once_v2");
+    }
+
+    /** The mistake: it counts with the default guarantee. */
+    public static StreamsBilling countingAtLeastOnce(Environment environment) {
+        return counting(environment, true, environment.hasMistake() ? "at_least_once" : "exactly_once_v2");
+    }
+
+    private static StreamsBilling counting(Environment environment, boolean hasChangelog, String guarantee) {
         var store = Materialized.<String, Long>as(Stores.inMemoryKeyValueStore("counts"));
         StreamsBuilder builder = new StreamsBuilder();
         builder.<String, String>stream("orders")
                 .groupByKey()
-                .count(environment.hasMistake() ? store.withLoggingDisabled() : store)
+                .count(hasChangelog ? store : store.withLoggingDisabled())
                 .toStream()
                 .mapValues(count -> Long.toString(count))
                 .to("bills");
-        return new StreamsBilling(builder, environment.config(Map.of("processing.guarantee", "exactly_once_v2")));
+        return new StreamsBilling(builder, environment.config(Map.of("processing.guarantee", guarantee)));
     }
 
     /**

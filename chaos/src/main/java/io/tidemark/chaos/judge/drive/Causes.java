@@ -52,7 +52,7 @@ record Causes(Harness harness, Backlog backlog) {
         if (harness.phase().hasFaults() || harness.test().effects() != null) {
             return Cause.withoutTrial(
                     harness.test().hasTrials() ? "appeared between the trials" : "",
-                    harness.test().policy().isStrict() && harness.phase().hasFaults()
+                    harness.test().hasTrials() && harness.phase().hasFaults()
                             ? Faults.kill(true).cure(symptomsOf(violation))
                             : "");
         }
@@ -70,7 +70,7 @@ record Causes(Harness harness, Backlog backlog) {
         return switch (violation.damage()) {
             case LOST, UNPROCESSED -> cureOfMissing(violation.number());
             case DUPLICATED -> "if the application writes several outputs for one record, say so with outputs(...)";
-            case REORDERED -> "if the application need not keep the records of a key in order, declare inAnyOrder()";
+            case REORDERED -> Cure.ONE_AT_A_TIME.text("", false);
             case WRONG_VALUE ->
                 harness.input().acknowledged().stream().anyMatch(input -> input.fate() == InputFate.ABORTED)
                         ? cureOfAbortedInput()

@@ -174,6 +174,7 @@ final class DescribedOutput implements OutputCheck {
         List<Violation> found = isChecked
                 ? ExactlyOnceChecker.check(promise, observation(inputs, Observation.Background.NONE)).stream()
                         .filter(one -> !writtenOff.contains(one.number()))
+                        .map(one -> one.isOfOneInput() ? withRecords(one) : one)
                         .toList()
                 : List.of();
         if (found.isEmpty() && !inputs.isEmpty()) {

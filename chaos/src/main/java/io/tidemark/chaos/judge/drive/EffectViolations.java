@@ -19,8 +19,10 @@ import java.util.Set;
  * Turns the deviations of effects into violations.
  *
  * @param fields those of each input, by its number
+ * @param indispensable the place without which nothing would be compared; empty if there is none
  */
-record EffectViolations(Map<Long, Map<String, List<String>>> fields, Observation.Background background) {
+record EffectViolations(
+        Map<Long, Map<String, List<String>>> fields, Observation.Background background, String indispensable) {
     Violation of(Deviation one) {
         Set<Violation.Trait> traits = EnumSet.noneOf(Violation.Trait.class);
         if (one.place().kind() == Place.Kind.REQUESTS) {
@@ -36,10 +38,12 @@ record EffectViolations(Map<Long, Map<String, List<String>>> fields, Observation
         Observation seen = new Observation("", List.of(), List.of(), Set.of(), false, background);
         List<String> lines = new ArrayList<>(one.evidence());
         Doubt doubt = one.doubt();
-        lines.add(
-                doubt != null
-                        ? "if exactly this does no harm, allow it with " + Question.lineFor(doubt.difference())
-                        : "if this data does not matter, leave it out with .ignoring(\"" + one.name() + "\")");
+        if (doubt != null || !one.name().equals(indispensable)) {
+            lines.add(
+                    doubt != null
+                            ? "if exactly this does no harm, allow it with " + Question.lineFor(doubt.difference())
+                            : "if this data does not matter, leave it out with .ignoring(\"" + one.name() + "\")");
+        }
         Input input = one.input();
         if (input == null) {
             return new Violation(

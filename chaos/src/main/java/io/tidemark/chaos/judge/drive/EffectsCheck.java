@@ -255,6 +255,17 @@ final class EffectsCheck implements OutputCheck {
                 .orElse(Exhibit.NONE);
     }
 
+    private EffectViolations translation(Observation.Background background) {
+        List<String> written = subject.last().places().values().stream()
+                .filter(place -> !place.effects().isEmpty())
+                .map(Place::name)
+                .toList();
+        return new EffectViolations(
+                subject.fields(),
+                background,
+                harness.test().policy().isStrict() && written.size() == 1 ? written.get(0) : "");
+    }
+
     private boolean isDisturbed() {
         return harness.phase().hasFaults()
                 || (harness.readsUncommitted()
@@ -327,7 +338,7 @@ final class EffectsCheck implements OutputCheck {
         return assessment.findings().stream()
                 // What is only missing proves nothing if the application has not had its turn.
                 .filter(one -> one.isFinal() || !backlog.supervisor().isUnproven())
-                .map(new EffectViolations(subject.fields(), background)::of)
+                .map(translation(background)::of)
                 .toList();
     }
 
@@ -367,9 +378,7 @@ final class EffectsCheck implements OutputCheck {
                         "mistakes that happen without a fault too, and the order of effects",
                         "the effects are only compared with those of input without a fault. To check content and"
                                 + " order, describe the output with to(...), toSink(...) or expect(...)");
-        return Stream.concat(
-                        writtenOff.stream().map(new EffectViolations(subject.fields(), background)::of),
-                        violations(background).stream())
+        return Stream.concat(writtenOff.stream().map(translation(background)::of), violations(background).stream())
                 .toList();
     }
 

@@ -59,12 +59,35 @@ record Summary(
                 .report(title, harness.instances().kills(), harness.instances().killsAtWork(), violations);
     }
 
+    /** A key that one of Kafka's serializers has made of a number is shown as that number. */
+    private Violation withReadableKey(Violation one) {
+        if (!harness.test().policy().isStrict()
+                || !one.isOfOneInput()
+                || !harness.input().hasSent(one.number())
+                || one.key().chars().noneMatch(Character::isISOControl)) {
+            return one;
+        }
+        String key = String.join(
+                ", ",
+                RecordFields.of(harness.input().sentRecords(one.number())).getOrDefault("key", List.of(one.key())));
+        return new Violation(
+                        one.damage(),
+                        one.number(),
+                        key.replaceAll("\\p{Cc}", "?"),
+                        one.topic(),
+                        one.what(),
+                        one.places(),
+                        one.details())
+                .with(one.traits());
+    }
+
     private Violation explained(Violation one) {
-        return one.explained(
-                harness.coverage()
-                        .causeOf(one)
-                        .orElseGet(() -> causes.completed(causes.withoutTrial(one), one, List.of())),
-                List.of());
+        return withReadableKey(one)
+                .explained(
+                        harness.coverage()
+                                .causeOf(one)
+                                .orElseGet(() -> causes.completed(causes.withoutTrial(one), one, List.of())),
+                        List.of());
     }
 
     /** Adds what only the page shows. */

@@ -240,7 +240,7 @@ final class Trials {
                         ended.outcome(),
                         ended.story()
                                 + (harness.instances().restarts() > restarts
-                                        ? "; then restarted, because output had stopped"
+                                        ? "; then restarted, because it had ended or its output had stopped"
                                         : ""))
                 .since(startNanos);
         if (hit == null || !result.wasInjected()) {

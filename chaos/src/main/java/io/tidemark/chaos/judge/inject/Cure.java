@@ -5,7 +5,12 @@ public enum Cure {
     UNIQUE_KEY(
             "let the database or service refuse a second write, with a unique key that comes from the record. Insert that key in the same"
                     + " transaction as the other changes, and skip the record if it is refused"),
-    ONE_TRANSACTION("write the output and the offsets in one Kafka transaction, or declare atLeastOnce()"),
+    ONE_TRANSACTION(
+            "write the output and the offsets in one Kafka transaction, or declare atLeastOnce(). A transaction needs enable.auto.commit=false;"
+                    + " in Kafka Streams, set processing.guarantee=exactly_once_v2"),
+    NO_AUTO_COMMIT(
+            "set enable.auto.commit=false, and commit offsets only through the transaction. The consumer has also committed"
+                    + " outside of it, which skips the records of an aborted transaction"),
     SEND_IN_TRANSACTION("send to <topic> inside the transaction"),
     OFFSETS_IN_TRANSACTION("commit the offsets inside the transaction, with sendOffsetsToTransaction()"),
     STREAMS_GUARANTEE(

@@ -133,7 +133,10 @@ public abstract class StepFault {
 
     Cure choose(Symptoms seen) {
         return switch (seen.damage()) {
-            case LOST, UNPROCESSED -> cureOfLoss(seen);
+            case LOST, UNPROCESSED ->
+                seen.commitsBesideTransaction() && !(this instanceof InputFault)
+                        ? Cure.NO_AUTO_COMMIT
+                        : cureOfLoss(seen);
             case DUPLICATED -> seen.cureOfRepeat();
             case REORDERED -> Cure.ONE_AT_A_TIME;
             case WRONG_VALUE -> seen.cureOfWrongValue();

@@ -19,6 +19,16 @@ public record Symptoms(Damage damage, String topic, Cycle cycle, Set<Violation.T
         return new Symptoms(violation.damage(), violation.topic(), cycle, violation.traits());
     }
 
+    /** Returns true if the output and the offsets are in a transaction, and the consumer commits by itself too, which Spring turns off. */
+    boolean commitsBesideTransaction() {
+        return cycle.with(Role.PRODUCE)
+                        .anyMatch(
+                                step -> step.isInTransaction() && step.target().equals(topic))
+                && cycle.with(Role.COMMIT).anyMatch(Step::isInTransaction)
+                && cycle.has(Cycle.Trait.PLAIN_COMMITS)
+                && !cycle.has(Cycle.Trait.SPRING);
+    }
+
     boolean isOfRequest() {
         return traits.contains(Violation.Trait.OF_REQUEST);
     }

@@ -38,6 +38,8 @@ public record Cycle(List<Step> steps, Set<Step> opaque, Set<Step> repeated, Memb
         NO_IDEMPOTENCE,
         /** It gives a transaction its offsets without the generation of its consumer. */
         NO_GENERATION,
+        /** It has committed offsets outside of a transaction, if only while it was idle or closing. */
+        PLAIN_COMMITS,
         READS_UNCOMMITTED,
         /** Its listener is one of Spring for Apache Kafka. */
         SPRING,

@@ -2,6 +2,7 @@ package io.tidemark.chaos.judge.observe;
 
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.message.FetchRequest;
+import io.tidemark.broker.protocol.message.OffsetCommitRequest;
 import io.tidemark.broker.protocol.message.ProduceRequest;
 import io.tidemark.broker.protocol.message.TxnOffsetCommitRequest;
 import io.tidemark.chaos.gateway.Exchange;
@@ -105,6 +106,8 @@ final class Learned {
         } else if (request instanceof TxnOffsetCommitRequest commit
                 && commit.memberId().isEmpty()) {
             traits.add(Trait.NO_GENERATION);
+        } else if (request instanceof OffsetCommitRequest) {
+            traits.add(Trait.PLAIN_COMMITS);
         } else if (request instanceof FetchRequest fetch && fetch.isolationLevel() == 0) {
             traits.add(Trait.READS_UNCOMMITTED);
         }

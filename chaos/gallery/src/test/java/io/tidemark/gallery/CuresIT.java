@@ -1,0 +1,163 @@
+package io.tidemark.gallery;
+
+import static io.tidemark.gallery.Application.plain;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.Cluster;
+import io.tidemark.chaos.Conclusion;
+import io.tidemark.chaos.exactlyonce.ExactlyOnce;
+import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
+import io.tidemark.chaos.judge.inject.Cure;
+import io.tidemark.gallery.plain.Remedies;
+import io.tidemark.gallery.plain.StreamsBilling;
+import io.tidemark.requests.ClientFault;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** For each cure, tests that a wrong application is given it, and that the finding goes when it is applied. */
+class CuresIT {
+    private static final String KILL = "a kill before OFFSET_COMMIT";
+
+    /** @param pair has the topics and the service that the application needs */
+    private record Patient(Pair pair, Application application, Setup setup) {
+        Patient(Pair pair) {
+            this(pair, pair.application, (cluster, database, isCured) -> pair.test(cluster, database)
+                    .only(pair.fault));
+        }
+
+        Patient judgedBy(Setup other) {
+            return new Patient(pair, application, other);
+        }
+
+        Patient running(Application other) {
+            return new Patient(pair, other, setup);
+        }
+
+        Patient at(String trial) {
+            return judgedBy((cluster, database, isCured) ->
+                    setup.test(cluster, database, isCured).onlyTrial(trial));
+        }
+
+        Patient undescribed() {
+            return judgedBy(
+                    (cluster, database, isCured) -> pair.undescribed(cluster).only(pair.fault));
+        }
+    }
+
+    private interface Setup {
+        ExactlyOnce test(Cluster cluster, Database database, boolean isCured);
+    }
+
+    /** A new cure does not compile without a case. */
+    private static Patient patientOf(Cure cure) {
+        return switch (cure) {
+            case UNIQUE_KEY -> new Patient(Pair.LOCAL_MEMORY);
+            case OFFSETS_IN_TRANSACTION -> new Patient(Pair.OFFSETS_OUTSIDE_TRANSACTION);
+            case STREAMS_GUARANTEE -> new Patient(Pair.STREAMS_STORE).running(StreamsBilling::countingAtLeastOnce);
+            case FENCED_WRITES -> new Patient(Pair.OFFSETS_IN_DATABASE);
+            case GROUP_METADATA -> new Patient(Pair.UNFENCED_TRANSACTION);
+            case ONE_AT_A_TIME -> new Patient(Pair.UNORDERED_POOL);
+            case SEND_DESPITE_ROW -> new Patient(Pair.ROW_AND_EVENT);
+            case COMMIT_LAST -> new Patient(Pair.IDEMPOTENT_CONSUMER);
+            case SEEK_AFTER_ABORT -> new Patient(Pair.TRANSACTIONS);
+            case RESET_TO_EARLIEST -> new Patient(Pair.RESET_TO_LATEST);
+            case ID_IN_CONTENT -> new Patient(Pair.OFFSET_AS_ID);
+            case SEEK_EACH_PARTITION -> new Patient(Pair.PARTIAL_SEEK);
+            case AWAIT_DEAD_LETTER ->
+                new Patient(Pair.DEAD_LETTER).judgedBy((cluster, database, isCured) -> Pair.DEAD_LETTER
+                        .test(cluster, database)
+                        .only(ClientFault.SERVICE_ERROR, ClientFault.SERVICE_OUTAGE, ClientFault.FAILED_SEND));
+            case CHECK_SENDS -> new Patient(Pair.UNCHECKED_FLUSH);
+            case ACKS_ALL -> new Patient(Pair.ACKS_ONE);
+            case HANDLE_REVOCATION -> new Patient(Pair.STALE_BUFFER);
+            case FINISH_AT_STOP -> new Patient(Pair.SHUTDOWN_COMMIT);
+            case UNLIMITED_RETRIES -> new Patient(Pair.SPRING_ERROR_HANDLER);
+            case RETRY_AFTER_ERROR -> new Patient(Pair.SWALLOWED_ERROR);
+            case LOWEST_OFFSET -> new Patient(Pair.HIGHEST_OFFSET);
+            case NO_RESEND -> new Patient(Pair.RESEND);
+            case HANDLE_NULL -> new Patient(Pair.TOMBSTONE_IN_BATCH);
+            case SEEK_WHEN_FENCED -> new Patient(Pair.SECOND_LISTENER);
+            case ORDER_BY_OFFSET -> new Patient(Pair.TIMESTAMP_GUARD);
+            case SKIP_ONE_RECORD -> new Patient(Pair.SKIP_TO_END);
+            case NEXT_OFFSET -> new Patient(Pair.OFF_BY_ONE);
+            case READ_COMMITTED -> new Patient(Pair.READ_UNCOMMITTED);
+
+            case ACKS_AND_RESULTS -> new Patient(Pair.ACKS_ZERO).at("a failed PRODUCE to bills");
+            case IDEMPOTENCY_HEADER -> new Patient(Pair.FRESH_IDEMPOTENCY_KEY).undescribed();
+            case NO_AUTO_COMMIT -> new Patient(Pair.TRANSACTIONS).running(plain(Remedies::autoCommit));
+            case IDEMPOTENCE -> new Patient(Pair.OVERTAKEN_RETRY).running(plain(Remedies::noIdempotence));
+            case ONE_TRANSACTION ->
+                new Patient(Pair.TRANSACTIONS)
+                        .running(plain(Remedies::noTransaction))
+                        .at("a kill after PRODUCE to bills");
+            case SEND_IN_TRANSACTION ->
+                new Patient(Pair.TRANSACTIONS)
+                        .running(plain(Remedies::sendOutside))
+                        .at("a kill after PRODUCE to bills");
+            case LONGER_TIMEOUT ->
+                new Patient(Pair.TRANSACTIONS)
+                        .running(plain(Remedies::shortTimeout))
+                        .at("a transaction timeout before END_TXN");
+            case VALUE_WITH_ID ->
+                new Patient(Pair.UPSERT)
+                        .running(plain(Remedies::blindCount))
+                        .undescribed()
+                        .at(KILL);
+            case SAME_RESULT ->
+                new Patient(Pair.DUAL_WRITE)
+                        .running(plain(Remedies::secondAnswer))
+                        .undescribed()
+                        .at(KILL);
+            case ALLOW_REPEATS ->
+                new Patient(Pair.CALLED_DUAL_WRITE)
+                        .judgedBy((cluster, database, isCured) -> isCured
+                                ? Pair.CALLED_DUAL_WRITE.test(cluster, database)
+                                : Promise.BILLS_OF_CALLS.input(cluster).to("bills"))
+                        .at("a kill after PRODUCE to bills");
+        };
+    }
+
+    static Stream<Cure> cures() {
+        return Stream.of(Cure.values())
+                .filter(cure -> Pair.chosen().anyMatch(patientOf(cure).pair()::equals))
+                .filter(cure -> cure.name().matches(System.getProperty("tidemark.gallery.cures", ".*")));
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("cures")
+    void findingGoesWithItsCure(Cure cure) throws Exception {
+        assertThat(judge(cure, false).report()).as("%s", cure).contains("usual cure: " + cure.text("bills", false));
+
+        ExactlyOnceVerdict cured = judge(cure, true);
+        // With a long timeout, the only trial of that test is impossible.
+        assertThat(cured.conclusion())
+                .as("%s: %s", cure, cured)
+                .isEqualTo(cure == Cure.LONGER_TIMEOUT ? Conclusion.SHOWN_NOTHING : Conclusion.HOLDS);
+    }
+
+    private static ExactlyOnceVerdict judge(Cure cure, boolean isCured) throws Exception {
+        Patient patient = patientOf(cure);
+        // One cure changes the promise, and not the application.
+        boolean hasMistake = !isCured && cure != Cure.ALLOW_REPEATS;
+        int instances = cure == Cure.LONGER_TIMEOUT || cure == Cure.ALLOW_REPEATS ? 1 : Layout.USUAL.instances();
+        try (Database database = new Database();
+                var sql = database.connect(true);
+                Cluster cluster = patient.pair()
+                        .start(Cluster.builder().brokers(Layout.USUAL.brokers()).seed(1), Layout.USUAL.partitions())) {
+            sql.update("create table stock(sold int) as values (0)");
+            return patient.setup()
+                    .test(cluster, database, isCured)
+                    .stopAtFirstFinding()
+                    .pipeline(
+                            instances,
+                            patient.application()
+                                    .pipeline(
+                                            patient.pair().ledgerUrl(database),
+                                            hasMistake,
+                                            Map.of("heartbeat.interval.ms", "500")))
+                    .verdict();
+        }
+    }
+}
