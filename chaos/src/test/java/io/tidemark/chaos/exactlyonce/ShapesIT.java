@@ -71,6 +71,24 @@ class ShapesIT extends Bookshop {
         assertResult(verdictOn(sql, isWrong), isWrong, "left no changed row in purchase");
     }
 
+    @ParameterizedTest
+    @CsvSource({"${n % 1000} ${n % 5}", "7 ${n}"})
+    void correctUpdateSurvivesAllFaults(String example) throws Exception {
+        run(direct, "create table article(id int primary key, cents int) as select x, 1 from system_range(0, 4)");
+        if (example.contains("${n}")) {
+            test.beforeEachInput(n -> run(direct, "insert into article values (?, 1)", "" + n));
+        }
+
+        test.inputExample(new ProducerRecord<>("orders", "${n % 5}", example))
+                .pipeline(
+                        2,
+                        handling((order, database, producer) -> run(
+                                database,
+                                "update article set cents = ? where id = ?",
+                                order.value().split(" ", -1))))
+                .verify();
+    }
+
     @Test
     void stepThatFailsEndsTheRun() {
         test.beforeEachInput(n -> run(direct, "insert into nowhere values (1)"));
@@ -81,9 +99,18 @@ class ShapesIT extends Bookshop {
     }
 
     @ParameterizedTest
-    @CsvSource({"${n % 1000}, false", "${n % 1000}, true", "${n}, false", "${n}, true"})
-    void laterInputOverwritesTheRow(String value, boolean isWrong) throws Exception {
-        run(direct, "create table article(id int primary key, cents int) as select x, 1 from system_range(0, 4)");
+    @CsvSource({
+        "${n % 1000}, 3000, false",
+        "${n % 1000}, 3000, true",
+        "${n % 1000}, 5, true",
+        "${n}, 5, false",
+        "${n}, 5, true"
+    })
+    void laterInputOverwritesTheRow(String value, int rows, boolean isWrong) throws Exception {
+        run(
+                direct,
+                "create table article(id int primary key, cents int) as select x, 1 from system_range(0, " + rows
+                        + ")");
         test.inputExample(new ProducerRecord<>("orders", "${n % 5}", value + " ${n % 5}"));
 
         assertResult(

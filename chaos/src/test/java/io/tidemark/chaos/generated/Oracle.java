@@ -149,6 +149,11 @@ final class Oracle {
         // An order that is marked as done would be skipped if it came again.
         marks.filter(inbox -> !rejected.isEmpty())
                 .ifPresent(inbox -> compareOrders(List.of(), rejected, idsIn(truth.rows(inbox).stream()), harm));
+        if (application.extra() == Extra.READ_ARCHIVE) {
+            truth.archived().stream()
+                    .filter(rejected::contains)
+                    .forEach(id -> harm.add(new Harm(Kind.TWO_OUTCOMES, id)));
+        }
         Set<String> archived = new HashSet<>();
         truth.archived().stream().filter(id -> !archived.add(id)).forEach(id -> harm.add(new Harm(Kind.DOUBLED, id)));
         return harm;
@@ -214,7 +219,7 @@ final class Oracle {
         Map<String, Order> last = new TreeMap<>();
         due.forEach(order -> last.put(order.customer(), order));
         marks.ifPresent(inbox -> compareOrders(due, Set.of(), idsIn(truth.rows(inbox).stream()), harm));
-Set<Order> known = Set.copyOf(ended);
+        Set<Order> known = Set.copyOf(ended);
         truth.orders().stream().filter(order -> !known.contains(order)).forEach(order -> last.remove(order.customer()));
         for (Map<String, String> row : truth.rows(table)) {
             Order order = last.get(row.get("customer"));

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -31,7 +32,17 @@ record LastValues(Place place, List<Effect> afterSingle, List<Effect> afterRound
                 && new Doubts(place).ofPlace().isEmpty()
                 && baseline.statesOf(place).stream().allMatch(state -> state.size() == place.size())
                 && isOrdered(baseline)
-                && !fieldsOf(place, rule, baseline, allowances).isEmpty();
+                && ((place.effects().isEmpty() && place.size() > 0)
+                        || !fieldsOf(place, rule, baseline, allowances).isEmpty());
+    }
+
+    /** Returns true if each round leaves a field as it was. A row of a large table shows only once it was seen to change. */
+    static boolean isSteady(Place place, String field, Baseline baseline) {
+        Function<Place, Set<String>> cells = state -> state.effects().stream()
+                .map(row -> row.key() + " " + row.valuesAt(field))
+                .collect(Collectors.toSet());
+        return (place.old().count() == 0 || place.effects().size() <= Rounds.SIZE)
+                && baseline.statesOf(place).stream().map(cells).allMatch(cells.apply(place)::containsAll);
     }
 
     /** Inputs in different partitions may overwrite each other in any order. */
@@ -54,7 +65,7 @@ record LastValues(Place place, List<Effect> afterSingle, List<Effect> afterRound
                         ? List.<String>of()
                         : inputs.contents().with(Contents.Role.CONTENT))
                 .orElseGet(() -> place.paths().stream()
-                        .filter(field -> !evidence.hasChanged(field)
+                        .filter(field -> isSteady(place, field, baseline)
                                 && evidence.about(field).isEmpty())
                         .toList())
                 .stream()
@@ -80,8 +91,10 @@ record LastValues(Place place, List<Effect> afterSingle, List<Effect> afterRound
                 })
                 .toList();
         List<Effect> afterSingle = List.copyOf(changesOf(baseline.singles().get(0), baseline, place, fields, ids));
-        Set<Effect> afterRound = rowsOf(place, fields, ids, number);
+        Set<Effect> afterRound = rowsOf(baseline.singles().get(0).completed().stateOf(place), fields, ids, number);
         afterRound.removeAll(rowsOf(alone.stateOf(place), fields, ids, number));
+        afterRound.removeIf(
+                row -> afterSingle.stream().noneMatch(changed -> changed.key().equals(row.key())));
         baseline.singles()
                 .forEach(
                         single -> afterRound.retainAll(rowsOf(single.completed().stateOf(place), fields, ids, number)));
@@ -94,7 +107,8 @@ record LastValues(Place place, List<Effect> afterSingle, List<Effect> afterRound
             Baseline.Single single, Baseline baseline, Place place, List<String> fields, Ids ids) {
         long number = lastOf(single.alone()).number();
         Set<Effect> rows = rowsOf(single.alone().stateOf(place), fields, ids, number);
-        rows.removeAll(rowsOf(place, fields, ids, number));
+        rows.removeAll(rowsOf(baseline.last().stateOf(place), fields, ids, number));
+
         baseline.singles().forEach(any -> rows.removeAll(rowsOf(any.completed().stateOf(place), fields, ids, number)));
         return rows;
     }

@@ -46,9 +46,19 @@ public final class Model {
                         && baseline.worksOff(rule.place())
                         && disagreementsIn(rule).isEmpty());
         baseline.singles().forEach(single -> ids.add(single.completed().samples()));
-        baseline.last().places().forEach((name, place) -> LastValues.learn(
-                        place, ruleOf(name), baseline, ids, allowances)
-                .ifPresent(values -> lastValues.put(name, values)));
+        baseline.singles().stream()
+                .limit(1)
+                .flatMap(single -> baseline.last().places().values().stream()
+                        .map(place ->
+                                place.old().count() > 0 ? single.completed().stateOf(place) : place))
+                .flatMap(place -> LastValues.learn(place, ruleOf(place.name()), baseline, ids, allowances).stream())
+                .forEach(values -> lastValues.put(values.place().name(), values));
+        rules.values()
+                .removeIf(rule -> rule.isEmpty()
+                        && lastValues.containsKey(rule.place().name())
+                        && !rule.uncompared().isEmpty()
+                        && rule.uncompared().stream()
+                                .allMatch(field -> LastValues.isSteady(rule.place(), field, baseline)));
         this.hasPrimary = rules.values().stream().anyMatch(Rule::isPrimary);
     }
 
