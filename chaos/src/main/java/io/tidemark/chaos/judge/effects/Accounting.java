@@ -3,6 +3,7 @@ package io.tidemark.chaos.judge.effects;
 import io.tidemark.chaos.gateway.sql.Statements;
 import io.tidemark.chaos.judge.report.Coverage;
 import io.tidemark.chaos.judge.report.Question;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ public record Accounting(Model model, History history, Assessment assessment, Co
     public void report() {
         new Preconditions(model).questions().forEach(coverage::ask);
         model.disagreements().forEach((name, how) -> notShown(Exclusions.disagreement(how), name));
-        assessment.incomparable().forEach((name, why) -> notShown(why, name));
+        assessment.incomparable().forEach(this::reportIncomparable);
         model.rules().forEach(this::report);
         model.lastValues()
                 .forEach((name, values) -> coverage.compared(name + ": " + String.join(", ", values.fields())
@@ -66,6 +67,27 @@ public record Accounting(Model model, History history, Assessment assessment, Co
         coverage.suspect(text);
     }
 
+    /** Nothing in its place is compared any more. The question says so also beside a finding. */
+    private void reportIncomparable(String name, String why) {
+        String place = placeOf(name);
+        String difference = "unchecked effects in " + place;
+        if (!coverage.allows(difference)) {
+            notShown(why, name);
+        }
+        coverage.ask(new Question(
+                difference,
+                place + " was not compared, because " + why + " leave it out with ignoring(\"" + name + "\")",
+                "May a fault lose or repeat all writes to " + place + " without harm?"));
+    }
+
+    /** @param name of a place, or of one of its fields */
+    private String placeOf(String name) {
+        return history.now().places().keySet().stream()
+                .filter(place -> name.equals(place) || name.startsWith(place + "."))
+                .max(Comparator.comparingInt(String::length))
+                .orElse(name);
+    }
+
     private void ask(String difference, List<Deviation> same) {
         Deviation first = same.get(0);
         Doubt doubt = Objects.requireNonNull(first.doubt());
@@ -85,7 +107,7 @@ public record Accounting(Model model, History history, Assessment assessment, Co
     private void report(Rule rule) {
         Place place = rule.place();
         String name = place.name();
-        if (assessment.incomparable().containsKey(name)) {
+        if (assessment.incomparable().keySet().stream().map(this::placeOf).anyMatch(name::equals)) {
             return;
         }
         if (!rule.isEmpty()) {

@@ -64,7 +64,8 @@ record TotalsComparison(Totals totals, Place before, Place now, Span span, boole
 
     private double changeOf(Gauge gauge, Rate rate) {
         double ofAll = gauge.read(now) - gauge.read(before);
-        if (!totals.hasFixedRows() || before.old().count() > 0 || rate.explains(ofAll, span.due())) {
+        // An old row of a large table that has changed would look like a new one.
+        if (!totals.hasFixedRows() || before.old().count() != now.old().count() || rate.explains(ofAll, span.due())) {
             return ofAll;
         }
         // Each start of the application may add rows of its own.

@@ -56,6 +56,10 @@ public final class Coverage {
         }
     }
 
+    public boolean allows(String difference) {
+        return policy.allows(difference);
+    }
+
     public void add(TrialResult trial) {
         trials.add(trial);
         if (!trial.wasInjected() && trial.outcome() != TrialResult.Outcome.NOT_NEEDED) {

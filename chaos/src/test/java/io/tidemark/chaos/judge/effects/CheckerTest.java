@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.effects.Times;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -82,6 +83,23 @@ class CheckerTest extends Scripted {
         assertThat(trial(-1, -1)).isEmpty();
         add("account", "next customer", 5_000);
         assertThat(trial(0, -1)).containsExactly("account.v in row [shop] rose by 390 instead of 360");
+    }
+
+    @Test
+    void rowsThatAStartAddsDoNotCountInALargeTableEither() {
+        old = new OldRows(3_000, Map.of("v", BigDecimal.TEN));
+
+        rowsThatAStartAddsDoNotCountForTheSum();
+    }
+
+    @Test
+    void tableThatAStartChangesIsAskedAbout() {
+        learn(n -> add("account", "shop", 30));
+
+        add("account", "shop", 5_000);
+        end(History.Kind.RESTART);
+
+        assertThat(differences()).containsExactly("unchecked effects in account");
     }
 
     @Test

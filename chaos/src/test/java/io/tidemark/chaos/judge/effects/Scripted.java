@@ -32,6 +32,7 @@ abstract class Scripted {
     LongConsumer application;
     Model model;
     Snapshot right;
+    OldRows old = OldRows.NONE;
     int sequence;
     long offset;
 
@@ -166,7 +167,7 @@ abstract class Scripted {
                         List.copyOf(effects.values()),
                         Set.of(),
                         traits.getOrDefault(name, Set.of()),
-                        OldRows.NONE)));
+                        old)));
         return new Snapshot(nowMs, List.copyOf(samples), places, Map.of(), mayHaveErrors);
     }
 }
