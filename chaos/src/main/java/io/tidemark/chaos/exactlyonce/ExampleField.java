@@ -15,6 +15,9 @@ record ExampleField(List<String> path, String text) {
     /** The step of a path into JSON that a string contains. */
     static final String EMBEDDED = "{}";
 
+    /** The text of a field that cannot take the number of an input. */
+    static final String FIXED = "\0";
+
     static List<String> below(List<String> path, String step) {
         return Stream.concat(path.stream(), Stream.of(step)).toList();
     }

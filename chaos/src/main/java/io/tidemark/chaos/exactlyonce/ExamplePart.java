@@ -55,7 +55,7 @@ record ExamplePart(List<String> root, @Nullable Object content) {
 
     List<ExampleField> fields() {
         if (isBinary()) {
-            return List.of(new ExampleField(root, ""));
+            return List.of(new ExampleField(root, ExampleField.FIXED));
         }
         return text().map(ExampleText::fields).orElseGet(() -> {
             List<ExampleField> fields = new ArrayList<>();

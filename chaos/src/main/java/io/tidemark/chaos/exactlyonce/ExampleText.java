@@ -98,9 +98,13 @@ record ExampleText(List<String> root, String text) {
                     .ifPresentOrElse(
                             inner -> add(ExampleField.below(path, ExampleField.EMBEDDED), inner, fields),
                             () -> fields.add(new ExampleField(path, string.text())));
-        } else if (value.toString().chars().allMatch(Character::isDigit)
-                || value.toString().contains(MARK)) {
-            fields.add(new ExampleField(path, value.toString()));
+        } else if (value.toString().matches("-?[0-9].*")) {
+            String number = value.toString();
+            // A fraction or a negative number is listed, but never varied.
+            fields.add(
+                    number.matches("[0-9]+") || number.contains(MARK)
+                            ? new ExampleField(path, number)
+                            : new ExampleField(path, ExampleField.FIXED));
         }
     }
 

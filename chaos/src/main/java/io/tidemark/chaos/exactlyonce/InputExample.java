@@ -42,7 +42,10 @@ final class InputExample implements LongFunction<ProducerRecord<?, ?>> {
 
         ExampleIds ids = new ExampleIds(
                 example.topic(),
-                given.stream().flatMap(part -> part.fields().stream()).toList());
+                given.stream()
+                        .flatMap(part -> part.fields().stream())
+                        .filter(field -> !field.text().equals(ExampleField.FIXED))
+                        .toList());
         Map<ExampleField, String> outermost = hasNumber(value) ? Map.of() : ids.outermost();
         boolean isEnough = !variesAllIds && (!outermost.isEmpty() || hasNumber(key) || hasNumber(value));
         Map<ExampleField, String> forms = isEnough ? outermost : ids.all(hasNumber(value));

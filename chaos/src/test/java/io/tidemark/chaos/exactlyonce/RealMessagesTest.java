@@ -76,6 +76,12 @@ class RealMessagesTest {
     }
 
     @Test
+    void namesAnIdThatItCannotVary() {
+        assertThat(of(null, "{\"id\": 1, \"orderId\": 2.0}").describe())
+                .contains("differ in value.id.", "the same value.orderId.");
+    }
+
+    @Test
     void copiesARecordOfAvro() {
         Schema data = SchemaBuilder.record("Data")
                 .fields()

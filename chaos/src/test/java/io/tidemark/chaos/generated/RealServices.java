@@ -54,7 +54,7 @@ final class RealServices implements AutoCloseable {
         try (client) {
             BufferedReader lines = new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8));
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                archived.add(line);
+                archived.add(line.substring(1));
                 client.getOutputStream().write('\n');
             }
         }
