@@ -57,7 +57,7 @@ public class SinkVerdictIT {
     void seesARepeatedPost(Cluster cluster) {
         assertThatThrownBy(kills(cluster, 1, "POST").seed(2)::verify)
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("POST /orders");
+                .hasMessageContainingAll("left 2 requests", "POST /orders");
     }
 
     private ExactlyOnce kills(Cluster cluster, int workers, String method) {

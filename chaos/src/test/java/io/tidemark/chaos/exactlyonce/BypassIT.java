@@ -16,6 +16,9 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -27,7 +30,7 @@ class BypassIT {
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    private final HttpServer bank = server();
+    private final HttpServer bank = server(Runnable::run);
     private final Cluster cluster = Cluster.builder()
             .config("group.min.session.timeout.ms", "500")
             .topic("orders")
@@ -52,6 +55,22 @@ class BypassIT {
     }
 
     @Test
+    void seesAnAsynchronousClientOfTheInstance() throws Exception {
+        HttpRequest charge = HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + bank.getAddress().getPort()))
+                .build();
+        ExactlyOnce test = test(instance -> Pipeline.of(() -> {
+            HttpClient own = HttpClient.newHttpClient();
+            Pipeline billing = billing(instance, () -> own.sendAsync(charge, HttpResponse.BodyHandlers.discarding())
+                    .join());
+            billing.start();
+            return billing::stop;
+        }));
+
+        assertThat(StrictRun.of(test).questions()).singleElement().asString().contains("(thread HttpClient-");
+    }
+
+    @Test
     void releasedCallKeepsItsConclusion() throws Exception {
         assertThat(test(instance -> billing(instance, () -> call(bank)))
                         .verdict()
@@ -66,13 +85,17 @@ class BypassIT {
         ExactlyOnce test = test(instance -> Pipeline.of(() -> {
             CompletableFuture.runAsync(() -> call(bank), task -> new Thread(task).start())
                     .join();
-            HttpServer server = server();
+            ExecutorService answering = Executors.newSingleThreadExecutor();
+            // Its thread starts here, and so belongs to the instance.
+            answering.execute(() -> {});
+            HttpServer server = server(answering);
             own.set(server);
             Pipeline billing = billing(instance, () -> {});
             billing.start();
             return () -> {
                 billing.stop();
                 server.stop(0);
+                answering.shutdown();
             };
         }));
 
@@ -117,7 +140,7 @@ class BypassIT {
         }
     }
 
-    private static HttpServer server() {
+    private static HttpServer server(Executor executor) {
         try {
             HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
             server.createContext("/", exchange -> {
@@ -125,6 +148,7 @@ class BypassIT {
                 exchange.sendResponseHeaders(200, -1);
                 exchange.close();
             });
+            server.setExecutor(executor);
             server.start();
             return server;
         } catch (IOException e) {

@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,7 @@ public final class Bypasses implements RunScope.Part {
     private static final int CONNECT_MS = 1_000;
     private static final String LOCAL = "localhost";
     private static final Pattern LOOPBACK = Pattern.compile("127\\..*|\\[?(0:){7}1]?");
+    private static final Pattern HTTP_SELECTOR = Pattern.compile("(HttpClient-\\d+-)SelectorManager");
     private static final Pattern URL_PORT = Pattern.compile("https?://[^/]+:(\\d+)");
 
     /** The threads of Netty's native transports, and those that Reactor shares within the JVM. */
@@ -48,6 +51,11 @@ public final class Bypasses implements RunScope.Part {
     /** One life of an instance. What it sends while it starts or ends, such as a migration, is no work on input. */
     public final class Watched {
         private final Gateway gateway;
+        /** How the names of the threads of its HTTP clients begin. */
+        private final List<String> httpClients = new ArrayList<>();
+
+        private final Instant created = Instant.now();
+        private volatile long starterId = -1;
         private volatile Instant from = Instant.MAX;
         private volatile Instant until = Instant.MAX;
 
@@ -56,7 +64,7 @@ public final class Bypasses implements RunScope.Part {
         }
 
         public void onStarted() {
-            recording();
+            starterId = Thread.currentThread().getId();
             from = Instant.now();
         }
 
@@ -67,10 +75,22 @@ public final class Bypasses implements RunScope.Part {
             }
         }
 
+        /** The threads of the JDK's HTTP client inherit nothing, so the client belongs to whoever has started its selector. */
+        private void onThread(SocketWrites.Start start) {
+            Matcher selector = HTTP_SELECTOR.matcher(start.thread());
+            boolean isOfStart = start.parentId() == starterId
+                    && start.time().isAfter(created)
+                    && start.time().isBefore(from);
+            if (selector.matches() && (isOfStart || gateway.threads().owns(start.parentId(), start.parent()))) {
+                httpClients.add(selector.group(1));
+            }
+        }
+
         private boolean hasSent(SocketWrites.Write write) {
             return write.time().isAfter(from)
                     && write.time().isBefore(until)
-                    && gateway.threads().owns(write.threadId(), write.thread());
+                    && (gateway.threads().owns(write.threadId(), write.thread())
+                            || httpClients.stream().anyMatch(write.thread()::startsWith));
         }
     }
 
@@ -106,6 +126,7 @@ public final class Bypasses implements RunScope.Part {
             writes = CompletableFuture.supplyAsync(
                     () -> new SocketWrites(), task -> new Thread(null, task, "tidemark-recorder", 0, false).start());
         }
+        recording();
         lives.add(life);
         return life;
     }
@@ -126,7 +147,7 @@ public final class Bypasses implements RunScope.Part {
         Map<String, SocketWrites.Write> first = new TreeMap<>();
         recording().ifPresent(recorded -> {
             try {
-                recorded.read(write -> {
+                recorded.read(start -> lives.forEach(life -> life.onThread(start)), write -> {
                     if (!(knownPorts.contains(write.port()) && isLocal(write))
                             && lives.stream().anyMatch(life -> life.hasSent(write))) {
                         first.putIfAbsent(addressOf(write), write);

@@ -5,50 +5,81 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordedThread;
 import jdk.jfr.consumer.RecordingFile;
+import org.jspecify.annotations.Nullable;
 
 /** Records which thread of this JVM writes to which address, with the JDK's Flight Recorder. It sees no contents. */
 final class SocketWrites implements AutoCloseable {
     private static final String EVENT = "jdk.SocketWrite";
+    private static final String START = "jdk.ThreadStart";
 
     private final Recording recording = new Recording();
 
     record Write(long threadId, String thread, Instant time, String host, String address, int port) {}
 
+    /** The start of a thread by another. */
+    record Start(String thread, long parentId, String parent, Instant time) {}
+
     SocketWrites() {
         recording.setName("Tidemark");
         recording.enable(EVENT).withoutThreshold().withoutStackTrace().with("throttle", "off");
+        recording.enable(START).withoutStackTrace();
         recording.start();
     }
 
-    /** Ends the recording, and visits its writes. */
-    void read(Consumer<Write> visit) throws IOException {
+    /** Ends the recording, and visits first the starts of threads and then the writes. */
+    void read(Consumer<Start> onStart, Consumer<Write> onWrite) throws IOException {
         Path file = Files.createTempFile("tidemark-sockets-", ".jfr");
         try {
             recording.stop();
             recording.dump(file);
-            try (RecordingFile events = new RecordingFile(file)) {
-                while (events.hasMoreEvents()) {
-                    RecordedEvent event = events.readEvent();
-                    RecordedThread thread = event.getEventType().getName().equals(EVENT) ? event.getThread() : null;
-                    if (thread != null) {
-                        visit.accept(new Write(
-                                thread.getJavaThreadId(),
-                                Objects.toString(thread.getJavaName(), ""),
-                                event.getStartTime(),
-                                Objects.toString(event.getString("host"), ""),
-                                Objects.toString(event.getString("address"), ""),
-                                event.getInt("port")));
-                    }
-                }
-            }
+            forEach(
+                    file,
+                    START,
+                    "parentThread",
+                    (event, parent) -> onStart.accept(new Start(
+                            nameOf(event.getThread("thread")),
+                            parent.getJavaThreadId(),
+                            nameOf(parent),
+                            event.getStartTime())));
+            forEach(
+                    file,
+                    EVENT,
+                    "eventThread",
+                    (event, thread) -> onWrite.accept(new Write(
+                            thread.getJavaThreadId(),
+                            nameOf(thread),
+                            event.getStartTime(),
+                            Objects.toString(event.getString("host"), ""),
+                            Objects.toString(event.getString("address"), ""),
+                            event.getInt("port"))));
         } finally {
             Files.deleteIfExists(file);
         }
+    }
+
+    private static void forEach(
+            Path file, String type, String threadField, BiConsumer<RecordedEvent, RecordedThread> visit)
+            throws IOException {
+        try (RecordingFile events = new RecordingFile(file)) {
+            while (events.hasMoreEvents()) {
+                RecordedEvent event = events.readEvent();
+                RecordedThread thread =
+                        event.getEventType().getName().equals(type) ? event.getThread(threadField) : null;
+                if (thread != null) {
+                    visit.accept(event, thread);
+                }
+            }
+        }
+    }
+
+    private static String nameOf(@Nullable RecordedThread thread) {
+        return thread == null ? "" : Objects.toString(thread.getJavaName(), "");
     }
 
     @Override

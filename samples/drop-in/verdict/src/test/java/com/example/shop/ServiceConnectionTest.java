@@ -44,6 +44,6 @@ class ServiceConnectionTest extends Verdicts {
 
     @Test
     void findsTheRepeatedCharge() {
-        assertThatThrownBy(kills()::verify).hasMessageContaining("POST /charges");
+        assertThatThrownBy(kills()::verify).hasMessageContainingAll("left 2 requests", "POST /charges");
     }
 }
