@@ -17,6 +17,7 @@ import io.tidemark.chaos.judge.effects.Preconditions;
 import io.tidemark.chaos.judge.effects.Rounds;
 import io.tidemark.chaos.judge.effects.SideBySide;
 import io.tidemark.chaos.judge.effects.Snapshot;
+import io.tidemark.chaos.judge.inject.Cure;
 import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.chaos.judge.read.Places;
 import io.tidemark.chaos.judge.record.Confirmation;
@@ -367,6 +368,12 @@ final class EffectsCheck implements OutputCheck {
         recorder.model().ifPresent(model -> {
             History history = recorder.history(subject.last());
             Assessment last = recorder.assessAll(subject.last());
+            last.doubted().stream()
+                    .filter(one ->
+                            one.damage() == Damage.DUPLICATED && one.place().kind() == Place.Kind.REQUESTS)
+                    .flatMap(one -> Stream.ofNullable(one.doubt()))
+                    .forEach(doubt ->
+                            harness.coverage().advise(doubt.difference(), Cure.IDEMPOTENCY_HEADER.text("", false)));
             new Accounting(model, history, last, harness.coverage()).report();
             if (!hasGivenUp) {
                 take(last);

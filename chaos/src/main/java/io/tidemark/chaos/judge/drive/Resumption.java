@@ -70,8 +70,20 @@ final class Resumption {
             return isComplete;
         }
         found.stream().filter(one -> told.add(one.cause().mistake())).forEach(one -> harness.progress()
-                .tell(harness.output().hide(ReportText.sentence(one)) + ". The run goes on to find further causes"));
-        harness.progress().doing("checking that the application works again after a finding");
+                .tell(harness.output()
+                                .hide(Stream.concat(
+                                                Stream.of(
+                                                        ReportText.sentence(one),
+                                                        one.cause().when()),
+                                                Stream.of(one.cause().cure())
+                                                        .filter(cure -> !cure.isEmpty())
+                                                        .map(cure -> "usual cure: " + cure))
+                                        .collect(Collectors.joining("; ")))
+                        + ". The run goes on"));
+        harness.progress()
+                .doing("checking that the application works again after "
+                        + harness.coverage().trials().size() + " trials, of which " + (harms.size() + 1)
+                        + " had findings");
         found.stream().filter(one -> !one.isOfOneInput()).forEach(harness.coverage()::forget);
         Duration rest = writeOff() ? harness.test().patience() : Duration.ZERO;
         harms.add(new Harm(found, System.nanoTime(), rest));

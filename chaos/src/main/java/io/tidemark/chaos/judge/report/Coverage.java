@@ -23,6 +23,7 @@ public final class Coverage {
     /** The index of the trial in which each difference was first seen. */
     private final Map<String, Integer> firstSeen = new HashMap<>();
 
+    private final Map<String, String> cures = new HashMap<>();
     private final Policy policy;
     private boolean hasBlamed;
 
@@ -39,6 +40,11 @@ public final class Coverage {
         firstSeen.putIfAbsent(difference, trials.size());
     }
 
+    /** Says what mends a difference, in case the answer to its question is no. */
+    public void advise(String difference, String cure) {
+        cures.put(difference, "; usual cure if it does harm: " + cure);
+    }
+
     /** Records an open question, unless the test has answered it. */
     public void ask(Question question) {
         if (policy.allows(question.difference())) {
@@ -52,7 +58,10 @@ public final class Coverage {
                     .collect(Collectors.joining());
             questions.putIfAbsent(
                     question.difference(),
-                    new Question(question.difference(), question.seen() + when, question.text()));
+                    new Question(
+                            question.difference(),
+                            question.seen() + when + cures.getOrDefault(question.difference(), ""),
+                            question.text()));
         }
     }
 

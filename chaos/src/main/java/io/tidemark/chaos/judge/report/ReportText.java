@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 
 /** Writes parts of a report as text. */
 public final class ReportText {
+    private static final int MOST_SUSPICIONS = 4;
+
     private ReportText() {}
 
     /** Returns the title, and what was tried and what was not. */
@@ -35,8 +37,9 @@ public final class ReportText {
 
     /** Returns what a reader needs beside the findings. The page has the rest. */
     public static String besideFindings(Report report) {
-        return earlyEnd(report).map(line -> "\n  " + line).orElse("") + questions(report) + "\n  page: "
-                + report.page();
+        return earlyEnd(report).map(line -> "\n  " + line).orElse("")
+                + section("suspected", report.suspicions().stream().limit(MOST_SUSPICIONS)) + questions(report)
+                + "\n  page: " + report.page();
     }
 
     private static String questions(Report report) {

@@ -42,6 +42,16 @@ class ReportViewsTest {
         assertThat(Redaction.inMessage("token=a" + call + "token=b")).isEqualTo("token=hidden" + call + "token=hidden");
     }
 
+    @Test
+    void questionHasTheCureForTheAnswerNo() {
+        Coverage coverage = new Coverage();
+        coverage.advise("repeats", "send a key");
+        coverage.ask(new Question("repeats", "2 requests", "Does it only read?"));
+
+        assertThat(ReportSummary.console("OrdersTest", coverage.report("", 1, 1, List.of())))
+                .contains("if it does harm: send a key");
+    }
+
     private static Report reportWith(String text) {
         TrialResult trial = new TrialResult(
                 new TrialResult.Label(text, ClientFault.KILL, "a kill after", text, TrialResult.Weight.AT_OUTPUT),
