@@ -8,6 +8,7 @@ import io.tidemark.chaos.judge.report.ReportText;
 import io.tidemark.chaos.judge.report.Violation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -69,17 +70,20 @@ final class Resumption {
         if (!whyEnded.isEmpty()) {
             return isComplete;
         }
-        found.stream().filter(one -> told.add(one.cause().mistake())).forEach(one -> harness.progress()
-                .tell(harness.output()
-                                .hide(Stream.concat(
-                                                Stream.of(
-                                                        ReportText.sentence(one),
-                                                        one.cause().when()),
-                                                Stream.of(one.cause().cure())
-                                                        .filter(cure -> !cure.isEmpty())
-                                                        .map(cure -> "usual cure: " + cure))
-                                        .collect(Collectors.joining("; ")))
-                        + ". The run goes on"));
+        found.stream()
+                .sorted(Comparator.comparing(one -> !one.isOfOneInput()))
+                .filter(one -> told.add(one.cause().mistake()))
+                .forEach(one -> harness.progress()
+                        .tell(harness.output()
+                                        .hide(Stream.concat(
+                                                        Stream.of(
+                                                                ReportText.sentence(one),
+                                                                one.cause().when()),
+                                                        Stream.of(one.cause().cure())
+                                                                .filter(cure -> !cure.isEmpty())
+                                                                .map(cure -> "usual cure: " + cure))
+                                                .collect(Collectors.joining("; ")))
+                                + ". The run goes on"));
         harness.progress()
                 .doing("checking that the application works again after "
                         + harness.coverage().trials().size() + " trials, of which " + (harms.size() + 1)

@@ -23,7 +23,9 @@ public record Mistake(List<Violation> violations) {
                 .filter(trial -> trial.outcome() == TrialResult.Outcome.HARMED)
                 .map(TrialResult::name)
                 .toList();
+        // A record says more than a total.
         return violations.stream()
+                .sorted(Comparator.comparing(one -> !one.isOfOneInput()))
                 .sorted(Comparator.comparingInt(
                         one -> Math.floorMod(order.indexOf(one.cause().trial()), order.size() + 1)))
                 .collect(Collectors.groupingBy(one -> one.cause().mistake(), LinkedHashMap::new, Collectors.toList()))

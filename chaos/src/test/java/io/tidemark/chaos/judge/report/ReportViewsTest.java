@@ -52,6 +52,16 @@ class ReportViewsTest {
                 .contains("if it does harm: send a key");
     }
 
+    @Test
+    void recordComesBeforeATotal() {
+        Violation total = new Violation(Damage.LOST, Violation.OF_A_TOTAL, "items", "", "", List.of(), List.of());
+        Violation record = new Violation(Damage.LOST, 7, "", "", "", List.of(), List.of());
+
+        assertThat(Mistake.allIn(List.of(total, record), List.of()))
+                .map(Mistake::first)
+                .containsExactly(record);
+    }
+
     private static Report reportWith(String text) {
         TrialResult trial = new TrialResult(
                 new TrialResult.Label(text, ClientFault.KILL, "a kill after", text, TrialResult.Weight.AT_OUTPUT),
