@@ -29,11 +29,19 @@ record ExampleText(List<String> root, String text) {
     private static final Pattern BEYOND_JSON =
             Pattern.compile("(?s)(?<=^|[\\s,{])(?:/\\*.{0,2000}?\\*/|//[^\\n]*+)|,(?=\\s*+[}\\]])");
 
+    /** A brace, a string, or a name with a string or a whole number. */
+    private static final Pattern PAIR = Pattern.compile(
+            "[{}]|\"((?:[^\"\\\\]++|\\\\.)*+)\"(?:\\s*+:\\s*+(?:\"([^\"\\\\]*+)\"|(\\d++)(?![.\\w])))?");
+
     private static final String PROBE = "7";
     private static final int NEAR = 200;
 
     /** Returns the fields in the order of the text. A text without JSON is one field. */
     List<ExampleField> fields() {
+        return fields(true);
+    }
+
+    private List<ExampleField> fields(boolean acceptsPairs) {
         List<String> placeholders = new ArrayList<>();
         String marked = Placeholders.ANY.matcher(text).replaceAll(found -> {
             placeholders.add(found.group());
@@ -48,6 +56,9 @@ record ExampleText(List<String> root, String text) {
                         ? marked.lines().flatMap(line -> jsonIn(line).stream())
                         : Stream.empty())
                 .forEach(json -> add(root, json, fields));
+        if (fields.isEmpty() && acceptsPairs) {
+            addPairs(marked, fields);
+        }
         return fields.isEmpty()
                 ? List.of(new ExampleField(root, text))
                 : fields.stream()
@@ -57,6 +68,21 @@ record ExampleText(List<String> root, String text) {
                                         .replaceAll(mark -> Matcher.quoteReplacement(
                                                 placeholders.get(Integer.parseInt(mark.group(1)))))))
                         .toList();
+    }
+
+    /** Released tests may have an example that only resembles JSON, such as a document that MongoDB's shell has printed. */
+    private void addPairs(String marked, List<ExampleField> fields) {
+        int depth = 0;
+        for (Matcher found = PAIR.matcher(marked); found.find(); ) {
+            String value = found.group(2) != null ? found.group(2) : found.group(3);
+            if (found.group(1) == null) {
+                depth += found.group().equals("{") ? 1 : -1;
+            } else if (value != null) {
+                fields.add(new ExampleField(
+                        ExampleField.below(depth == 1 ? root : ExampleField.below(root, "nested"), found.group(1)),
+                        value));
+            }
+        }
     }
 
     /** Returns why a text that begins like JSON is none; empty if it is, or does not begin so. */
@@ -137,7 +163,8 @@ record ExampleText(List<String> root, String text) {
         }
         ExampleField probed = new ExampleField(field.path(), field.text() + PROBE);
         String changed = text.substring(0, match.end()) + PROBE + text.substring(match.end());
-        return Collections.frequency(new ExampleText(root, changed).fields(), probed)
+        boolean isJson = fields(false).equals(fields);
+        return Collections.frequency(new ExampleText(root, changed).fields(!isJson), probed)
                 > Collections.frequency(fields, probed);
     }
 }

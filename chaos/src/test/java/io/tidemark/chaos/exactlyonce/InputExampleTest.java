@@ -24,6 +24,7 @@ class InputExampleTest {
             {"id" : "", /* pasted */ "sum": ${n % 5},}                   | {"id" : "126007", /* pasted */ "sum": 2,}
             v1 {"id": "00112233aabbccdd", "data": {"id": 1}}             | v1 {"id": "00112233aabbccdd126007", "data": {"id": 1}}
             [{"id": 1}, {"id": 1}]                                       | [{"id": 126007}, {"id": 126007}]
+            {"at": ISODate("x"), "by": {"id": 3}, "id": 3}               | {"at": ISODate("x"), "by": {"id": 3}, "id": 126007}
             customer-${n % 3}                                            | customer-1
             {"note": "{", "id": "first"}                                 | {"note": "{", "id": "first126007"}
             """)
