@@ -72,6 +72,10 @@ final class Quiescence {
     boolean await(Runnable send, boolean isFirst, Runnable onLook) {
         Watch watch = new Watch();
         send.run();
+        if (isFirst) {
+            // The first send creates the test's producer, whose time is not that of the application.
+            watch.changedMs = subject.nowMs();
+        }
         subject.await(FOREVER, () -> {
             watch.look();
             onLook.run();
