@@ -92,7 +92,9 @@ record Evidence(Place place, Baseline baseline, Allowances allowances) {
 
     private static double greatest(Place place, String field) {
         return place.effects().stream()
-                .mapToDouble(effect -> Gauge.sum(effect.valuesAt(field)))
+                // A document may have a list with the offset of each partition.
+                .flatMap(effect -> effect.valuesAt(field).stream())
+                .mapToDouble(value -> Gauge.sum(List.of(value)))
                 .max()
                 .orElse(Double.NaN);
     }
