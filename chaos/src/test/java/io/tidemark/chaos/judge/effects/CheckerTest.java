@@ -126,6 +126,7 @@ class CheckerTest extends Scripted {
                     "{\"order\": " + n + ", \"attempts\": " + (samples.size() > 60 ? 2 : 1) + ", \"owner\": \"pod-"
                             + (n % 5 % 2 + samples.size() / 61) + "\"}");
             put("progress", "0", "" + offset);
+            put("partitions", "0", "{\"offsets\": [" + offset + ", " + offset / 2 + "]}");
         });
 
         assertThat(trial(2, -1)).isEmpty();
