@@ -6,9 +6,12 @@ import java.lang.reflect.Method;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.Locale;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Serves one embedded H2 database over TCP, with the application's own H2, so that the proxy can stand before it. Thread-safe. */
 public final class H2Server implements RunScope.Part {
@@ -20,6 +23,8 @@ public final class H2Server implements RunScope.Part {
     /** It makes a remote client reconnect, which an embedded one never does. */
     private static final Pattern AUTO_SERVER = Pattern.compile("(?i);AUTO_SERVER\\w*=[^;]*");
 
+    private static final Logger LOG = LoggerFactory.getLogger(H2Server.class);
+    private static final Set<String> BROKEN_OR_CLOSED = Set.of("90067", "90098", "90121");
     private static final String HOST = "127.0.0.1";
 
     private final Object server;
@@ -49,10 +54,30 @@ public final class H2Server implements RunScope.Part {
             throw failure(e);
         }
         call("initManagementDb");
+        letHikariEvictBrokenConnections();
         // It inherits nothing, because it does not belong to the instance that happens to start first.
         listener = new Thread(null, () -> call("listen"), "tidemark-h2", 0, false);
         listener.setDaemon(true);
         listener.start();
+    }
+
+    /**
+     * H2 reports a broken connection with SQL states of its own, so HikariCP would hand it out again and again. The application's
+     * real database has no such flaw. The states stay known afterwards, because other runs may need them.
+     */
+    @SuppressWarnings("unchecked")
+    private static synchronized void letHikariEvictBrokenConnections() {
+        try {
+            Field states = Class.forName(
+                            "com.zaxxer.hikari.pool.ProxyConnection",
+                            true,
+                            Thread.currentThread().getContextClassLoader())
+                    .getDeclaredField("ERROR_STATES");
+            states.setAccessible(true);
+            ((Set<String>) states.get(null)).addAll(BROKEN_OR_CLOSED);
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            LOG.debug("No HikariCP has learned the SQL states of H2", e);
+        }
     }
 
     public static boolean isEmbedded(String url) {
