@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -35,7 +36,8 @@ public final class Bypasses implements RunScope.Part {
     private static final int CONNECT_MS = 1_000;
     private static final String LOCAL = "localhost";
     private static final Pattern LOOPBACK = Pattern.compile("127\\..*|\\[?(0:){7}1]?");
-    private static final Pattern HTTP_SELECTOR = Pattern.compile("(HttpClient-\\d+-)SelectorManager");
+    private static final String HTTP_CLIENT = "HttpClient-";
+    private static final Pattern HTTP_SELECTOR = Pattern.compile("(" + HTTP_CLIENT + "\\d+-)SelectorManager");
     private static final Pattern URL_PORT = Pattern.compile("https?://[^/]+:(\\d+)");
 
     /** The threads of Netty's native transports, and those that Reactor shares within the JVM. */
@@ -147,12 +149,29 @@ public final class Bypasses implements RunScope.Part {
         Map<String, SocketWrites.Write> first = new TreeMap<>();
         recording().ifPresent(recorded -> {
             try {
-                recorded.read(start -> lives.forEach(life -> life.onThread(start)), write -> {
-                    if (!(knownPorts.contains(write.port()) && isLocal(write))
-                            && lives.stream().anyMatch(life -> life.hasSent(write))) {
+                Consumer<SocketWrites.Write> note = write -> {
+                    if (lives.stream().anyMatch(life -> life.hasSent(write))) {
                         first.putIfAbsent(addressOf(write), write);
                     }
-                });
+                };
+                // Whose HTTP client a thread belongs to is known only when all starts are read.
+                List<SocketWrites.Write> ofHttpClients = new ArrayList<>();
+                recorded.read(
+                        (id, name) -> name.startsWith(HTTP_CLIENT)
+                                || lives.stream()
+                                        .anyMatch(life -> life.gateway.threads().owns(id, name)),
+                        start -> lives.forEach(life -> life.onThread(start)),
+                        write -> {
+                            if (knownPorts.contains(write.port()) && isLocal(write)) {
+                                return;
+                            }
+                            if (write.thread().startsWith(HTTP_CLIENT)) {
+                                ofHttpClients.add(write);
+                            } else {
+                                note.accept(write);
+                            }
+                        });
+                ofHttpClients.forEach(note);
             } catch (IOException | IllegalStateException e) {
                 failure = e;
             }

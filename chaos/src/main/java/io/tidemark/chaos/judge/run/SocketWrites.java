@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.Objects;
-import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
@@ -32,49 +34,49 @@ final class SocketWrites implements AutoCloseable {
         recording.start();
     }
 
-    /** Ends the recording, and visits first the starts of threads and then the writes. */
-    void read(Consumer<Start> onStart, Consumer<Write> onWrite) throws IOException {
+    /**
+     * Ends the recording, and visits its events in no certain order.
+     *
+     * @param isWatched is asked once for the id and the name of each thread that writes. Most writes are those of the fixture
+     */
+    void read(BiPredicate<Long, String> isWatched, Consumer<Start> onStart, Consumer<Write> onWrite)
+            throws IOException {
         Path file = Files.createTempFile("tidemark-sockets-", ".jfr");
+        Map<RecordedThread, Boolean> watched = new IdentityHashMap<>();
         try {
             recording.stop();
             recording.dump(file);
-            forEach(
-                    file,
-                    START,
-                    "parentThread",
-                    (event, parent) -> onStart.accept(new Start(
-                            nameOf(event.getThread("thread")),
-                            parent.getJavaThreadId(),
-                            nameOf(parent),
-                            event.getStartTime())));
-            forEach(
-                    file,
-                    EVENT,
-                    "eventThread",
-                    (event, thread) -> onWrite.accept(new Write(
-                            thread.getJavaThreadId(),
-                            nameOf(thread),
-                            event.getStartTime(),
-                            Objects.toString(event.getString("host"), ""),
-                            Objects.toString(event.getString("address"), ""),
-                            event.getInt("port"))));
-        } finally {
-            Files.deleteIfExists(file);
-        }
-    }
-
-    private static void forEach(
-            Path file, String type, String threadField, BiConsumer<RecordedEvent, RecordedThread> visit)
-            throws IOException {
-        try (RecordingFile events = new RecordingFile(file)) {
-            while (events.hasMoreEvents()) {
-                RecordedEvent event = events.readEvent();
-                RecordedThread thread =
-                        event.getEventType().getName().equals(type) ? event.getThread(threadField) : null;
-                if (thread != null) {
-                    visit.accept(event, thread);
+            try (RecordingFile events = new RecordingFile(file)) {
+                while (events.hasMoreEvents()) {
+                    RecordedEvent event = events.readEvent();
+                    String type = event.getEventType().getName();
+                    if (type.equals(START)) {
+                        RecordedThread parent = event.getThread("parentThread");
+                        if (parent != null) {
+                            onStart.accept(new Start(
+                                    nameOf(event.getThread("thread")),
+                                    parent.getJavaThreadId(),
+                                    nameOf(parent),
+                                    event.getStartTime()));
+                        }
+                    } else if (type.equals(EVENT)) {
+                        RecordedThread thread = event.getThread();
+                        if (thread != null
+                                && watched.computeIfAbsent(
+                                        thread, first -> isWatched.test(thread.getJavaThreadId(), nameOf(thread)))) {
+                            onWrite.accept(new Write(
+                                    thread.getJavaThreadId(),
+                                    nameOf(thread),
+                                    event.getStartTime(),
+                                    Objects.toString(event.getString("host"), ""),
+                                    Objects.toString(event.getString("address"), ""),
+                                    event.getInt("port")));
+                        }
+                    }
                 }
             }
+        } finally {
+            Files.deleteIfExists(file);
         }
     }
 
