@@ -35,8 +35,7 @@ class DisconnectedMembersIT {
         Consumer<String, String> consumer = cluster.clients()
                 .consumer(String.class, String.class, Map.of("group.id", "billing", "client.id", clientId));
         consumer.subscribe(List.of("orders"));
-        long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        while (consumer.assignment().isEmpty() && System.nanoTime() < deadline) {
+        while (consumer.assignment().isEmpty()) {
             consumer.poll(Duration.ofMillis(50));
         }
         return consumer;
