@@ -1,5 +1,6 @@
 package io.tidemark.chaos.judge.drive;
 
+import io.tidemark.chaos.gateway.BackOffClock;
 import io.tidemark.chaos.judge.check.Observation.Input;
 import io.tidemark.chaos.judge.check.Observation.InputFate;
 import io.tidemark.chaos.judge.observe.Deliveries;
@@ -43,6 +44,13 @@ record Diagnostics(Harness harness) {
 
     /** It has to hold for all instances, because the restart of one makes the others rebalance. */
     private boolean restartHidesNothing(Duration silence) {
+        if (harness.traffic()
+                .gateways()
+                .backOffs()
+                .filter(BackOffClock::awaitsLastAttempt)
+                .isPresent()) {
+            return false;
+        }
         Optional<SourceCalls> source = harness.input().source();
         if (source.isPresent()) {
             // No request shows where a source would continue.

@@ -289,8 +289,12 @@ final class EffectsCheck implements OutputCheck {
             backlog.compare();
             assessment.doubted().stream()
                     .filter(one -> harness.phase().hasFaults())
-                    .flatMap(one -> Stream.ofNullable(one.doubt()))
-                    .forEach(doubt -> harness.coverage().notice(doubt.difference()));
+                    .forEach(one -> Optional.ofNullable(one.doubt()).ifPresent(doubt -> harness.coverage()
+                            .notice(
+                                    doubt.difference(),
+                                    Optional.ofNullable(one.input())
+                                            .map(Input::number)
+                                            .orElse(Violation.OF_A_TOTAL))));
             if (!assessment.end().isEmpty()) {
                 giveUp(assessment.end());
             }

@@ -23,6 +23,9 @@ public final class Coverage {
     /** The index of the trial in which each difference was first seen. */
     private final Map<String, Integer> firstSeen = new HashMap<>();
 
+    /** For each difference, the index of the trial that has shown it, by the number of the input. */
+    private final Map<String, Map<Long, Integer>> shownIn = new HashMap<>();
+
     private final Map<String, String> cures = new HashMap<>();
     private final Policy policy;
     private boolean hasBlamed;
@@ -35,8 +38,9 @@ public final class Coverage {
         this.policy = policy;
     }
 
-    /** Says that the trial which is added next has shown a difference, unless an earlier one has. */
-    public void notice(String difference) {
+    /** Says that the trial which is added next has shown a difference, unless an earlier one has for the same input. */
+    public void notice(String difference, long number) {
+        shownIn.computeIfAbsent(difference, first -> new HashMap<>()).putIfAbsent(number, trials.size());
         firstSeen.putIfAbsent(difference, trials.size());
     }
 
@@ -50,6 +54,17 @@ public final class Coverage {
         if (policy.allows(question.difference())) {
             notChecked(question.difference(), "allowed by the test");
         } else {
+            for (int index :
+                    shownIn.getOrDefault(question.difference(), Map.of()).values()) {
+                if (index < trials.size() && trials.get(index).outcome() == TrialResult.Outcome.SURVIVED) {
+                    trials.set(
+                            index,
+                            trials.get(index)
+                                    .with(
+                                            TrialResult.Outcome.QUESTIONED,
+                                            trials.get(index).story()));
+                }
+            }
             String when = trials.stream()
                     .skip(firstSeen.getOrDefault(question.difference(), trials.size()))
                     .limit(1)

@@ -34,6 +34,8 @@ public record TrialResult(Label label, Outcome outcome, String story, Duration t
     public enum Outcome {
         SURVIVED,
         HARMED,
+        /** It has made a difference that is an open question. */
+        QUESTIONED,
         /** Output was missing when the run went on, and has come since. */
         LATE,
         /** Something else happened meanwhile that could have hidden a loss, so the trial was repeated. */
@@ -64,7 +66,7 @@ public record TrialResult(Label label, Outcome outcome, String story, Duration t
 
     public boolean wasInjected() {
         return switch (outcome) {
-            case SURVIVED, HARMED, LATE, OVERLAPPED, RESTARTED, UNDECIDED -> true;
+            case SURVIVED, HARMED, QUESTIONED, LATE, OVERLAPPED, RESTARTED, UNDECIDED -> true;
             case NOT_REACHED, COULD_NOT_RUN, NOT_NEEDED -> false;
         };
     }

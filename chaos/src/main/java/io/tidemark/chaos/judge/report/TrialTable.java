@@ -88,6 +88,7 @@ record TrialTable(Report report, Map<String, String> logs) {
         return switch (trial.outcome()) {
             case SURVIVED -> Html.element("div", "survived", "survived" + time);
             case HARMED -> Html.element("div", "harmed", "harmed" + time);
+            case QUESTIONED -> Html.element("div", "untried", "open: see the questions" + time);
             case LATE -> Html.element("div", "untried", "open: the output came after the trial" + time);
             case OVERLAPPED -> Html.element("div", "untried", "repeated because records were delivered again" + time);
             case RESTARTED -> Html.element("div", "untried", "open: the output came only after a restart" + time);

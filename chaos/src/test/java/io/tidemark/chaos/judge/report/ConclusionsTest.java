@@ -20,6 +20,21 @@ class ConclusionsTest {
     }
 
     @Test
+    void trialThatRaisesAnOpenQuestionHasNotBeenSurvived() {
+        Coverage coverage = new Coverage();
+        for (long number : List.of(1L, 1L, 2L)) {
+            coverage.notice("repeats", number);
+            coverage.add(trial(true, Outcome.SURVIVED));
+        }
+
+        coverage.ask(new Question("repeats", "", ""));
+
+        assertThat(coverage.trials())
+                .extracting(TrialResult::outcome)
+                .containsExactly(Outcome.QUESTIONED, Outcome.SURVIVED, Outcome.QUESTIONED);
+    }
+
+    @Test
     void faultThatCouldNotRunIsNotBlamedOnTheApplication() {
         assertThat(conclude(List.of(trial(true, Outcome.COULD_NOT_RUN), trial(true, Outcome.SURVIVED)), List.of()))
                 .isEqualTo(Conclusion.HOLDS);
