@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,12 @@ public final class Fields {
     private static final Pattern ISO_TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d([T ]" + CLOCK + ")?|" + CLOCK);
     private static final Pattern EPOCH_TIME = Pattern.compile("\\d{10,19}(\\.\\d+)?|\\d\\.\\d+[eE]\\+?\\d\\d?");
 
+    private static final Pattern ID =
+            Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|(?<!\\d)\\d{6,19}(?!\\d)");
+
+    /** As many as one poll has by default. */
+    private static final int MOST_IDS = 500;
+
     private Fields() {}
 
     /**
@@ -42,7 +49,7 @@ public final class Fields {
      *
      * <p>JSON and forms are split, and an empty object or array is the value <code>{}</code> or {@code []}. Other content is one
      * field with the path {@code prefix}, and so is what has more than 1 MB, 10,000 values or 32 levels. A value of more than 200
-     * characters is cut, and ends with a digest of the whole.
+     * characters is cut, and has a digest of the whole. If it is a list of ids, the ids that were cut off follow the digest.
      */
     public static SortedMap<String, List<String>> of(String prefix, byte @Nullable [] content) {
         SortedMap<String, List<String>> fields = new TreeMap<>();
@@ -57,7 +64,7 @@ public final class Fields {
         for (Map.Entry<String, String> field : JsonFields.of(prefix, text)
                 .or(() -> parametersOf(prefix, text))
                 .orElseGet(() -> List.of(Map.entry(prefix, text)))) {
-            fields.computeIfAbsent(field.getKey(), path -> new ArrayList<>()).add(cut(field.getValue(), LONGEST_VALUE));
+            fields.computeIfAbsent(field.getKey(), path -> new ArrayList<>()).add(cutKeepingIds(field.getValue()));
         }
         return fields;
     }
@@ -97,6 +104,22 @@ public final class Fields {
     private static String decoded(String encoded) {
         String text = URLDecoder.decode(encoded, UTF_8);
         return text.indexOf('\uFFFD') < 0 ? text : encoded;
+    }
+
+    /** An invoice for a whole poll names its inputs in one text. Those at its end must not look lost. */
+    private static String cutKeepingIds(String text) {
+        String cut = cut(text, LONGEST_VALUE);
+        if (text.length() <= LONGEST_VALUE
+                || ID.matcher(text).region(0, LONGEST_VALUE).results().count() < 2) {
+            return cut;
+        }
+        return cut
+                + ID.matcher(text)
+                        .results()
+                        .filter(id -> id.end() > LONGEST_VALUE)
+                        .limit(MOST_IDS)
+                        .map(id -> " " + id.group())
+                        .collect(Collectors.joining());
     }
 
     static String cut(String text, int longest) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -16,6 +17,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FieldsTest {
     private static final String ORDER = """
             {"order": {"id": 1.50e1, "note": "a\\n\\u00e4"}, "items": [{"sku": "b"}, {"sku": null}], "tags": []}""";
+
+    @Test
+    void longListKeepsEachOfItsIds() {
+        List<String> ids = IntStream.range(12_411_000, 12_411_048)
+                .mapToObj(Integer::toString)
+                .toList();
+
+        String value = Fields.of("value", String.join(" ", ids).getBytes(UTF_8))
+                .get("value")
+                .get(0);
+
+        assertThat(value.split(" ")).containsOnlyOnceElementsOf(ids);
+    }
 
     @Test
     void elementsOfAnArrayShareAPathAndNumbersKeepTheirText() {

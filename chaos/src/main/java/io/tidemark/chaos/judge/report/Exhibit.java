@@ -1,5 +1,6 @@
 package io.tidemark.chaos.judge.report;
 
+import io.tidemark.html.Html;
 import io.tidemark.secrets.SecretRule;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,8 @@ import java.util.stream.Collectors;
 public record Exhibit(List<String> input, String basis, List<String> expected, List<String> actual) {
     public static final Exhibit NONE = new Exhibit(List.of(), "", List.of(), List.of());
 
+    private static final int LONGEST_VALUE = 200;
+
     public Exhibit withInput(List<String> records) {
         return new Exhibit(records, basis, expected, actual);
     }
@@ -27,7 +30,9 @@ public record Exhibit(List<String> input, String basis, List<String> expected, L
                                 + ((!field.getKey().equals("key") && SecretRule.hidesField(field.getKey()))
                                                 || isSecret.test(field.getKey())
                                         ? SecretRule.HIDDEN
-                                        : String.join(", ", field.getValue())))
+                                        : field.getValue().stream()
+                                                .map(value -> Html.shortened(value, LONGEST_VALUE))
+                                                .collect(Collectors.joining(", "))))
                         .collect(Collectors.joining("\n"));
     }
 }
