@@ -121,7 +121,7 @@ final class ClientOrigins implements NotificationListener {
     }
 
     private static Origin originAt(StackFrame frame) {
-        if (frame.getClassName().equals(OF_FIXTURE)) {
+        if (frame.getDeclaringClass().getNestHost().getName().equals(OF_FIXTURE)) {
             return new Origin(Role.TEST, "");
         }
         String place = "created in " + Origin.nameOf(frame.getDeclaringClass(), frame.getMethodName());
