@@ -86,6 +86,15 @@ final class ByName {
         return fields.isReadableProperty(name) ? fields.getPropertyValue(name) : null;
     }
 
+    /** Follows a path of fields; null if one of them is missing or null. */
+    static @Nullable Object fieldAt(@Nullable Object object, String... path) {
+        Object found = object;
+        for (String name : path) {
+            found = found == null ? null : field(found, name);
+        }
+        return found;
+    }
+
     static @Nullable Object call(Object object, String name, Object... arguments) {
         Method method = method(object, name, arguments.length)
                 .orElseThrow(() -> new IllegalStateException(object.getClass().getName() + " has no method " + name));

@@ -2,17 +2,12 @@ package io.tidemark.spring;
 
 import java.util.Properties;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.context.SmartLifecycle;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
 import org.springframework.kafka.listener.MessageListenerContainer;
 
 /** Reroutes the addresses that single listeners have in their own properties, before any listener starts. */
-record ListenerAddresses(KafkaRoutes routes, ConfigurableListableBeanFactory beans) implements SmartLifecycle {
-    @Override
-    public int getPhase() {
-        return Integer.MIN_VALUE;
-    }
+record ListenerAddresses(KafkaRoutes routes, ConfigurableListableBeanFactory beans) implements BeforeListeners {
 
     @Override
     public void start() {
@@ -31,13 +26,5 @@ record ListenerAddresses(KafkaRoutes routes, ConfigurableListableBeanFactory bea
                 routes.reroute("The listener " + container.getListenerId(), config, config::putAll);
             }
         }
-    }
-
-    @Override
-    public void stop() {}
-
-    @Override
-    public boolean isRunning() {
-        return false;
     }
 }

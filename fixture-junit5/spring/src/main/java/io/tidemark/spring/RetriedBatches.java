@@ -24,7 +24,7 @@ final class RetriedBatches implements RetryListener {
     /** Call it in the consumer's thread before its first poll. No thread that shares the handler then reads the list while it changes. */
     @SuppressWarnings("unchecked")
     static void listenTo(Object container) {
-        if (Thread.currentThread().equals(RetriedRecords.fieldOf(container, "listenerConsumer", "consumerThread"))
+        if (Thread.currentThread().equals(ByName.fieldAt(container, "listenerConsumer", "consumerThread"))
                 && ofHandler(container, "retryListeners") instanceof ArrayList<?> listeners) {
             synchronized (RetriedBatches.class) {
                 if (listeners.stream().noneMatch(RetriedBatches.class::isInstance)) {
@@ -36,7 +36,7 @@ final class RetriedBatches implements RetryListener {
 
     /** Returns the batch that a container is retrying now. */
     static Optional<Batch> of(Object container) {
-        if (RetriedRecords.fieldOf(container, "listenerConsumer", "consumerThread") instanceof Thread thread
+        if (ByName.fieldAt(container, "listenerConsumer", "consumerThread") instanceof Thread thread
                 && ofHandler(container, "retrying") instanceof Map<?, ?> retrying
                 && retrying.containsKey(thread)
                 && ofHandler(container, "retryListeners") instanceof List<?> listeners) {
@@ -49,8 +49,7 @@ final class RetriedBatches implements RetryListener {
     }
 
     private static @Nullable Object ofHandler(Object container, String field) {
-        return RetriedRecords.fieldOf(
-                container, "listenerConsumer", "commonErrorHandler", "fallbackBatchHandler", field);
+        return ByName.fieldAt(container, "listenerConsumer", "commonErrorHandler", "fallbackBatchHandler", field);
     }
 
     @Override

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
@@ -37,7 +36,8 @@ final class RetriedRecords {
             context.addApplicationListener(event -> {
                 if (event.getClass().getName().equals("org.springframework.kafka.event.ConsumerStartedEvent")
                         && LogTap.isEnabled()
-                        && Boolean.TRUE.equals(fieldOf(event.getSource(), "listenerConsumer", "isBatchListener"))) {
+                        && Boolean.TRUE.equals(
+                                ByName.fieldAt(event.getSource(), "listenerConsumer", "isBatchListener"))) {
                     RetriedBatches.listenTo(event.getSource());
                 }
             });
@@ -100,29 +100,21 @@ final class RetriedRecords {
     /** Returns the last failure in each partition; none if this version of Spring keeps them elsewhere. */
     private static List<Failure> failuresOf(Object container) {
         // Several containers may share a handler, which keeps their failures apart by their threads.
-        if (!(fieldOf(container, "listenerConsumer", "consumerThread") instanceof Thread thread)
-                || !(fieldOf(container, "listenerConsumer", "commonErrorHandler", "failureTracker", "failures")
+        if (!(ByName.fieldAt(container, "listenerConsumer", "consumerThread") instanceof Thread thread)
+                || !(ByName.fieldAt(container, "listenerConsumer", "commonErrorHandler", "failureTracker", "failures")
                         instanceof Map<?, ?> byThread)
                 || !(byThread.get(thread) instanceof Map<?, ?> byPartition)) {
             return List.of();
         }
         List<Failure> failures = new ArrayList<>();
         for (Map.Entry<?, ?> entry : byPartition.entrySet().toArray(new Map.Entry<?, ?>[0])) {
-            if (fieldOf(entry.getValue(), "offset") instanceof Long offset
-                    && fieldOf(entry.getValue(), "lastException") instanceof Throwable thrown
-                    && fieldOf(entry.getValue(), "deliveryAttempts") instanceof AtomicInteger attempts) {
+            if (ByName.fieldAt(entry.getValue(), "offset") instanceof Long offset
+                    && ByName.fieldAt(entry.getValue(), "lastException") instanceof Throwable thrown
+                    && ByName.fieldAt(entry.getValue(), "deliveryAttempts") instanceof AtomicInteger attempts) {
                 failures.add(new Failure(thread, String.valueOf(entry.getKey()), offset, thrown, attempts));
             }
         }
         return failures;
-    }
-
-    static @Nullable Object fieldOf(@Nullable Object object, String... path) {
-        Object found = object;
-        for (String field : path) {
-            found = found == null ? null : ByName.field(found, field);
-        }
-        return found;
     }
 
     /** What the handler remembers of a record, even after a retry has succeeded. */

@@ -2,7 +2,6 @@ package io.tidemark.spring;
 
 import io.tidemark.chaos.gateway.BackOffClock;
 import java.util.Set;
-import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.kafka.support.ExponentialBackOffWithMaxRetries;
 import org.springframework.util.backoff.BackOff;
 import org.springframework.util.backoff.BackOffExecution;
@@ -19,10 +18,7 @@ record ShortBackOff(BackOff intended, BackOffClock clock) implements BackOff {
 
     /** Replaces the back-off of the object at a path of fields. If this version of Spring has none there, the pauses stay. */
     static void install(Object container, String path, BackOffClock clock) {
-        Object retrier = container;
-        for (String field : path.split("\\.")) {
-            retrier = retrier == null ? null : ByName.field(retrier, field);
-        }
+        Object retrier = ByName.fieldAt(container, path.split("\\."));
         if (retrier == null || !(ByName.field(retrier, FIELD) instanceof BackOff found)) {
             return;
         }
@@ -31,7 +27,7 @@ record ShortBackOff(BackOff intended, BackOffClock clock) implements BackOff {
         Object handler = ByName.field(retrier, "backOffHandler");
         if (KNOWN.contains(intended.getClass())
                 && (handler == null || handler.getClass().getName().endsWith("DefaultBackOffHandler"))) {
-            new DirectFieldAccessor(retrier).setPropertyValue(FIELD, new ShortBackOff(intended, clock));
+            ByName.setField(retrier, FIELD, new ShortBackOff(intended, clock));
         }
     }
 

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.context.SmartLifecycle;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.config.StreamsBuilderFactoryBean;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
@@ -16,7 +15,7 @@ import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 
 /** Shortens the heartbeats, back-offs and commit intervals of an instance, before its listeners start. Configured intervals stay. */
-record ShortWaits(BackOffClock clock, ConfigurableListableBeanFactory beans) implements SmartLifecycle {
+record ShortWaits(BackOffClock clock, ConfigurableListableBeanFactory beans) implements BeforeListeners {
     /** The property that switches this off. */
     static final String PROPERTY = "tidemark.short-waits";
 
@@ -28,11 +27,6 @@ record ShortWaits(BackOffClock clock, ConfigurableListableBeanFactory beans) imp
             "commonErrorHandler.failureTracker",
             "commonErrorHandler.fallbackBatchHandler",
             "afterRollbackProcessor.failureTracker");
-
-    @Override
-    public int getPhase() {
-        return Integer.MIN_VALUE;
-    }
 
     @Override
     public void start() {
@@ -95,13 +89,5 @@ record ShortWaits(BackOffClock clock, ConfigurableListableBeanFactory beans) imp
                 .noneMatch(one -> one.getKey().toString().endsWith(HEARTBEAT)
                         || (one.getKey().toString().endsWith("group.protocol")
                                 && !String.valueOf(one.getValue()).strip().equalsIgnoreCase("classic")));
-    }
-
-    @Override
-    public void stop() {}
-
-    @Override
-    public boolean isRunning() {
-        return false;
     }
 }

@@ -24,7 +24,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.SmartLifecycle;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.test.context.BootstrapUtils;
 import org.springframework.test.context.ContextCustomizer;
@@ -135,7 +134,7 @@ final class TestSetup implements RunScope.Part {
                 shareServers(beans);
             });
             wiring.accept(context);
-            context.getBeanFactory().registerSingleton(TestSetup.class.getName(), new BeforeListeners(() -> {
+            context.getBeanFactory().registerSingleton(TestSetup.class.getName(), new AtStart(() -> {
                 if (HAS_MOCKITO) {
                     MockBeans.stubLike(own, context);
                 }
@@ -228,23 +227,11 @@ final class TestSetup implements RunScope.Part {
         }
     }
 
-    private record BeforeListeners(Runnable action) implements SmartLifecycle {
-        @Override
-        public int getPhase() {
-            return Integer.MIN_VALUE;
-        }
+    private record AtStart(Runnable action) implements BeforeListeners {
 
         @Override
         public void start() {
             action.run();
-        }
-
-        @Override
-        public void stop() {}
-
-        @Override
-        public boolean isRunning() {
-            return false;
         }
     }
 }
