@@ -1,6 +1,7 @@
 package io.tidemark.names;
 
 import io.tidemark.broker.config.BrokerConfigs;
+import io.tidemark.broker.text.UserText;
 import java.io.PrintStream;
 import java.util.Collection;
 import java.util.List;
@@ -84,5 +85,14 @@ public final class RunProperties {
         PrintStream console =
                 System.getProperty("org.gradle.test.worker") == null ? System.err : ProcessConsole.stream();
         console.println(line);
+    }
+
+    /** Reads a system property that is false by default, and refuses any value but true and false. */
+    public static boolean isTrue(String name) {
+        String value = UserText.strip(System.getProperty(name, "false"));
+        if (!value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
+            throw new IllegalArgumentException(name + " is [" + value + "]. Set it to true or false");
+        }
+        return value.equalsIgnoreCase("true");
     }
 }

@@ -1,7 +1,6 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.Cluster;
-import io.tidemark.broker.text.UserText;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.judge.check.Observation;
 import io.tidemark.chaos.judge.check.Observation.Content;
@@ -19,6 +18,7 @@ import io.tidemark.chaos.judge.run.DatabaseLogins;
 import io.tidemark.chaos.judge.run.Instances;
 import io.tidemark.chaos.judge.run.RunScope;
 import io.tidemark.chaos.judge.run.SourceCalls;
+import io.tidemark.names.RunProperties;
 import io.tidemark.requests.ClientFault;
 import io.tidemark.secrets.Secrets;
 import io.tidemark.state.RecordText;
@@ -747,15 +747,7 @@ public final class ExactlyOnce {
      * @throws Exception if the script throws it
      */
     public ExactlyOnceVerdict verdict() throws Exception {
-        return run(isStrictBySetting());
-    }
-
-    private static boolean isStrictBySetting() {
-        String value = UserText.strip(System.getProperty(STRICT, "false"));
-        if (!value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
-            throw new IllegalArgumentException(STRICT + " is [" + value + "]. Set it to true or false");
-        }
-        return value.equalsIgnoreCase("true");
+        return run(RunProperties.isTrue(STRICT));
     }
 
     ExactlyOnceVerdict run(boolean isStrict) throws Exception {

@@ -1,11 +1,11 @@
 package io.tidemark.chaos.judge.drive;
 
-import io.tidemark.broker.text.UserText;
 import io.tidemark.chaos.judge.check.Observation;
 import io.tidemark.chaos.judge.observe.Timing;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.ReportText;
 import io.tidemark.chaos.judge.report.Violation;
+import io.tidemark.names.RunProperties;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,11 +47,7 @@ final class Resumption {
     Resumption(Harness harness, Backlog backlog) {
         this.harness = harness;
         this.backlog = backlog;
-        String value = UserText.strip(System.getProperty(STOP, "false"));
-        if (!value.matches("(?i)true|false")) {
-            throw new IllegalArgumentException(STOP + " is [" + value + "]. Set it to true or false");
-        }
-        this.stopsBySetting = Boolean.parseBoolean(value);
+        this.stopsBySetting = RunProperties.isTrue(STOP);
     }
 
     /**

@@ -20,9 +20,6 @@ public final class Coverage {
     private final List<String> compared = new ArrayList<>();
     private final Map<List<Object>, Cause> causes = new HashMap<>();
     private final Map<String, Question> questions = new LinkedHashMap<>();
-    /** The index of the trial in which each difference was first seen. */
-    private final Map<String, Integer> firstSeen = new HashMap<>();
-
     /** For each difference, the index of the trial that has shown it, by the number of the input. */
     private final Map<String, Map<Long, Integer>> shownIn = new HashMap<>();
 
@@ -41,7 +38,6 @@ public final class Coverage {
     /** Says that the trial which is added next has shown a difference, unless an earlier one has for the same input. */
     public void notice(String difference, long number) {
         shownIn.computeIfAbsent(difference, first -> new HashMap<>()).putIfAbsent(number, trials.size());
-        firstSeen.putIfAbsent(difference, trials.size());
     }
 
     /** Says what mends a difference, in case the answer to its question is no. */
@@ -54,20 +50,14 @@ public final class Coverage {
         if (policy.allows(question.difference())) {
             notChecked(question.difference(), "allowed by the test");
         } else {
-            for (int index :
-                    shownIn.getOrDefault(question.difference(), Map.of()).values()) {
-                if (index < trials.size() && trials.get(index).outcome() == TrialResult.Outcome.SURVIVED) {
-                    trials.set(
-                            index,
-                            trials.get(index)
-                                    .with(
-                                            TrialResult.Outcome.QUESTIONED,
-                                            trials.get(index).story()));
-                }
-            }
-            String when = trials.stream()
-                    .skip(firstSeen.getOrDefault(question.difference(), trials.size()))
+            List<Integer> showing = shownIn.getOrDefault(question.difference(), Map.of()).values().stream()
+                    .filter(index -> index < trials.size())
+                    .sorted()
+                    .toList();
+            showing.forEach(this::markQuestioned);
+            String when = showing.stream()
                     .limit(1)
+                    .map(trials::get)
                     .filter(TrialResult::wasInjected)
                     .map(trial -> "; it appeared after: " + trial.story())
                     .collect(Collectors.joining());
@@ -77,6 +67,13 @@ public final class Coverage {
                             question.difference(),
                             question.seen() + when + cures.getOrDefault(question.difference(), ""),
                             question.text()));
+        }
+    }
+
+    private void markQuestioned(int index) {
+        TrialResult trial = trials.get(index);
+        if (trial.outcome() == TrialResult.Outcome.SURVIVED) {
+            trials.set(index, trial.with(TrialResult.Outcome.QUESTIONED, trial.story()));
         }
     }
 
@@ -161,7 +158,7 @@ public final class Coverage {
 
     /** Returns true if a trial has shown something that is a question, or that the test has allowed. */
     public boolean hasDoubts() {
-        return !firstSeen.isEmpty() || !questions.isEmpty();
+        return !shownIn.isEmpty() || !questions.isEmpty();
     }
 
     public List<TrialResult> trials() {
