@@ -9,7 +9,8 @@ import java.util.function.Supplier;
  *
  * <p>A thread group would need a new thread for the code, and a context class loader would change where frameworks define
  * their proxies. An inheritable thread-local changes nothing. It is called while a child is constructed, but is not told
- * which, so the child is recognized by its id: the JVM numbers threads in the order of their construction.
+ * which, so the child is recognized by its id: the JVM numbers threads in the order of their construction. A member
+ * is missed if another thread is constructed in the same few microseconds.
  */
 final class ThreadFamily {
     /** How many threads others may construct at the very moment in which a member is constructed. */
@@ -25,15 +26,38 @@ final class ThreadFamily {
         @Override
         protected Boolean childValue(Boolean ofParent) {
             long first = useUpId();
-            long last = first;
             // Keeps the members of other families out of the margin.
             for (int i = 0; i < MARGIN; i++) {
-                last = useUpId();
+                useUpId();
             }
-            ids.add(ID_COMES_FIRST ? first - 1 : last + 1);
+            if (ID_COMES_FIRST) {
+                ids.add(first - 1);
+            } else {
+                addNextId();
+            }
             return ofParent;
         }
     };
+
+    ThreadFamily() {
+        // The first run of this code links classes, which gives other threads milliseconds to take the id of a member.
+        call(() -> new Thread("never started"));
+        ids.clear();
+    }
+
+    /** Stores the id before it confirms it, so that no work lies between the confirmation and the child. */
+    private void addNextId() {
+        while (true) {
+            long expected = useUpId() + 2;
+            boolean isNew = ids.add(expected);
+            if (useUpId() + 1 == expected) {
+                return;
+            }
+            if (isNew) {
+                ids.remove(expected);
+            }
+        }
+    }
 
     /** Runs code in the calling thread. The threads that it creates are members. */
     <T> T call(Supplier<T> code) {
@@ -57,6 +81,6 @@ final class ThreadFamily {
     }
 
     private static long useUpId() {
-        return new Thread(null, () -> {}, "never started", 0, false).getId();
+        return new Thread(null, null, "never started", 0, false).getId();
     }
 }
