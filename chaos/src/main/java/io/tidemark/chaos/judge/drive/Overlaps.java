@@ -50,8 +50,12 @@ final class Overlaps {
         rebalances = harness.traffic().groups().rebalances().size();
     }
 
+    boolean hasStuckProducer() {
+        return harness.traffic().stuckProducers().count() > stuckProducers;
+    }
+
     Optional<Overlap> of(Trial trial, Hit hit, boolean isRepetition) {
-        if (harness.traffic().stuckProducers().count() > stuckProducers) {
+        if (hasStuckProducer()) {
             // It never becomes usual, because it belongs to the client and not to the application.
             return Optional.of(Overlap.STUCK_PRODUCER);
         }

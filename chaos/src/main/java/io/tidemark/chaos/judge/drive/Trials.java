@@ -264,7 +264,8 @@ final class Trials {
                                 firstTrial)
                         .with(printed, trial.fault().mistake(Symptoms.of(one, cycle))))
                 .isEmpty();
-        if (supervisor.conclude(!isHarmed && isComplete)) {
+        // A stuck producer has its own question, whether the application or the test has replaced it.
+        if (supervisor.conclude(!isHarmed && isComplete && !overlaps.hasStuckProducer())) {
             // The next attempt may show the loss that this restart may have hidden.
             boolean repeats = repeatedFaults.add(fault.words());
             harness.coverage()
