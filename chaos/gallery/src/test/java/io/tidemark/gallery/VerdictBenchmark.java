@@ -1,10 +1,14 @@
 package io.tidemark.gallery;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.tidemark.Cluster;
 import io.tidemark.chaos.exactlyonce.ExactlyOnce;
+import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
 import io.tidemark.gallery.spring.LastVersionApplication;
 import io.tidemark.spring.SpringBootPipeline;
 import java.io.File;
+import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -24,19 +29,35 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 public final class VerdictBenchmark {
     private static final Path CHECKOUT = Path.of("..", "..").toAbsolutePath().normalize();
     private static final Path RESULTS = Path.of("target", "benchmark");
+    private static final Path FIRST_RESULT = RESULTS.resolve("first-result.txt");
+    private static final String WRONG_GUIDE = "WRONG_GUIDE";
 
     private VerdictBenchmark() {}
 
-    /** @param arguments the compiled checkout of the release, and then the applications: GUIDE, SPRING_STREAMS or pairs */
+    /** @param arguments the compiled checkout of the release, and then the applications: GUIDE, SPRING_STREAMS, AFTER_A_FIX or pairs */
     public static void main(String[] arguments) throws Exception {
         Files.createDirectories(RESULTS);
         System.out.println("| application | this checkout | the release | ratio |\n|---|---|---|---|");
         for (String application : List.of(arguments).subList(1, arguments.length)) {
+            if (application.equals("AFTER_A_FIX")) {
+                afterAFix();
+                continue;
+            }
             double own = seconds(application, CHECKOUT, application);
             double released = seconds(application, Path.of(arguments[0]), application + "-released");
             System.out.printf(
                     Locale.ROOT, "| %s | %.1f s | %.1f s | %.2f |%n", application, own, released, own / released);
         }
+    }
+
+    /** The release has no such result, so the time is compared with the whole of the same run. */
+    private static void afterAFix() throws Exception {
+        Files.deleteIfExists(FIRST_RESULT);
+        seconds(WRONG_GUIDE, CHECKOUT, WRONG_GUIDE);
+        double whole = seconds("GUIDE", CHECKOUT, "AFTER_A_FIX");
+        double first = Double.parseDouble(Files.readString(FIRST_RESULT));
+        System.out.printf(
+                Locale.ROOT, "| AFTER_A_FIX | %.1f s | the whole run: %.1f s | %.2f |%n", first, whole, first / whole);
     }
 
     private static double seconds(String application, Path checkout, String name) throws Exception {
@@ -87,7 +108,21 @@ public final class VerdictBenchmark {
                             Pair.TRANSACTIONS.start(Cluster.builder().brokers(3).seed(1), 2)) {
                 ExactlyOnce test = testOf(arguments[0], cluster, database);
                 long startNanos = System.nanoTime();
-                System.out.println(test.verdict().assertHolds().report());
+                List<Double> results = new CopyOnWriteArrayList<>();
+                System.setErr(new PrintStream(System.err, true, UTF_8) {
+                    @Override
+                    public void println(String line) {
+                        super.println(line);
+                        if (line.endsWith("has no finding now")) {
+                            results.add((System.nanoTime() - startNanos) / 1e9);
+                        }
+                    }
+                });
+                ExactlyOnceVerdict verdict = test.verdict();
+                System.out.println((arguments[0].equals(WRONG_GUIDE) ? verdict : verdict.assertHolds()).report());
+                if (!results.isEmpty()) {
+                    Files.writeString(FIRST_RESULT, results.get(0).toString());
+                }
                 Files.writeString(Path.of(arguments[1]), Double.toString((System.nanoTime() - startNanos) / 1e9));
             }
             System.exit(0);
@@ -96,10 +131,11 @@ public final class VerdictBenchmark {
         private static ExactlyOnce testOf(String application, Cluster cluster, Database database) throws Exception {
             ExactlyOnce orders =
                     ExactlyOnce.on(cluster).from("orders").inputExample("{\"id\": \"order-${n}\", \"amount\": 30}");
-            if (application.equals("GUIDE")) {
+            if (application.equals("GUIDE") || application.equals(WRONG_GUIDE)) {
                 JdbcTemplate jdbc = new JdbcTemplate(new DriverManagerDataSource(database.url()));
                 jdbc.execute("drop all objects");
-                jdbc.execute("create table payment(id identity, order_id varchar unique, amount int)");
+                jdbc.execute("create table payment(id identity, amount int, order_id varchar"
+                        + (application.equals(WRONG_GUIDE) ? ")" : " unique)"));
                 jdbc.execute("create table account(name varchar primary key, balance int) as values ('shop', 0)");
                 return orders.pipeline(
                         2,
