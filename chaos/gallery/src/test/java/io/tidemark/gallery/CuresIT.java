@@ -2,6 +2,7 @@ package io.tidemark.gallery;
 
 import static io.tidemark.gallery.Application.plain;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.Conclusion;
@@ -110,6 +111,11 @@ class CuresIT {
                         .running(plain(Remedies::secondAnswer))
                         .undescribed()
                         .at(KILL);
+            case FINISH_WHAT_IS_BEGUN ->
+                new Patient(Pair.SECOND_LISTENER)
+                        .running(plain(Remedies::halfDone))
+                        .undescribed()
+                        .at("a failed PRODUCE to bills");
             case ALLOW_REPEATS ->
                 new Patient(Pair.CALLED_DUAL_WRITE)
                         .judgedBy((cluster, database, isCured) -> isCured
@@ -128,7 +134,9 @@ class CuresIT {
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("cures")
     void findingGoesWithItsCure(Cure cure) throws Exception {
-        assertThat(judge(cure, false).report()).as("%s", cure).contains("usual cure: " + cure.text("bills", false));
+        assertThatThrownBy(() -> judge(cure, false).assertHolds())
+                .as("%s", cure)
+                .hasMessageContaining("usual cure: " + cure.text("bills", false));
 
         ExactlyOnceVerdict cured = judge(cure, true);
         // With a long timeout, the only trial of that test is impossible.
@@ -147,7 +155,7 @@ class CuresIT {
                 Cluster cluster = patient.pair()
                         .start(Cluster.builder().brokers(Layout.USUAL.brokers()).seed(1), Layout.USUAL.partitions())) {
             sql.update("create table stock(sold int) as values (0)");
-            return patient.setup()
+            ExactlyOnce test = patient.setup()
                     .test(cluster, database, isCured)
                     .stopAtFirstFinding()
                     .pipeline(
@@ -156,8 +164,9 @@ class CuresIT {
                                     .pipeline(
                                             patient.pair().ledgerUrl(database),
                                             hasMistake,
-                                            Map.of("heartbeat.interval.ms", "500")))
-                    .verdict();
+                                            Map.of("heartbeat.interval.ms", "500")));
+            // For verdict(), a dead letter beside some effects is only a question.
+            return cure == Cure.FINISH_WHAT_IS_BEGUN ? test.verify() : test.verdict();
         }
     }
 }

@@ -3,6 +3,7 @@ package io.tidemark.gallery.plain;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
@@ -94,6 +95,25 @@ public final class Remedies {
                 sql.update("update stock set sold = sold + 30");
             }
             sql.commit();
+        });
+    }
+
+    /** It sets an order aside that it has booked already. */
+    public static void halfDone(Worker worker) throws Exception {
+        Sql sql = worker.sql();
+        var producer = worker.producer(Map.of());
+        worker.eachOrder(worker.consumer(), order -> {
+            Books.markIfNew(sql, order.value());
+            sql.commit();
+            try {
+                producer.send(Orders.bill(order)).get();
+            } catch (ExecutionException e) {
+                producer.send(
+                                worker.hasMistake()
+                                        ? new ProducerRecord<>("news", order.key(), order.value())
+                                        : Orders.bill(order))
+                        .get();
+            }
         });
     }
 

@@ -20,9 +20,13 @@ import java.util.Set;
  *
  * @param fields those of each input, by its number
  * @param indispensable the place without which nothing would be compared; empty if there is none
+ * @param setAside the inputs that have a dead letter
  */
 record EffectViolations(
-        Map<Long, Map<String, List<String>>> fields, Observation.Background background, String indispensable) {
+        Map<Long, Map<String, List<String>>> fields,
+        Observation.Background background,
+        String indispensable,
+        Set<Long> setAside) {
     Violation of(Deviation one) {
         Set<Violation.Trait> traits = EnumSet.noneOf(Violation.Trait.class);
         if (one.place().kind() == Place.Kind.REQUESTS) {
@@ -30,6 +34,9 @@ record EffectViolations(
         }
         if (!one.isFinal() && (one.isUnfinished() || one.input() == null)) {
             traits.add(Violation.Trait.UNFINISHED);
+        }
+        if (one.input() != null && setAside.contains(one.input().number())) {
+            traits.add(Violation.Trait.SET_ASIDE);
         }
         return withEvidence(one).with(traits);
     }

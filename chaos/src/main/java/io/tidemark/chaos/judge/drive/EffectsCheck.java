@@ -264,7 +264,8 @@ final class EffectsCheck implements OutputCheck {
         return new EffectViolations(
                 subject.fields(),
                 background,
-                harness.test().policy().isStrict() && written.size() == 1 ? written.get(0) : "");
+                harness.test().policy().isStrict() && written.size() == 1 ? written.get(0) : "",
+                subject.last().letters().keySet());
     }
 
     private boolean isDisturbed() {

@@ -6,8 +6,9 @@ public enum Cure {
             "let the database or service refuse a second write, with a unique key that comes from the record. Insert that key in the same"
                     + " transaction as the other changes, and skip the record if it is refused"),
     ONE_TRANSACTION(
-            "write the output and the offsets in one Kafka transaction, or declare atLeastOnce(). A transaction needs enable.auto.commit=false;"
-                    + " in Kafka Streams, set processing.guarantee=exactly_once_v2"),
+            "write the output and the offsets in one Kafka transaction, or declare atLeastOnce(). A transaction needs a transactional.id,"
+                    + " sendOffsetsToTransaction() and enable.auto.commit=false; in Kafka Streams, set processing.guarantee=exactly_once_v2",
+            "; in Spring Boot, set spring.kafka.producer.transaction-id-prefix, with another value for each instance"),
     NO_AUTO_COMMIT(
             "set enable.auto.commit=false, and commit offsets only through the transaction. The consumer has also committed"
                     + " outside of it, which skips the records of an aborted transaction"),
@@ -31,6 +32,9 @@ public enum Cure {
     ID_IN_CONTENT("recognize an event by an id in its content, not by its offset, and store that id with the output"),
     SEEK_EACH_PARTITION("after an error, seek back in every partition of the poll"),
     AWAIT_DEAD_LETTER("commit a record that was set aside only when that send is acknowledged"),
+    FINISH_WHAT_IS_BEGUN(
+            "set a record aside only before its first effect, or undo its effects first. After an error of Kafka or of a service, try"
+                    + " the record again until it is done"),
     ACKS_AND_RESULTS("send with acks=all, and check the result of each send() before the commit"),
     CHECK_SENDS("check the result of each send() before the record counts as done; flush() does not throw"),
     ACKS_ALL("send with acks=all and enable.idempotence=true"),

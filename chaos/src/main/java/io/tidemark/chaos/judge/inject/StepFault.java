@@ -97,7 +97,8 @@ public abstract class StepFault {
 
     /** Returns what usually mends an application to which this fault does such damage. */
     public final String cure(Symptoms seen) {
-        return choose(read(seen)).text(seen.topic(), seen.cycle().has(Cycle.Trait.SPRING));
+        Cure cure = isHalfSetAside(seen) ? Cure.FINISH_WHAT_IS_BEGUN : choose(read(seen));
+        return cure.text(seen.topic(), seen.cycle().has(Cycle.Trait.SPRING));
     }
 
     /**
@@ -105,6 +106,9 @@ public abstract class StepFault {
      * interrupt its work, and many make a request fail. Of each group, the plainest fault comes first and has the most general cure.
      */
     public final String mistake(Symptoms symptoms) {
+        if (isHalfSetAside(symptoms)) {
+            return Cure.FINISH_WHAT_IS_BEGUN.name();
+        }
         Symptoms seen = read(symptoms);
         if (this instanceof InputFault || seen.damage() == Damage.ABORTED_VISIBLE) {
             return choose(seen).name();
@@ -123,10 +127,19 @@ public abstract class StepFault {
         };
     }
 
+    private boolean refuses() {
+        return (this instanceof ServiceFault && !beginsAtAnswer()) || kind == ClientFault.FAILED_SEND;
+    }
+
+    /** Returns true if the application has noticed an error, and has set aside an input that had some of its effects. */
+    private boolean isHalfSetAside(Symptoms seen) {
+        return seen.traits().contains(Violation.Trait.SET_ASIDE)
+                && (seen.isLoss() || (refuses() && seen.damage() == Damage.UNEXPECTED));
+    }
+
     /** A total that falls short is a loss. So is a row that keeps another value after its update was refused. */
     private Symptoms read(Symptoms seen) {
-        boolean refuses = (this instanceof ServiceFault && !beginsAtAnswer()) || kind == ClientFault.FAILED_SEND;
-        return seen.traits().contains(Violation.Trait.UNFINISHED) && (refuses || seen.damage() == Damage.WRONG_VALUE)
+        return seen.traits().contains(Violation.Trait.UNFINISHED) && (refuses() || seen.damage() == Damage.WRONG_VALUE)
                 ? new Symptoms(Damage.LOST, seen.topic(), seen.cycle(), seen.traits())
                 : seen;
     }

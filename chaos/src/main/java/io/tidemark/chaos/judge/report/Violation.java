@@ -35,7 +35,9 @@ public record Violation(
         /** The effect is an HTTP request. */
         OF_REQUEST,
         /** A value is as if some work was not done. */
-        UNFINISHED
+        UNFINISHED,
+        /** The input has a dead letter. */
+        SET_ASIDE
     }
 
     public Violation(
