@@ -140,6 +140,35 @@ class FirstRecordsIT extends Bookshop {
     }
 
     @Test
+    void duplicateFromARebalanceIsNotBlamedOnTheTest() throws Exception {
+        Application.Trap rebalance = new Application.Trap();
+        test.to("bills")
+                .onlyTrial("a failed PRODUCE to bills")
+                .pipeline(
+                        1,
+                        instance -> new Application(instance, life -> {
+                            var consumer =
+                                    life.consumer(Map.of("max.poll.records", "1", "session.timeout.ms", "60000"));
+                            var producer = life.producer(Map.of());
+                            while (!life.isOver()) {
+                                for (var order : life.poll(consumer)) {
+                                    send(producer, "bills", order);
+                                    if (rebalance.isFirst()) {
+                                        consumer.unsubscribe();
+                                        consumer.subscribe(List.of("orders"));
+                                    } else {
+                                        consumer.commitSync();
+                                    }
+                                }
+                            }
+                        }));
+
+        assertThat(test.verdict().report())
+                .contains("DUPLICATED (1): 0", "delivered the record again", "onPartitionsRevoked")
+                .doesNotContain("the test may expect");
+    }
+
+    @Test
     void abortedInputIsATrialOfItsOwn() throws Exception {
         test.to("bills").pipeline(1, instance -> new Application(instance, WrongPipelines.readsUncommitted()));
 

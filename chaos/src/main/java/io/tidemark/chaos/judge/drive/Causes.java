@@ -6,6 +6,7 @@ import io.tidemark.chaos.judge.inject.Faults;
 import io.tidemark.chaos.judge.inject.Symptoms;
 import io.tidemark.chaos.judge.report.Cause;
 import io.tidemark.chaos.judge.report.Damage;
+import io.tidemark.chaos.judge.report.Moment;
 import io.tidemark.chaos.judge.report.Violation;
 import java.util.List;
 import java.util.function.Function;
@@ -56,10 +57,22 @@ record Causes(Harness harness, Backlog backlog) {
                             ? Faults.kill(true).cure(symptomsOf(violation))
                             : "");
         }
+        if (violation.damage() == Damage.DUPLICATED && wasDeliveredAgain(violation.number())) {
+            return Cause.withoutTrial(
+                    "appeared before the first fault, when Kafka delivered the record again, as it does in a rebalance while instances start",
+                    Cure.HANDLE_REVOCATION.text("", false));
+        }
         return Cause.withoutTrial(
                 "appeared without any fault, so the test may expect an output"
                         + " that the application is not meant to write",
                 cure(violation));
+    }
+
+    private boolean wasDeliveredAgain(long number) {
+        return harness.traceOf(number, "").stream()
+                        .filter(one -> one.kind() == Moment.Kind.DELIVERED)
+                        .count()
+                > 1;
     }
 
     String cureOfAbortedInput() {
