@@ -294,7 +294,12 @@ public final class Model {
         for (Rule rule : rules.values()) {
             Place place = now.places().get(rule.place().name());
             if (place != null) {
-                rule.compareTotals(before.stateOf(place), place, span, allowances.allowsRepeats(place))
+                rule.compareTotals(
+                                before.stateOf(place),
+                                place,
+                                span,
+                                allowances.allowsRepeats(place),
+                                baseline.timesAt(now))
                         .forEach(one -> found.add(weighed(one)));
                 runningSumsIn(place).forEach(sum -> sum.compare(before, now, place)
                         .ifPresent(one -> found.add(isSecondary(place) ? weighed(one) : one)));

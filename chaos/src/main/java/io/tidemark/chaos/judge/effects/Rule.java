@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param place as it was at the end of the baseline
  * @param perInput null if the effects do not name their input
  * @param unlinked counts the effects that name no input beside those that do; null if there are none
+ * @param windows null unless the effects are results of windows that may repeat, and whose repeats can be recognized
  * @param uncompared the fields that change, and that neither twins nor totals nor evidence account for
  */
 record Rule(
@@ -22,6 +24,7 @@ record Rule(
         @Nullable PerInput perInput,
         Totals totals,
         @Nullable Totals unlinked,
+        @Nullable WindowResults windows,
         Set<String> uncompared) {
     static Rule learn(Place place, Baseline baseline, Ids ids, Allowances allowances) {
         List<String> links = ids.links(
@@ -34,10 +37,14 @@ record Rule(
                 : PerInput.learn(place, links, baseline, ids, allowances).orElse(null);
         Set<String> fields = new TreeSet<>(
                 perInput == null ? place.paths() : perInput.contents().with(Contents.Role.VARYING));
+        WindowResults windows = perInput == null
+                ? WindowResults.learn(place, baseline, allowances).orElse(null)
+                : null;
         Totals totals = new Totals(
                 place,
                 fields.stream().filter(field -> !links.contains(field)).toList(),
                 perInput == null,
+                windows != null,
                 baseline,
                 allowances);
         Evidence evidence = new Evidence(place, baseline, allowances);
@@ -49,6 +56,7 @@ record Rule(
                 perInput,
                 totals,
                 perInput == null ? null : unlinked(place, perInput, baseline, allowances),
+                windows,
                 fields);
     }
 
@@ -58,7 +66,7 @@ record Rule(
                         || rest.last().stateOf(place).size()
                                 <= rest.first().stateOf(place).size()
                 ? null
-                : new Totals(rest.last().stateOf(place), List.of(), true, rest, allowances);
+                : new Totals(rest.last().stateOf(place), List.of(), true, false, rest, allowances);
     }
 
     boolean isEmpty() {
@@ -82,7 +90,19 @@ record Rule(
         return perInput == null ? List.of() : perInput.compare(now, samples, hasTwin, times);
     }
 
-    List<Deviation> compareTotals(Place before, Place now, Span span, boolean allowsRepeats) {
+    List<Deviation> compareTotals(Place before, Place now, Span span, boolean allowsRepeats, Times times) {
+        if (windows != null) {
+            return Stream.concat(
+                            new TotalsComparison(
+                                            totals,
+                                            windows.withoutRepeats(before),
+                                            windows.withoutRepeats(now),
+                                            span,
+                                            allowsRepeats)
+                                    .deviations().stream(),
+                            windows.compareRepeats(before, now, times).stream())
+                    .toList();
+        }
         List<Deviation> found =
                 new ArrayList<>(new TotalsComparison(totals, before, now, span, allowsRepeats).deviations());
         if (unlinked != null && perInput != null) {

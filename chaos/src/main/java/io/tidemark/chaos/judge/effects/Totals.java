@@ -35,8 +35,15 @@ final class Totals {
     /**
      * @param fields those that may be summed up
      * @param counts false if the effects are counted for each input
+     * @param dropsRepeats true if the allowed repeats are taken out before a comparison
      */
-    Totals(Place place, Collection<String> fields, boolean counts, Baseline baseline, Allowances allowances) {
+    Totals(
+            Place place,
+            Collection<String> fields,
+            boolean counts,
+            boolean dropsRepeats,
+            Baseline baseline,
+            Allowances allowances) {
         this.place = place;
         this.baseline = baseline;
         this.hasFixedRows = baseline.statesOf(place).stream()
@@ -59,10 +66,10 @@ final class Totals {
                     dates.add(field);
                 }
                 learnSum(field);
-                // Without the window in its key, a result can only be told from a repeat if there are no repeats.
+                // Without the window in its key, each record is a result, unless repeats are among them.
                 if (allowances.hasWindows()
                         && place.kind() == Place.Kind.TOPIC
-                        && !allowances.allowsRepeats(place)
+                        && (dropsRepeats || !allowances.allowsRepeats(place))
                         && !doubted.contains(field)
                         && !sums().contains(field)) {
                     learn(new Gauge(field, null, true));
