@@ -15,6 +15,7 @@ import java.util.UUID;
 record Application(
         Store store,
         Work work,
+        Flush flush,
         Guard guard,
         Handling handling,
         long pauseMs,
@@ -56,6 +57,22 @@ record Application(
 
         boolean isOfAPoll() {
             return this == BATCH || this == BULK;
+        }
+    }
+
+    /** When it books the orders that it has polled. */
+    enum Flush {
+        AT_ONCE(0),
+        QUICK_TIMER(200),
+        TIMER(1_000),
+        SLOW_TIMER(2_500),
+        /** When a later record closes their window of event time. */
+        WINDOW(10_000);
+
+        final long periodMs;
+
+        Flush(long periodMs) {
+            this.periodMs = periodMs;
         }
     }
 
@@ -120,6 +137,10 @@ record Application(
         UPDATE_MATCHES_NO_ROW,
         /** Marks a row of the outbox as sent after an error. */
         RELAY_GIVES_UP,
+        /** Commits each poll at once, while its orders are only in memory. */
+        COMMITS_AT_POLL,
+        /** Commits after it has written a window, but the orders of the open one too. */
+        COMMITS_OPEN_WINDOW,
         /** Also stores each order, without a guard, in a service whose protocol the judge does not know. */
         UNGUARDED_ARCHIVE
     }
@@ -134,19 +155,19 @@ record Application(
     }
 
     Application with(Guard other) {
-        return new Application(store, work, other, handling, pauseMs, extra, flaw, around);
+        return new Application(store, work, flush, other, handling, pauseMs, extra, flaw, around);
     }
 
     Application with(Handling other, long otherPauseMs) {
-        return new Application(store, work, guard, other, otherPauseMs, extra, flaw, around);
+        return new Application(store, work, flush, guard, other, otherPauseMs, extra, flaw, around);
     }
 
     Application with(Flaw other) {
-        return new Application(store, work, guard, handling, pauseMs, extra, other, around);
+        return new Application(store, work, flush, guard, handling, pauseMs, extra, other, around);
     }
 
     Application with(Surroundings other) {
-        return new Application(store, work, guard, handling, pauseMs, extra, flaw, other);
+        return new Application(store, work, flush, guard, handling, pauseMs, extra, flaw, other);
     }
 
     Application atATenthOfTheSpeed() {
@@ -155,6 +176,16 @@ record Application(
 
     Naming names() {
         return around.names();
+    }
+
+    /** Returns true if it books one sum for each customer and window, which names no order. */
+    boolean sumsWindows() {
+        return flush == Flush.WINDOW && !work.isOfAPoll();
+    }
+
+    /** A transaction commits the offsets of a window, so it needs all of its sums. */
+    boolean booksTogether() {
+        return work.isOfAPoll() || (sumsWindows() && guard == Guard.KAFKA_TRANSACTION);
     }
 
     boolean hasEffectTable() {
@@ -214,12 +245,17 @@ record Application(
                         UUID.nameUUIDFromBytes(Long.toString(number).getBytes(UTF_8))
                                 .toString();
                 };
-        return new Order(id, "c" + number % customers(), around.hasEqualAmounts() ? 30 : 10 + number % 5 * 10);
+        return new Order(
+                id,
+                "c" + number % customers(),
+                around.hasEqualAmounts() ? 30 : 10 + number % 5 * 10,
+                Order.Origin.UNSENT);
     }
 
     @Override
     public String toString() {
-        return work + " in " + store + " (" + target() + "), guard " + guard + ", after an error " + handling
+        return work + " in " + store + " (" + target() + "), flush " + flush + ", guard " + guard + ", after an error "
+                + handling
                 + (handling.rejects() ? " to " + rejections() : "") + (pauseMs > 0 ? " for " + pauseMs + " ms" : "")
                 + ", extra " + extra + ", flaw " + flaw + "; " + around;
     }

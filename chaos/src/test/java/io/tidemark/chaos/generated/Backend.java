@@ -11,13 +11,13 @@ interface Backend {
 
     List<Order> poll();
 
-    /** Commits all that was polled. */
-    void commit();
+    /** Commits all that was polled, but in each partition only up to the first of these orders. */
+    void commit(List<Order> held);
 
     void send(String topic, String key, Map<String, String> message);
 
-    /** Sends a message, and commits the offsets of its orders, in one transaction. */
-    void sendInTransaction(String topic, Map<String, String> message, List<Order> orders);
+    /** Sends messages, and commits the offsets of their orders, in one transaction. */
+    void sendInTransaction(String topic, List<Map<String, String>> messages, List<Order> orders);
 
     /** @param idempotencyKey for the header; empty for none */
     void post(String path, Map<String, String> body, String idempotencyKey);

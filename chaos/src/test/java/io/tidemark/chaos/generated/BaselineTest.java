@@ -27,7 +27,16 @@ class BaselineTest {
     private static Application inserting(int oldRows, long workMs) {
         Naming names = Naming.neutral(new SplittableRandom(1));
         Surroundings around = new Surroundings(IdKind.UUID, names, oldRows, workMs, true, 200);
-        return new Application(Store.SQL, Work.INSERT, Guard.NONE, Handling.RETRY, 0, Extra.NONE, Flaw.NONE, around);
+        return new Application(
+                Store.SQL,
+                Work.INSERT,
+                Application.Flush.AT_ONCE,
+                Guard.NONE,
+                Handling.RETRY,
+                0,
+                Extra.NONE,
+                Flaw.NONE,
+                around);
     }
 
     private static Recorder recorderOf(Subject subject) {

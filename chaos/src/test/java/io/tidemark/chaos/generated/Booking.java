@@ -8,9 +8,11 @@ import io.tidemark.chaos.generated.Application.Guard;
 import io.tidemark.chaos.generated.Application.Handling;
 import io.tidemark.chaos.generated.Application.Store;
 import io.tidemark.chaos.generated.Application.Work;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -124,7 +126,7 @@ final class Booking {
                 "order_id",
                 application.flaw() == Flaw.ONE_KEY ? "order" : order.id(),
                 "created_at",
-                now());
+                timeOf(order));
         Change.Verb verb = table.key().isEmpty() || application.guard() == Guard.UNIQUE_KEY
                 ? Change.Verb.INSERT
                 : Change.Verb.UPSERT;
@@ -166,11 +168,14 @@ final class Booking {
 
     private void publish(List<Order> orders) {
         Order first = orders.get(0);
-        Map<String, String> event = application.work() == Work.BATCH
-                ? Rows.of(Rows.LIST, orders.stream().map(Order::id).collect(Collectors.joining(",")))
-                : Rows.with(first.row(), "created_at", now());
+        List<Map<String, String>> events = application.work() == Work.BATCH
+                ? List.of(Rows.of(Rows.LIST, orders.stream().map(Order::id).collect(Collectors.joining(","))))
+                : orders.stream()
+                        .map(order -> Rows.with(order.row(), "created_at", timeOf(order)))
+                        .toList();
+        Map<String, String> event = events.get(0);
         switch (application.guard()) {
-            case KAFKA_TRANSACTION -> backend.sendInTransaction(application.target(), event, orders);
+            case KAFKA_TRANSACTION -> backend.sendInTransaction(application.target(), events, orders);
             case EVENT_ID, FRESH_EVENT_ID ->
                 backend.send(
                         application.target(),
@@ -217,6 +222,13 @@ final class Booking {
 
     private void write(List<Change> changes) {
         backend.database().write(changes);
+    }
+
+    private String timeOf(Order order) {
+        return application.sumsWindows()
+                ? LocalDateTime.ofInstant(Instant.ofEpochMilli(order.origin().timeMs()), ZoneOffset.UTC)
+                        .format(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
+                : now();
     }
 
     private String now() {

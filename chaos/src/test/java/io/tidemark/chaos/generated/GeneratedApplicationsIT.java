@@ -1,11 +1,13 @@
 package io.tidemark.chaos.generated;
 
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /**
  * Checks the properties of the judge on real applications. They use H2, and under {@code .ci/services} also PostgreSQL, MariaDB and
@@ -26,6 +28,13 @@ class GeneratedApplicationsIT {
     @Test
     void propertiesHoldForRealApplications() throws InterruptedException {
         Seeds.check("judge-applications", Seeds.chosenOr(LongStream.of(237, 596)), AT_A_TIME, this::check);
+    }
+
+    @Test
+    @Tag("long")
+    @DisabledIfSystemProperty(named = "tidemark.judge.from", matches = ".+", disabledReason = "Other seeds are chosen")
+    void propertiesHoldForWindowsAndTimers() throws InterruptedException {
+        Seeds.check("judge-applications", List.of(1_144L, 1_242L, 1_265L, 1_964L), AT_A_TIME, this::check);
     }
 
     private void check(Design design, Tally tally) throws Exception {

@@ -15,7 +15,9 @@ class GeneratedModelsTest {
     void propertiesHoldForModels() throws InterruptedException {
         Seeds.check(
                 "judge-models",
-                Seeds.chosenOr(LongStream.concat(LongStream.range(0, 20), LongStream.of(700_374, 700_774, 700_984))),
+                Seeds.chosenOr(LongStream.concat(
+                        LongStream.range(0, 20),
+                        LongStream.of(1_066, 1_144, 1_242, 1_265, 1_268, 1_964, 700_374, 700_774, 700_984))),
                 Integer.getInteger("tidemark.judge.threads", 1),
                 (design, tally) -> new JudgeProperties(design, ModelRun::verify, tally).check(true));
     }

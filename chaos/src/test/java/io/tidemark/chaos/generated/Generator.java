@@ -2,6 +2,7 @@ package io.tidemark.chaos.generated;
 
 import io.tidemark.chaos.generated.Application.Extra;
 import io.tidemark.chaos.generated.Application.Flaw;
+import io.tidemark.chaos.generated.Application.Flush;
 import io.tidemark.chaos.generated.Application.Guard;
 import io.tidemark.chaos.generated.Application.Handling;
 import io.tidemark.chaos.generated.Application.IdKind;
@@ -23,6 +24,12 @@ final class Generator {
     /** The last digits of the seeds whose tests need more than input records, or whose requests have items. */
     private static final Set<Long> FURTHER_SHAPES = Set.of(4L, 5L);
 
+    /** The last digit but one of the seeds whose applications flush on a timer. */
+    private static final long TIMERS = 4;
+
+    /** The same for windows of event time. */
+    private static final long WINDOWS = 6;
+
     private final SplittableRandom random;
 
     private Generator(long seed) {
@@ -31,8 +38,7 @@ final class Generator {
 
     static Design design(long seed) {
         Generator generator = new Generator(seed);
-        Application correct =
-                FURTHER_SHAPES.contains(seed % 10) ? generator.reshaped(generator.correct()) : generator.correct();
+        Application correct = generator.shaped(seed);
         Application wrong = generator.wrong(correct);
         return new Design(seed, correct, wrong, generator.variant(wrong), generator.faults(correct, wrong));
     }
@@ -40,6 +46,18 @@ final class Generator {
     @SafeVarargs
     static <T> T oneOf(SplittableRandom random, T... choices) {
         return choices[random.nextInt(choices.length)];
+    }
+
+    private Application shaped(long seed) {
+        Application plain = correct();
+        long tens = seed / 10 % 10;
+        if (tens == TIMERS) {
+            return buffered(plain, oneOf(random, Flush.QUICK_TIMER, Flush.TIMER, Flush.SLOW_TIMER));
+        }
+        if (tens == WINDOWS) {
+            return buffered(plain, Flush.WINDOW);
+        }
+        return FURTHER_SHAPES.contains(seed % 10) ? reshaped(plain) : plain;
     }
 
     private Application correct() {
@@ -71,16 +89,7 @@ final class Generator {
                     case TOPIC -> oneOf(random, Work.EVENT, Work.EVENT, Work.EVENT, Work.BATCH);
                     case HTTP -> Work.CALL;
                 };
-        Guard guard =
-                switch (work) {
-                    case INSERT, RUNNING_BALANCE -> oneOf(random, Guard.INBOX, Guard.UNIQUE_KEY);
-                    case UPSERT, OVERWRITE -> oneOf(random, Guard.NONE, Guard.INBOX);
-                    case ADD, DELETE, MOVE_DATE -> Guard.INBOX;
-                    case BATCH -> store == Store.TOPIC ? Guard.KAFKA_TRANSACTION : Guard.INBOX;
-                    case EVENT -> oneOf(random, Guard.KAFKA_TRANSACTION, Guard.EVENT_ID);
-                    case SETTLE, LAST_VALUE, BULK -> throw new IllegalStateException("Not drawn here: " + work);
-                    case CALL -> oneOf(random, Guard.HEADER_KEY, Guard.BODY_KEY);
-                };
+        Guard guard = rightGuard(store, work);
         // A reply after a transaction has committed the offset would be lost in a kill.
         Handling handling = oneOf(
                 random,
@@ -107,7 +116,20 @@ final class Generator {
                 random.nextBoolean(),
                 oneOf(random, 200, 201));
         long pauseMs = handling == Handling.PAUSE_AND_RETRY ? oneOf(random, 1_000, 10_000) : 0;
-        return new Application(store, work, guard, handling, pauseMs, extra, Flaw.NONE, around);
+        return new Application(store, work, Flush.AT_ONCE, guard, handling, pauseMs, extra, Flaw.NONE, around);
+    }
+
+    private Guard rightGuard(Store store, Work work) {
+        return switch (work) {
+            case INSERT, RUNNING_BALANCE -> oneOf(random, Guard.INBOX, Guard.UNIQUE_KEY);
+            case UPSERT, OVERWRITE -> oneOf(random, Guard.NONE, Guard.INBOX);
+            case ADD, DELETE, MOVE_DATE -> Guard.INBOX;
+            case BATCH -> store == Store.TOPIC ? Guard.KAFKA_TRANSACTION : Guard.INBOX;
+            case EVENT -> oneOf(random, Guard.KAFKA_TRANSACTION, Guard.EVENT_ID);
+            case BULK -> Guard.BODY_KEY;
+            case SETTLE, LAST_VALUE -> throw new IllegalStateException("Not drawn here: " + work);
+            case CALL -> oneOf(random, Guard.HEADER_KEY, Guard.BODY_KEY);
+        };
     }
 
     private Application reshaped(Application plain) {
@@ -123,6 +145,7 @@ final class Generator {
         return new Application(
                 work == Work.BULK ? Store.HTTP : Store.SQL,
                 work,
+                Flush.AT_ONCE,
                 guard,
                 plain.handling(),
                 plain.pauseMs(),
@@ -135,6 +158,26 @@ final class Generator {
                         around.workMs(),
                         false,
                         around.status()));
+    }
+
+    private Application buffered(Application plain, Flush flush) {
+        Store store = oneOf(random, plain.store(), Store.SQL, Store.TOPIC, Store.HTTP);
+        Work work =
+                switch (store) {
+                    case SQL, REDIS -> oneOf(random, Work.INSERT, Work.UPSERT, Work.ADD, Work.BATCH);
+                    case TOPIC -> oneOf(random, Work.EVENT, Work.EVENT, Work.BATCH);
+                    case HTTP -> oneOf(random, Work.CALL, Work.CALL, Work.BULK);
+                };
+        return new Application(
+                store,
+                work,
+                flush,
+                rightGuard(store, work),
+                plain.handling().rejects() ? Handling.RETRY : plain.handling(),
+                plain.pauseMs(),
+                Extra.NONE,
+                Flaw.NONE,
+                plain.around());
     }
 
     private Application wrong(Application correct) {
@@ -150,6 +193,12 @@ final class Generator {
         } else {
             forms.addAll(Collections.nCopies(2, correct.with(Handling.SWALLOW, 0)));
             forms.addAll(Collections.nCopies(2, correct.with(Handling.PAUSE_AND_DROP, oneOf(random, 1_000, 10_000))));
+        }
+        if (correct.flush() != Flush.AT_ONCE) {
+            forms.addAll(Collections.nCopies(4, correct.with(Flaw.COMMITS_AT_POLL)));
+        }
+        if (correct.flush() == Flush.WINDOW) {
+            forms.addAll(Collections.nCopies(4, correct.with(Flaw.COMMITS_OPEN_WINDOW)));
         }
         if (correct.extra() == Extra.OUTBOX) {
             forms.addAll(Collections.nCopies(4, correct.with(Flaw.RELAY_GIVES_UP)));
@@ -197,7 +246,7 @@ final class Generator {
                 switch (wrong.flaw()) {
                     case REJECTS_IN_DOUBT -> ClientFault.LOSE_SERVICE_ANSWER;
                     case RELAY_GIVES_UP -> ClientFault.FAILED_SEND;
-                    case REJECTS_ALL -> ClientFault.KILL;
+                    case REJECTS_ALL, COMMITS_AT_POLL, COMMITS_OPEN_WINDOW -> ClientFault.KILL;
                     default -> wrong.handling() == correct.handling() ? repeat : error;
                 });
         faults.add(

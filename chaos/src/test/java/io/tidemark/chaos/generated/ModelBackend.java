@@ -9,7 +9,7 @@ import java.util.UUID;
 
 /** Kafka, the database and the services of a model, in virtual time. */
 final class ModelBackend implements Backend, Database {
-    private static final Instant START = Instant.parse("2025-03-04T10:00:00Z");
+    static final Instant START = Instant.parse("2025-03-04T10:00:00Z");
     private static final int MOST_POLLED = 10;
 
     final ModelStores stores = new ModelStores();
@@ -50,8 +50,12 @@ final class ModelBackend implements Backend, Database {
     }
 
     @Override
-    public void commit() {
-        commit("OFFSET_COMMIT", ModelNetwork.Peer.GROUP, () -> committed = position);
+    public void commit(List<Order> held) {
+        commit(
+                "OFFSET_COMMIT",
+                ModelNetwork.Peer.GROUP,
+                () -> committed =
+                        held.isEmpty() ? position : (int) held.get(0).origin().offset());
     }
 
     private void commit(String name, ModelNetwork.Peer peer, Runnable work) {
@@ -69,10 +73,11 @@ final class ModelBackend implements Backend, Database {
     }
 
     @Override
-    public void sendInTransaction(String topic, Map<String, String> message, List<Order> orders) {
+    public void sendInTransaction(String topic, List<Map<String, String>> messages, List<Order> orders) {
         commit("END_TXN", ModelNetwork.Peer.TRANSACTION, () -> {
-            append(topic, orders.get(0).customer(), message);
-            committed = log.lastIndexOf(orders.get(orders.size() - 1)) + 1;
+            messages.forEach(message ->
+                    append(topic, message.getOrDefault("customer", orders.get(0).customer()), message));
+            committed = (int) orders.get(orders.size() - 1).origin().offset() + 1;
         });
     }
 

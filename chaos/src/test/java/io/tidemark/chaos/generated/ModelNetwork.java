@@ -44,13 +44,20 @@ final class ModelNetwork {
         }
     }
 
-    /** Returns the faults of these kinds at each step so far. A kill before a step is the kill after the one before it. */
-    List<Fault> faults(Set<ClientFault> kinds) {
+    /**
+     * Returns the faults of these kinds at each step so far. A kill before a step is the kill after the one before it.
+     *
+     * @param hasBuffer true if a kill after a commit can lose something
+     */
+    List<Fault> faults(Set<ClientFault> kinds, boolean hasBuffer) {
         List<Fault> faults = new ArrayList<>();
         for (ClientFault kind : kinds) {
             for (Step step : steps) {
                 if (kind == ClientFault.KILL && step.peer() != Peer.QUERY) {
                     faults.add(new Fault(kind, step, step.peer() != Peer.GROUP));
+                    if (hasBuffer && step.peer() == Peer.GROUP) {
+                        faults.add(new Fault(kind, step, true));
+                    }
                 } else if (step.peer().faults.contains(kind)) {
                     faults.add(new Fault(kind, step, kind == ClientFault.LOSE_SERVICE_ANSWER));
                 }

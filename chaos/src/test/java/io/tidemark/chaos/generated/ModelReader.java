@@ -69,7 +69,7 @@ final class ModelReader {
         Map<String, List<String>> fields = fieldsOf("value", message);
         fields.put("key", List.of(key));
         append(new Place(topic, "", Place.Kind.TOPIC, List.of(), Set.of()), key, fields);
-        if (DEAD_LETTERS.matcher(topic).find() || !isUsualTopic.test(topic)) {
+        if (!application.sumsWindows() && (DEAD_LETTERS.matcher(topic).find() || !isUsualTopic.test(topic))) {
             Long number = numbers.get(
                     message.getOrDefault(Rows.LIST, message.get("order_id")).split(",")[0]);
             boolean isCopy = message.equals(application.order(number).row());

@@ -1,6 +1,7 @@
 package io.tidemark.chaos.generated;
 
 import io.tidemark.chaos.Conclusion;
+import io.tidemark.chaos.generated.Application.Flush;
 import io.tidemark.chaos.generated.Application.Work;
 import io.tidemark.chaos.judge.effects.Accounting;
 import io.tidemark.chaos.judge.effects.Allowances;
@@ -72,7 +73,8 @@ final class ModelRun {
         this.design = design;
         this.application = application;
         this.subject = new ModelSubject(application, design.seed());
-        this.allowances = new Allowances(Set.of(), application.repeatableTopics(), false);
+        this.allowances =
+                new Allowances(Set.of(), application.repeatableTopics(), false, application.flush() == Flush.WINDOW);
         this.policy = new Policy(true, allowed);
         this.coverage = new Coverage(policy);
         this.recorder = new Recorder(subject, allowances, policy, PATIENCE);
@@ -113,7 +115,7 @@ final class ModelRun {
     /** Returns false if the trials have ended early. */
     private boolean runTrials() {
         ModelNetwork network = subject.backend.network;
-        for (ModelNetwork.Fault next : network.faults(design.faults())) {
+        for (ModelNetwork.Fault next : network.faults(design.faults(), application.flush() != Flush.AT_ONCE)) {
             fault = next.toString();
             faults++;
             if (next.kind() != ClientFault.KILL) {
@@ -129,6 +131,7 @@ final class ModelRun {
         if (second.isNeeded() && design.faults().contains(ClientFault.KILL)) {
             fault = "a second delivery";
             faults += second.run();
+            subject.closeWindows();
             return endTrial();
         }
         return true;
@@ -137,14 +140,16 @@ final class ModelRun {
     private boolean runTrial(ModelNetwork.Fault next, boolean withSingleInput) {
         ModelNetwork network = subject.backend.network;
         isSingle = withSingleInput;
-        boolean isOfAPoll = application.work().isOfAPoll() || next.step().peer() == ModelNetwork.Peer.GROUP;
-        network.arm(next, isSingle ? 0 : random.nextInt(isOfAPoll ? 2 : Rounds.SIZE));
+        boolean isOfAPoll = application.booksTogether() || next.step().peer() == ModelNetwork.Peer.GROUP;
+        int requests = application.flush() == Flush.AT_ONCE ? (isOfAPoll ? 2 : Rounds.SIZE) : (isOfAPoll ? 1 : 3);
+        network.arm(next, isSingle ? 0 : random.nextInt(requests));
         subject.send(isSingle ? 1 : Rounds.SIZE);
         subject.await(PATIENCE, () -> !network.isArmed() || subject.commits() == Subject.Commits.ALL);
         network.disarm();
         if (next.kind() != ClientFault.KILL && random.nextBoolean()) {
             sendMore();
         }
+        subject.closeWindows();
         return endTrial();
     }
 

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.generated;
 
+import io.tidemark.chaos.generated.Application.Flush;
 import io.tidemark.chaos.judge.check.Observation.Input;
 import io.tidemark.chaos.judge.check.Observation.InputFate;
 import io.tidemark.chaos.judge.effects.PreparedRows;
@@ -92,9 +93,21 @@ class ModelSubject implements Subject {
         return backend.heldCommit.isEmpty() && (worker.hasWork() || backend.position < backend.log.size());
     }
 
+    /** An instance that only waits for its timer keeps polling, so it looks idle. */
+    private long dueMs() {
+        return canStep()
+                ? nextStepMs
+                : worker.nextTick()
+                        .filter(tick -> backend.heldCommit.isEmpty())
+                        .map(tick -> Math.max(
+                                nextStepMs,
+                                Duration.between(ModelBackend.START, tick).toMillis()))
+                        .orElse(Long.MAX_VALUE);
+    }
+
     private void runUntil(long endMs) {
-        while (canStep() && nextStepMs <= endMs) {
-            backend.nowMs = Math.max(backend.nowMs, nextStepMs);
+        while (dueMs() <= endMs) {
+            backend.nowMs = Math.max(backend.nowMs, dueMs());
             requestMs = backend.nowMs;
             seen = Optional.empty();
             try {
@@ -131,6 +144,30 @@ class ModelSubject implements Subject {
 
     @Override
     public void send(int inputs) {
+        boolean isFirst = samples.isEmpty();
+        append(inputs);
+        if (isFirst) {
+            closeWindows();
+        }
+    }
+
+    void closeWindows() {
+        if (application.flush() == Flush.WINDOW) {
+            append(Rounds.SIZE);
+        }
+    }
+
+    /** Each round has a window of its own. */
+    private static Order.Origin originAt(int offset) {
+        return new Order.Origin(
+                0,
+                offset,
+                ModelBackend.START.toEpochMilli()
+                        + (offset / Rounds.SIZE + 1) * Flush.WINDOW.periodMs
+                        + offset % Rounds.SIZE);
+    }
+
+    private void append(int inputs) {
         int end = inputs == 1
                 ? samples.size() + 1
                 : (samples.size() / Rounds.SIZE + (inputs + Rounds.SIZE - 1) / Rounds.SIZE) * Rounds.SIZE;
@@ -140,7 +177,7 @@ class ModelSubject implements Subject {
                     samples.isEmpty()
                             ? 0
                             : samples.get(samples.size() - 1).input().number() + 1);
-            Order order = application.order(number);
+            Order order = Order.of(application.order(number).row(), originAt(samples.size()));
             Map<String, List<String>> fields = ModelReader.fieldsOf("value", order.row());
             fields.put("key", List.of(order.customer()));
             samples.add(new Sample(

@@ -1,6 +1,7 @@
 package io.tidemark.chaos.generated;
 
 import io.tidemark.chaos.generated.Application.Extra;
+import io.tidemark.chaos.generated.Application.Flush;
 import io.tidemark.chaos.generated.Application.Handling;
 import io.tidemark.chaos.generated.Application.Store;
 import io.tidemark.chaos.generated.Application.Work;
@@ -68,7 +69,7 @@ final class Oracle {
 
         private void lookForLosses() {
             synchronized (Oracle.this) {
-                List<Order> all = truth.orders().stream()
+                List<Order> all = expected().stream()
                         .filter(order -> finished.contains(order) || dropped.contains(order))
                         .toList();
                 count(all).stream().filter(harm -> harm.kind() == Kind.LOST).forEach(losses::add);
@@ -103,11 +104,63 @@ final class Oracle {
      * @param isComplete false if the run has failed, and so may have ended before the application had its turn
      */
     synchronized List<Harm> harm(boolean isComplete) {
-        List<Order> sent = truth.orders();
+        List<Order> sent = expected();
         Set<Harm> all = new LinkedHashSet<>(earlier);
-        all.addAll(count(
-                isComplete ? sent : sent.stream().filter(finished::contains).toList()));
+        all.addAll(count(isComplete ? sent : ended(sent)));
         return List.copyOf(all);
+    }
+
+    /** Returns what is to be booked, in the order of each partition. The last window of a partition is still open. */
+    private List<Order> expected() {
+        List<Order> sent = truth.orders();
+        if (application.flush() != Flush.WINDOW) {
+            return sent;
+        }
+        long sizeMs = Flush.WINDOW.periodMs;
+        Map<Integer, TreeMap<Long, List<Order>>> partitions = sent.stream()
+                .collect(Collectors.groupingBy(
+                        order -> order.origin().partition(),
+                        Collectors.groupingBy(
+                                order -> order.origin().timeMs() / sizeMs * sizeMs,
+                                TreeMap::new,
+                                Collectors.toList())));
+        List<Order> all = new ArrayList<>();
+        partitions.values().forEach(windows -> windows.headMap(windows.lastKey())
+                .forEach(
+                        (startMs, orders) -> all.addAll(application.sumsWindows() ? sumsOf(startMs, orders) : orders)));
+        return all;
+    }
+
+    private static List<Order> sumsOf(long startMs, List<Order> window) {
+        Order.Origin last = window.get(window.size() - 1).origin();
+        return window.stream()
+                .map(Order::customer)
+                .distinct()
+                .sorted()
+                .map(customer -> new Order(
+                        customer + "@" + startMs,
+                        customer,
+                        window.stream()
+                                .filter(order -> order.customer().equals(customer))
+                                .mapToLong(Order::amount)
+                                .sum(),
+                        new Order.Origin(last.partition(), last.offset(), startMs)))
+                .toList();
+    }
+
+    /** What a kill has taken out of a buffer is never finished, but the application has passed it. */
+    private List<Order> ended(List<Order> all) {
+        Set<String> ids = finished.stream().map(Order::id).collect(Collectors.toSet());
+        Map<Integer, Long> passed = new HashMap<>();
+        if (application.flush() != Flush.AT_ONCE) {
+            finished.forEach(order ->
+                    passed.merge(order.origin().partition(), order.origin().offset(), Math::max));
+        }
+        return all.stream()
+                .filter(order -> ids.contains(order.id())
+                        || order.origin().offset()
+                                < passed.getOrDefault(order.origin().partition(), 0L))
+                .toList();
     }
 
     private List<Harm> count(Collection<Order> orders) {
@@ -129,6 +182,9 @@ final class Oracle {
             case LAST_VALUE -> compareLastValues(orders, due, harm);
             case DELETE -> compare("the vouchers", table.oldRows() - truth.oldRows(table), due.size(), harm);
             default -> compareOrders(due, rejected, idsIn(effects().stream()), harm);
+        }
+        if (application.sumsWindows() && application.work() != Work.ADD) {
+            compareSums(due, harm);
         }
         if (application.work() == Work.RUNNING_BALANCE) {
             compareCustomers(due, harm);
@@ -191,6 +247,17 @@ final class Oracle {
     private static void compare(String of, long found, long expected, List<Harm> harm) {
         if (found != expected) {
             harm.add(new Harm(found < expected ? Kind.LOST : Kind.DOUBLED, of));
+        }
+    }
+
+    private void compareSums(List<Order> due, List<Harm> harm) {
+        Map<String, String> sums =
+                due.stream().collect(Collectors.toMap(Order::id, sum -> Long.toString(sum.amount())));
+        for (Map<String, String> effect : effects()) {
+            String id = effect.get("order_id");
+            if (sums.containsKey(id) && !sums.get(id).equals(effect.get("amount"))) {
+                harm.add(new Harm(Kind.WRONG_VALUE, id));
+            }
         }
     }
 

@@ -41,7 +41,7 @@ final class RealBackend implements Backend, AutoCloseable {
     private final DatabaseServer server;
     private final RealServices services;
     private final KafkaConsumer<String, String> consumer;
-    private final Map<Order, ConsumerRecord<String, String>> polled = new HashMap<>();
+    private final Map<TopicPartition, OffsetAndMetadata> positions = new HashMap<>();
     private RealDatabase database;
     private KafkaProducer<String, String> producer;
     private KafkaProducer<String, String> transactional;
@@ -81,20 +81,34 @@ final class RealBackend implements Backend, AutoCloseable {
 
     @Override
     public List<Order> poll() {
-        polled.clear();
+
         List<Order> orders = new ArrayList<>();
         for (ConsumerRecord<String, String> record : consumer.poll(POLL)) {
-            Order order = Order.of(Rows.parse(record.value()));
-            polled.put(order, record);
+            Order order = Order.of(
+                    Rows.parse(record.value()),
+                    new Order.Origin(record.partition(), record.offset(), record.timestamp()));
+            positions.put(partitionOf(order), new OffsetAndMetadata(record.offset() + 1));
             orders.add(order);
         }
         return orders;
     }
 
+    private TopicPartition partitionOf(Order order) {
+        return new TopicPartition(instance.input(), order.origin().partition());
+    }
+
     @Override
-    public void commit() {
+    public void commit(List<Order> held) {
+        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+        held.forEach(order -> offsets.putIfAbsent(
+                partitionOf(order), new OffsetAndMetadata(order.origin().offset())));
+        positions.forEach(offsets::putIfAbsent);
         try {
-            consumer.commitSync();
+            if (held.isEmpty()) {
+                consumer.commitSync();
+            } else {
+                consumer.commitSync(offsets);
+            }
         } catch (KafkaException e) {
             throw new Failure(false, e);
         }
@@ -120,17 +134,15 @@ final class RealBackend implements Backend, AutoCloseable {
     }
 
     @Override
-    public void sendInTransaction(String topic, Map<String, String> message, List<Order> orders) {
+    public void sendInTransaction(String topic, List<Map<String, String>> messages, List<Order> orders) {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-        orders.stream()
-                .map(polled::get)
-                .forEach(record -> offsets.put(
-                        new TopicPartition(record.topic(), record.partition()),
-                        new OffsetAndMetadata(record.offset() + 1)));
+        orders.forEach(order -> offsets.put(
+                partitionOf(order), new OffsetAndMetadata(order.origin().offset() + 1)));
         try {
             prepareTransactions();
             transactional.beginTransaction();
-            transactional.send(new ProducerRecord<>(topic, orders.get(0).customer(), Rows.json(message)));
+            messages.forEach(message -> transactional.send(new ProducerRecord<>(
+                    topic, message.getOrDefault("customer", orders.get(0).customer()), Rows.json(message))));
             transactional.sendOffsetsToTransaction(offsets, consumer.groupMetadata());
             transactional.commitTransaction();
         } catch (KafkaException | IllegalStateException e) {

@@ -7,28 +7,41 @@ import io.tidemark.chaos.exactlyonce.ExactlyOnce;
 import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
 import io.tidemark.chaos.exactlyonce.StrictRun;
 import io.tidemark.requests.ClientFault;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** One strict verdict on a generated application, with a cluster of its own and real clients. */
-final class RealRun implements Truth {
+final class RealRun implements Truth, AutoCloseable {
     private static final Pattern LINE = Pattern.compile("\\.allowing\\(\"([^\"]*)\"\\)");
 
     private final Cluster cluster;
     private final RealDatabase database;
     private final RealServices services;
 
+    /** A query of the oracle on the thread of an instance would raise a question, which lets no harm pass whatever the judge sees. */
+    private final ScheduledThreadPoolExecutor queries = new ScheduledThreadPoolExecutor(1);
+
     private RealRun(Cluster cluster, RealDatabase database, RealServices services) {
         this.cluster = cluster;
         this.database = database;
         this.services = services;
+        queries.prestartCoreThread();
+    }
+
+    @Override
+    public void close() {
+        queries.shutdown();
     }
 
     static Judgement verify(DatabaseServer server, Design design, Application form, Set<String> allowed)
@@ -37,9 +50,10 @@ final class RealRun implements Truth {
         Stream.of(form.names().topic(), form.rejections(), Naming.RELAYED).forEach(builder::topic);
         try (Cluster cluster = builder.start();
                 RealDatabase database = server.direct();
-                RealServices services = new RealServices(form)) {
+                RealServices services = new RealServices(form);
+                RealRun run = new RealRun(cluster, database, services)) {
             database.create(Table.allOf(form).values());
-            return new RealRun(cluster, database, services).judge(server, design, form, allowed);
+            return run.judge(server, design, form, allowed);
         }
     }
 
@@ -58,6 +72,9 @@ final class RealRun implements Truth {
         }
         if (form.extra() == Application.Extra.READ_ARCHIVE) {
             test.reading(Naming.ARCHIVE, this::archived);
+        }
+        if (form.flush() == Application.Flush.WINDOW) {
+            test.closingWindows(Duration.ofMillis(form.flush().periodMs));
         }
         ExactlyOnceVerdict verdict = StrictRun.of(test.from(Naming.INPUT)
                 .group("booking")
@@ -96,17 +113,26 @@ final class RealRun implements Truth {
 
     @Override
     public List<Order> orders() {
-        return messages(Naming.INPUT).stream().map(Order::of).toList();
+        List<Order> orders = new ArrayList<>();
+        cluster.topic(Naming.INPUT)
+                .forEachRecord(
+                        true,
+                        (record, partition) -> orders.add(Order.of(
+                                Rows.parse(new String(record.value(), UTF_8)),
+                                new Order.Origin(partition, record.offset(), record.timestampMs()))));
+        return orders;
     }
 
     @Override
     public List<Map<String, String>> rows(Table table) {
-        return database.rows(table);
+        return CompletableFuture.supplyAsync(() -> database.rows(table), queries)
+                .join();
     }
 
     @Override
     public long oldRows(Table table) {
-        return database.oldRows(table);
+        return CompletableFuture.supplyAsync(() -> database.oldRows(table), queries)
+                .join();
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.tidemark.chaos.generated;
 
 import io.tidemark.chaos.generated.Application.Flaw;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** One instance of a generated application: its poll loop, and what it does after an error. */
 final class Worker {
@@ -11,6 +13,7 @@ final class Worker {
     private final Application application;
     private final Backend backend;
     private final Booking booking;
+    private final Buffer buffer;
     private final Oracle.Witness witness;
     private final List<Order> inHand = new ArrayList<>();
     private boolean isCommitDue;
@@ -19,6 +22,7 @@ final class Worker {
         this.application = application;
         this.backend = backend;
         this.booking = new Booking(application, backend);
+        this.buffer = new Buffer(application);
         this.witness = witness;
     }
 
@@ -26,23 +30,36 @@ final class Worker {
         return !inHand.isEmpty() || isCommitDue;
     }
 
+    Optional<Instant> nextTick() {
+        return buffer.nextTick();
+    }
+
     /** Polls, handles an order or commits. Returns the time that passes before the next step. */
     long step() {
         try {
             if (!inHand.isEmpty()) {
-                return handle(List.copyOf(application.work().isOfAPoll() ? inHand : inHand.subList(0, 1)));
+                return handle(List.copyOf(application.booksTogether() ? inHand : inHand.subList(0, 1)));
             }
             if (isCommitDue) {
                 isCommitDue = false;
-                backend.commit();
+                backend.commit(application.flaw() == Flaw.COMMITS_OPEN_WINDOW ? List.of() : buffer.held());
                 witness.onCommit();
             } else {
-                inHand.addAll(backend.poll());
-                isCommitDue = !inHand.isEmpty();
+                poll();
             }
             return workMs();
         } catch (Failure e) {
             return RETRY_MS;
+        }
+    }
+
+    private void poll() {
+        List<Order> polled = backend.poll();
+        inHand.addAll(buffer.release(polled, backend.now()));
+        if (application.flaw() != Flaw.COMMITS_AT_POLL) {
+            isCommitDue = !inHand.isEmpty();
+        } else if (!polled.isEmpty()) {
+            backend.commit(List.of());
         }
     }
 
