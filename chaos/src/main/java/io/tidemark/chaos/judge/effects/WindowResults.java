@@ -118,7 +118,7 @@ record WindowResults(List<String> identity, List<String> others) {
                     .forEach(path -> found.putIfAbsent(
                             path,
                             new Deviation(
-                                    Damage.DUPLICATED,
+                                    Damage.UNEXPECTED,
                                     now,
                                     null,
                                     path,
