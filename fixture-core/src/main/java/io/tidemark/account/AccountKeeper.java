@@ -72,53 +72,53 @@ public final class AccountKeeper {
         }
     }
 
+    /** Chooses by the API, because {@code instanceof} loads the class of each message that it tries. */
     private void onRequest(Call call, ApiMessage request, short version) {
-        if (request instanceof ProduceRequest produce) {
-            writes.onRequest(call, produce);
-        } else if (request instanceof FetchRequest fetch) {
-            reads.onRequest(call, fetch);
-        } else if (request instanceof ListOffsetsRequest list) {
-            reads.onRequest(call, list);
-        } else if (request instanceof MetadataRequest metadata) {
-            call.client().asksForAllTopics = metadata.topics() == null;
-            metadata.visitEntities(
-                    new EntityVisitor() {
-                        @Override
-                        public void topic(String name, Uuid topicId) {
-                            if (!name.isEmpty()) {
-                                call.client().onTopic(name);
-                            }
-                        }
-                    },
-                    version);
-        } else {
-            coordinators.onRequest(call, request, version);
+        switch (call.api()) {
+            case PRODUCE -> writes.onRequest(call, (ProduceRequest) request);
+            case FETCH -> reads.onRequest(call, (FetchRequest) request);
+            case LIST_OFFSETS -> reads.onRequest(call, (ListOffsetsRequest) request);
+            case METADATA -> onMetadataRequest(call, (MetadataRequest) request, version);
+            default -> coordinators.onRequest(call, request, version);
         }
     }
 
+    private static void onMetadataRequest(Call call, MetadataRequest metadata, short version) {
+        call.client().asksForAllTopics = metadata.topics() == null;
+        metadata.visitEntities(
+                new EntityVisitor() {
+                    @Override
+                    public void topic(String name, Uuid topicId) {
+                        if (!name.isEmpty()) {
+                            call.client().onTopic(name);
+                        }
+                    }
+                },
+                version);
+    }
+
     private void onAnswer(Call call, ApiMessage answer) {
-        if (answer instanceof ProduceResponse produce) {
-            writes.onAnswer(call, produce);
-        } else if (answer instanceof FetchResponse fetch) {
-            reads.onAnswer(call, fetch);
-        } else if (answer instanceof ListOffsetsResponse list) {
-            reads.onAnswer(call, list);
-        } else if (answer instanceof OffsetFetchResponse committed) {
-            reads.onAnswer(call, committed);
-        } else if (answer instanceof CreateTopicsResponse created) {
-            created.topics().forEach(topic -> call.succeeds(topic.name(), topic.errorCode(), topic.errorMessage()));
-        } else if (answer instanceof MetadataResponse metadata) {
-            metadata.topics().forEach(topic -> {
-                String name = topic.name();
-                if (name != null && call.succeeds(name, topic.errorCode(), null)) {
-                    topicNames.put(topic.topicId(), name);
-                }
-            });
-        } else {
-            coordinators.onAnswer(call, answer);
-            if (answer instanceof EndTxnResponse end) {
-                closeCalls.onAnswer(call, end);
+        switch (call.api()) {
+            case PRODUCE -> writes.onAnswer(call, (ProduceResponse) answer);
+            case FETCH -> reads.onAnswer(call, (FetchResponse) answer);
+            case LIST_OFFSETS -> reads.onAnswer(call, (ListOffsetsResponse) answer);
+            case OFFSET_FETCH -> reads.onAnswer(call, (OffsetFetchResponse) answer);
+            case CREATE_TOPICS ->
+                ((CreateTopicsResponse) answer)
+                        .topics()
+                        .forEach(topic -> call.succeeds(topic.name(), topic.errorCode(), topic.errorMessage()));
+            case METADATA ->
+                ((MetadataResponse) answer).topics().forEach(topic -> {
+                    String name = topic.name();
+                    if (name != null && call.succeeds(name, topic.errorCode(), null)) {
+                        topicNames.put(topic.topicId(), name);
+                    }
+                });
+            case END_TXN -> {
+                coordinators.onAnswer(call, answer);
+                closeCalls.onAnswer(call, (EndTxnResponse) answer);
             }
+            default -> coordinators.onAnswer(call, answer);
         }
     }
 

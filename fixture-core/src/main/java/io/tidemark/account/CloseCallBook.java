@@ -34,24 +34,30 @@ final class CloseCallBook {
     private record Ending(When when, String transactionalId) {}
 
     void onRequest(Call call, ApiMessage request) {
-        if (request instanceof ProduceRequest produce) {
-            onTransaction(call, produce.transactionalId());
-        } else if (request instanceof AddOffsetsToTxnRequest add) {
-            onTransaction(call, add.transactionalId());
-        } else if (request instanceof TxnOffsetCommitRequest commit) {
-            onTransaction(call, commit.transactionalId());
-        } else if (request instanceof InitProducerIdRequest init) {
-            String id = AccountKeeper.shortened(init.transactionalId());
-            timeoutsMs.put(id, init.transactionTimeoutMs());
-            transactionStarts.remove(id);
-        } else if (request instanceof EndTxnRequest end) {
-            onEnd(call, AccountKeeper.shortened(end.transactionalId()), end.committed());
-        } else if (request instanceof OffsetCommitRequest commit
-                && !commit.memberId().isEmpty()) {
-            String groupId = AccountKeeper.shortened(commit.groupId());
-            onPoll(call, groupId);
-            CoordinatorBook.offsetsOf(call, commit)
-                    .forEach((partition, offset) -> onCommit(call, groupId, partition, offset));
+        switch (call.api()) {
+            case PRODUCE -> onTransaction(call, ((ProduceRequest) request).transactionalId());
+            case ADD_OFFSETS_TO_TXN -> onTransaction(call, ((AddOffsetsToTxnRequest) request).transactionalId());
+            case TXN_OFFSET_COMMIT -> onTransaction(call, ((TxnOffsetCommitRequest) request).transactionalId());
+            case INIT_PRODUCER_ID -> {
+                InitProducerIdRequest init = (InitProducerIdRequest) request;
+                String id = AccountKeeper.shortened(init.transactionalId());
+                timeoutsMs.put(id, init.transactionTimeoutMs());
+                transactionStarts.remove(id);
+            }
+            case END_TXN -> {
+                EndTxnRequest end = (EndTxnRequest) request;
+                onEnd(call, AccountKeeper.shortened(end.transactionalId()), end.committed());
+            }
+            case OFFSET_COMMIT -> {
+                OffsetCommitRequest commit = (OffsetCommitRequest) request;
+                if (!commit.memberId().isEmpty()) {
+                    String groupId = AccountKeeper.shortened(commit.groupId());
+                    onPoll(call, groupId);
+                    CoordinatorBook.offsetsOf(call, commit)
+                            .forEach((partition, offset) -> onCommit(call, groupId, partition, offset));
+                }
+            }
+            default -> {}
         }
     }
 

@@ -35,7 +35,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps what clients do at the coordinators of their groups and transactions, and the errors of other requests. */
+/**
+ * Keeps what clients do at the coordinators of their groups and transactions, and the errors of other requests. The API is
+ * compared before each {@code instanceof}, which would load the class of a message that the test never sends.
+ */
 final class CoordinatorBook {
     private static final int MOST = 2_000;
 
@@ -69,12 +72,12 @@ final class CoordinatorBook {
                     }
                 },
                 version);
-        if (request instanceof FindCoordinatorRequest find) {
+        if (call.api() == ApiKey.FIND_COORDINATOR && request instanceof FindCoordinatorRequest find) {
             owners.add(
                     find.coordinatorKeys().isEmpty()
                             ? find.key()
                             : find.coordinatorKeys().get(0));
-        } else if (request instanceof AddOffsetsToTxnRequest add) {
+        } else if (call.api() == ApiKey.ADD_OFFSETS_TO_TXN && request instanceof AddOffsetsToTxnRequest add) {
             owners.add(add.transactionalId());
         }
         String owner = owners.isEmpty() ? "" : AccountKeeper.shortened(owners.get(owners.size() - 1));
@@ -82,23 +85,27 @@ final class CoordinatorBook {
     }
 
     private Milestone.@Nullable Type aimOf(Call call, ApiMessage request, String owner) {
-        if (request instanceof JoinGroupRequest join) {
+        if (call.api() == ApiKey.JOIN_GROUP && request instanceof JoinGroupRequest join) {
             return onMemberEpoch(call, owner, 0, join.rebalanceTimeoutMs());
-        } else if (request instanceof ConsumerGroupHeartbeatRequest beat) {
+        } else if (call.api() == ApiKey.CONSUMER_GROUP_HEARTBEAT
+                && request instanceof ConsumerGroupHeartbeatRequest beat) {
             return onMemberEpoch(call, owner, beat.memberEpoch(), beat.rebalanceTimeoutMs());
-        } else if (request instanceof StreamsGroupHeartbeatRequest beat) {
+        } else if (call.api() == ApiKey.STREAMS_GROUP_HEARTBEAT
+                && request instanceof StreamsGroupHeartbeatRequest beat) {
             return onMemberEpoch(call, owner, beat.memberEpoch(), beat.rebalanceTimeoutMs());
-        } else if (request instanceof ShareGroupHeartbeatRequest beat) {
+        } else if (call.api() == ApiKey.SHARE_GROUP_HEARTBEAT && request instanceof ShareGroupHeartbeatRequest beat) {
             return onMemberEpoch(call, owner, beat.memberEpoch(), 0);
-        } else if (request instanceof LeaveGroupRequest leave) {
+        } else if (call.api() == ApiKey.LEAVE_GROUP && request instanceof LeaveGroupRequest leave) {
             add(
                     call,
                     Milestone.Type.LEFT,
                     owner,
                     leave.members().isEmpty() ? null : leave.members().get(0).reason());
-        } else if (request instanceof EndTxnRequest end) {
+        } else if (call.api() == ApiKey.END_TXN && request instanceof EndTxnRequest end) {
             return end.committed() ? Milestone.Type.COMMITTED : Milestone.Type.ABORTED;
-        } else if (request instanceof InitProducerIdRequest init && !owner.isEmpty()) {
+        } else if (call.api() == ApiKey.INIT_PRODUCER_ID
+                && request instanceof InitProducerIdRequest init
+                && !owner.isEmpty()) {
             call.client().transactionTimeoutMs = init.transactionTimeoutMs();
             return Milestone.Type.INITIALIZED;
         }
@@ -120,12 +127,12 @@ final class CoordinatorBook {
 
     static Map<TopicPartition, Long> offsetsOf(Call call, ApiMessage request) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
-        if (request instanceof OffsetCommitRequest commit) {
+        if (call.api() == ApiKey.OFFSET_COMMIT && request instanceof OffsetCommitRequest commit) {
             commit.topics().forEach(topic -> topic.partitions()
                     .forEach(each -> offsets.put(
                             call.partition(topic.name(), topic.topicId(), each.partitionIndex()),
                             each.committedOffset())));
-        } else if (request instanceof TxnOffsetCommitRequest commit) {
+        } else if (call.api() == ApiKey.TXN_OFFSET_COMMIT && request instanceof TxnOffsetCommitRequest commit) {
             commit.topics().forEach(topic -> topic.partitions()
                     .forEach(each -> offsets.put(
                             call.partition(topic.name(), topic.topicId(), each.partitionIndex()),
@@ -139,14 +146,14 @@ final class CoordinatorBook {
         if (open == null) {
             return;
         }
-        if (answer instanceof OffsetCommitResponse commit) {
+        if (call.api() == ApiKey.OFFSET_COMMIT && answer instanceof OffsetCommitResponse commit) {
             commit.topics().forEach(topic -> topic.partitions()
                     .forEach(each -> onCommit(
                             call,
                             open,
                             call.partition(topic.name(), topic.topicId(), each.partitionIndex()),
                             each.errorCode())));
-        } else if (answer instanceof TxnOffsetCommitResponse commit) {
+        } else if (call.api() == ApiKey.TXN_OFFSET_COMMIT && answer instanceof TxnOffsetCommitResponse commit) {
             commit.topics().forEach(topic -> topic.partitions()
                     .forEach(each -> onCommit(
                             call,
@@ -178,36 +185,40 @@ final class CoordinatorBook {
     }
 
     private static boolean succeeds(Call call, String owner, ApiMessage answer) {
-        if (answer instanceof FindCoordinatorResponse find) {
+        if (call.api() == ApiKey.FIND_COORDINATOR && answer instanceof FindCoordinatorResponse find) {
             return call.succeeds(
                     owner,
                     find.coordinators().isEmpty()
                             ? find.errorCode()
                             : find.coordinators().get(0).errorCode(),
                     null);
-        } else if (answer instanceof SaslHandshakeResponse handshake) {
+        } else if (call.api() == ApiKey.SASL_HANDSHAKE && answer instanceof SaslHandshakeResponse handshake) {
             return call.succeeds(owner, handshake.errorCode(), null);
-        } else if (answer instanceof JoinGroupResponse join) {
+        } else if (call.api() == ApiKey.JOIN_GROUP && answer instanceof JoinGroupResponse join) {
             return call.succeeds(owner, join.errorCode(), null);
-        } else if (answer instanceof HeartbeatResponse beat) {
+        } else if (call.api() == ApiKey.HEARTBEAT && answer instanceof HeartbeatResponse beat) {
             return call.succeeds(owner, beat.errorCode(), null);
-        } else if (answer instanceof ConsumerGroupHeartbeatResponse beat) {
+        } else if (call.api() == ApiKey.CONSUMER_GROUP_HEARTBEAT
+                && answer instanceof ConsumerGroupHeartbeatResponse beat) {
             return call.succeeds(owner, beat.errorCode(), beat.errorMessage());
-        } else if (answer instanceof StreamsGroupHeartbeatResponse beat) {
+        } else if (call.api() == ApiKey.STREAMS_GROUP_HEARTBEAT
+                && answer instanceof StreamsGroupHeartbeatResponse beat) {
             return call.succeeds(owner, beat.errorCode(), beat.errorMessage());
-        } else if (answer instanceof ShareGroupHeartbeatResponse beat) {
+        } else if (call.api() == ApiKey.SHARE_GROUP_HEARTBEAT && answer instanceof ShareGroupHeartbeatResponse beat) {
             return call.succeeds(owner, beat.errorCode(), beat.errorMessage());
-        } else if (answer instanceof InitProducerIdResponse init) {
+        } else if (call.api() == ApiKey.INIT_PRODUCER_ID && answer instanceof InitProducerIdResponse init) {
             return call.succeeds(owner, init.errorCode(), null);
-        } else if (answer instanceof AddOffsetsToTxnResponse add) {
+        } else if (call.api() == ApiKey.ADD_OFFSETS_TO_TXN && answer instanceof AddOffsetsToTxnResponse add) {
             return call.succeeds(owner, add.errorCode(), null);
-        } else if (answer instanceof AddPartitionsToTxnResponse add) {
+        } else if (call.api() == ApiKey.ADD_PARTITIONS_TO_TXN && answer instanceof AddPartitionsToTxnResponse add) {
             return add.resultsByTopicV3AndBelow().stream()
                     .flatMap(topic -> topic.resultsByPartition().stream())
                     .filter(each -> each.partitionErrorCode() != ErrorCode.OPERATION_NOT_ATTEMPTED.code())
                     .allMatch(each -> call.succeeds(owner, each.partitionErrorCode(), null));
         }
-        return answer instanceof EndTxnResponse end && call.succeeds(owner, end.errorCode(), null);
+        return call.api() == ApiKey.END_TXN
+                && answer instanceof EndTxnResponse end
+                && call.succeeds(owner, end.errorCode(), null);
     }
 
     private void add(Call call, Milestone.Type type, String owner, @Nullable String reason) {

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 
 /**
  * The ways to run the nodes of a cluster.
@@ -28,30 +27,28 @@ public enum BackendType {
      * The backend that the system property {@value #PROPERTY} names for the whole test run; without it,
      * {@link #IN_JVM}.
      */
-    DEFAULT("", () -> ofProperty().create()),
+    DEFAULT(""),
     /** In the JVM of the test. This is the fastest. */
-    IN_JVM("in-jvm", InProcessBackend::new),
+    IN_JVM("in-jvm"),
     /** Each node in a JVM of its own, so that kills and pauses are those of the operating system. */
-    PROCESSES("processes", ProcessBackend::new),
+    PROCESSES("processes"),
     /** Each node in a container. This needs {@code io.tidemark:tidemark-containers} and Testcontainers. */
-    CONTAINERS("containers", () -> BackendProvider.create("containers", "io.tidemark:tidemark-containers")),
+    CONTAINERS("containers"),
     /**
      * Each node as a process of Apache Kafka, to repeat a test on the original. The build copies Kafka's jars to
      * {@code target/kafka}.
      */
-    APACHE_KAFKA("apache-kafka", ApacheKafkaBackend::new),
+    APACHE_KAFKA("apache-kafka"),
     /**
      * Each node in a container with Apache Kafka. This needs the same libraries as {@link #CONTAINERS}, and no jars of
      * Kafka.
      */
-    APACHE_KAFKA_CONTAINERS(
-            "apache-kafka-containers",
-            () -> BackendProvider.create("apache-kafka-containers", "io.tidemark:tidemark-containers")),
+    APACHE_KAFKA_CONTAINERS("apache-kafka-containers"),
     /**
      * A cluster that already runs, at the address of {@link ClusterSettings#bootstrapServers(String)} or of the system
      * property {@value ExistingClusterBackend#PROPERTY}. A test can use and inspect it, but not disturb it.
      */
-    RUNNING("running", ExistingClusterBackend::ofProperty);
+    RUNNING("running");
 
     /** The system property, and JUnit's configuration parameter, with the backend of a whole test run. */
     public static final String PROPERTY = "tidemark.backend";
@@ -59,11 +56,9 @@ public enum BackendType {
     private static final Duration LEAST_FOR_PROCESSES = Duration.ofMinutes(2);
 
     private final String id;
-    private final Supplier<Backend> backends;
 
-    BackendType(String id, Supplier<Backend> backends) {
+    BackendType(String id) {
         this.id = id;
-        this.backends = backends;
     }
 
     /**
@@ -121,7 +116,14 @@ public enum BackendType {
 
     /** Creates a backend for one cluster. */
     public Backend create() {
-        return backends.get();
+        return switch (this) {
+            case DEFAULT -> ofProperty().create();
+            case IN_JVM -> new InProcessBackend();
+            case PROCESSES -> new ProcessBackend();
+            case CONTAINERS, APACHE_KAFKA_CONTAINERS -> BackendProvider.create(id, "io.tidemark:tidemark-containers");
+            case APACHE_KAFKA -> new ApacheKafkaBackend();
+            case RUNNING -> ExistingClusterBackend.ofProperty();
+        };
     }
 
     /** Returns the name for the property, for example {@code in-jvm}. */

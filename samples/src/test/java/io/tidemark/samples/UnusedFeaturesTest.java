@@ -92,6 +92,9 @@ class UnusedFeaturesTest {
                 "io.tidemark.ClusterHabits",
                 "io.tidemark.ClusterPage",
                 "io.tidemark.TieredStorage",
+                "io.tidemark.backend.apache",
+                "io.tidemark.backend.existing",
+                "io.tidemark.backend.process",
                 "io.tidemark.broker.api.share.ShareHandlers",
                 "io.tidemark.broker.api.transaction.EndTxnHandler",
                 "io.tidemark.broker.log.remote",
@@ -103,14 +106,20 @@ class UnusedFeaturesTest {
                 "io.tidemark.clients.time",
                 "io.tidemark.connect",
                 "io.tidemark.diagnosis",
+                "io.tidemark.effects",
                 "io.tidemark.evidence",
                 "io.tidemark.html",
+                "io.tidemark.http",
+                "io.tidemark.json",
+                "io.tidemark.junit5.manners.ReportOutput",
+                "io.tidemark.junit5.manners.RunReport",
                 "io.tidemark.junit5.repeat",
                 "io.tidemark.nearmiss",
                 "io.tidemark.page",
                 "io.tidemark.quiet",
                 "io.tidemark.recording",
                 "io.tidemark.registry",
+                "io.tidemark.secrets",
                 "org.apache.avro",
                 "org.objectweb.asm"
             })
@@ -120,6 +129,27 @@ class UnusedFeaturesTest {
 
         assertThat(classes.stream().filter(name -> name.startsWith(prefix) && !name.endsWith("Parameters")))
                 .isEmpty();
+    }
+
+    @Test
+    void theReportOfAFailureOnlyNotesWhichTestRuns() {
+        assertThat(loadedFrom("io.tidemark.junit5.report."))
+                .containsOnly("EvidenceName", "FailureEvidence", "ParallelTests", "ParallelTests$Run");
+    }
+
+    /** A chain of {@code instanceof} would load each class that it tries. */
+    @Test
+    void recordingAProducerLoadsNoMessageOfGroupsOrTransactions() {
+        assertThat(loadedFrom("io.tidemark.broker.protocol.message."))
+                .contains("ProduceRequest")
+                .noneMatch(name -> name.matches("\\w*(Group|Txn|Offset|Coordinator)\\w*"));
+    }
+
+    private static List<String> loadedFrom(String prefix) {
+        return classes.stream()
+                .filter(name -> name.startsWith(prefix) && !name.contains("$$Lambda"))
+                .map(name -> name.substring(prefix.length()))
+                .toList();
     }
 
     @Test
@@ -136,7 +166,7 @@ class UnusedFeaturesTest {
     }
 
     /**
-     * The limit is a tenth above what was measured. Raise it only for something that every test needs. Lambdas do not
+     * The limit is 2 % above what was measured. Raise it only for something that every test needs. Lambdas do not
      * count, because each thread that races to link one defines a class for it.
      */
     @Test
@@ -144,6 +174,6 @@ class UnusedFeaturesTest {
         assertThat(classes.stream()
                         .filter(name -> name.startsWith("io.tidemark.") && !name.contains("$$Lambda"))
                         .count())
-                .isLessThan(1_130);
+                .isLessThan(1_100);
     }
 }

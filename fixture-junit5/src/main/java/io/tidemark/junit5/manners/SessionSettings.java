@@ -25,7 +25,7 @@ final class SessionSettings implements LauncherDiscoveryListener, TestExecutionL
     public void testPlanExecutionStarted(TestPlan plan) {
         export(plan.getConfigurationParameters());
         // Not at the discovery, which Maven may also run in its own JVM.
-        RunProperties.warnOfUnknown(namesOf(plan.getConfigurationParameters()), ReportOutput::print);
+        RunProperties.warnOfUnknown(namesOf(plan.getConfigurationParameters()), line -> ReportOutput.print(line));
     }
 
     private void export(ConfigurationParameters parameters) {

@@ -115,9 +115,9 @@ public final class FailureEvidence {
         boolean wasInterrupted = Thread.interrupted();
         for (int i = 0; i < clusters.size(); i++) {
             try {
-                failure.addSuppressed(new ClusterEvidence(tell(clusters.get(i), i, failure)));
+                failure.addSuppressed(ClusterEvidence.of(tell(clusters.get(i), i, failure)));
             } catch (RuntimeException | Error e) {
-                failure.addSuppressed(new ClusterEvidence("\nNo page was written. Its evidence cannot be collected: "
+                failure.addSuppressed(ClusterEvidence.of("\nNo page was written. Its evidence cannot be collected: "
                         + Secrets.UNKNOWN.hide(e.toString())));
                 LOG.warn("Cannot collect the evidence of a failed test", e);
             }
@@ -258,7 +258,12 @@ public final class FailureEvidence {
     private static final class ClusterEvidence extends Exception {
         private static final long serialVersionUID = 1L;
 
-        ClusterEvidence(String state) {
+        /** With a narrower return type, the JVM would load this class to verify its callers, also if the test passes. */
+        static Throwable of(String state) {
+            return new ClusterEvidence(state);
+        }
+
+        private ClusterEvidence(String state) {
             super("The cluster when the test failed:" + state, null, false, false);
         }
     }
