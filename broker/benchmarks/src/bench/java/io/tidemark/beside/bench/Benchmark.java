@@ -24,23 +24,34 @@ final class Benchmark {
     /** The later JVMs only add pairs to the cold figures. */
     private static final int WARM_JVMS = 3;
 
+    /** They warm the brokers of this JVM up, which serve the test on a running cluster. */
+    private static final int WARM_UP_TESTS = 5;
+
     private Benchmark() {}
 
     public static void main(String[] args) throws Exception {
         System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "off");
         Results results = new Results(CONTENDERS);
-        for (int fork = 0; fork < Integer.parseInt(args[0]); fork++) {
-            List<String> order = fork % 2 == 0 ? CONTENDERS : List.of(CONTENDERS.get(1), CONTENDERS.get(0));
+        for (int round = 0; round < WARM_UP_TESTS; round++) {
+            StartMeasurement.wholeTest(new TidemarkContender(), start -> {});
+        }
+        int forks = Integer.parseInt(args[0]);
+        for (int fork = 0; fork < forks; fork++) {
+            System.out.println("Measuring pair " + (fork + 1) + " of " + forks);
+            boolean isOursFirst = fork % 2 == 0;
+            List<String> order = isOursFirst ? CONTENDERS : List.of(CONTENDERS.get(1), CONTENDERS.get(0));
             for (String contender : order) {
                 run(results, StartMeasurement.class, List.of(contender), fork < WARM_JVMS ? args[1] : "0");
+            }
+            // Tidemark's process runs between the two with which it is compared.
+            if (isOursFirst) {
+                runOnRunningCluster(results);
             }
             for (String contender : order) {
                 run(results, JUnitMeasurement.class, List.of(contender));
             }
-            // One test before the measured one warms the brokers of this JVM up.
-            StartMeasurement.wholeTest(new TidemarkContender(), start -> {});
-            try (Contender.Running running = new TidemarkContender().start(3)) {
-                run(results, JUnitMeasurement.class, CONTENDERS.subList(0, 1), running.bootstrapServers());
+            if (!isOursFirst) {
+                runOnRunningCluster(results);
             }
         }
         run(results, FailoverMeasurement.class, CONTENDERS, args[1]);
@@ -49,7 +60,7 @@ final class Benchmark {
             run(results, LoadMeasurement.class, CONTENDERS, args[1], args[3]);
         }
         String conditions = String.format(
-                "Nodes and clients in one JVM, beside %s; Java %s, %d cores, %s.",
+                "Nodes and clients in one JVM, beside the test kit of %s (same-settings); Java %s, %d cores, %s.",
                 args[2],
                 System.getProperty("java.version"),
                 Runtime.getRuntime().availableProcessors(),
@@ -59,9 +70,16 @@ final class Benchmark {
                 conditions + "\n" + results.table() + "\n" + results.coldRatios() + "\nPlots: " + page.toUri());
     }
 
+    private static void runOnRunningCluster(Results results) throws Exception {
+        try (Contender.Running running = new TidemarkContender().start(3)) {
+            run(results, JUnitMeasurement.class, CONTENDERS.subList(0, 1), running.bootstrapServers());
+        }
+    }
+
     /** Runs a measurement in one JVM for each contender. The JVMs take {@link Turns} until all have ended. */
     static void run(Results results, Class<?> main, List<String> contenders, String... arguments)
             throws IOException, InterruptedException {
+        Turns.awaitIdle();
         Map<String, Process> jvms = new LinkedHashMap<>();
         try {
             Deque<String> running = new ArrayDeque<>(contenders);

@@ -10,6 +10,7 @@ enum Figure {
     JUNIT_PROCESS("a JUnit process with one whole test", "ms"),
     JUNIT_CPU("CPU time of that process", "ms"),
     JUNIT_ON_RUNNING("that process on a cluster that already runs", "ms"),
+    JUNIT_ON_RUNNING_CPU("CPU time of that process, without the cluster's", "ms"),
     WHOLE_TEST("a whole test", "ms"),
     CLOSE("close three brokers", "ms"),
     FAILOVER("from the death of a leader to the next acknowledged write", "ms"),
@@ -30,6 +31,10 @@ enum Figure {
     Figure(String text, String unit) {
         this.text = text;
         this.unit = unit;
+    }
+
+    String text() {
+        return text;
     }
 
     void report(double value) {

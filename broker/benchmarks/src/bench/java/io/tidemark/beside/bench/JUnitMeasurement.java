@@ -32,9 +32,8 @@ final class JUnitMeasurement {
         if (hasPassed) {
             Figure figure = isRunning ? Figure.JUNIT_ON_RUNNING : Figure.JUNIT_PROCESS;
             figure.report(ManagementFactory.getRuntimeMXBean().getUptime());
-            if (!isRunning) {
-                Figure.JUNIT_CPU.report(Figure.cpuMs());
-            }
+            Figure cpu = isRunning ? Figure.JUNIT_ON_RUNNING_CPU : Figure.JUNIT_CPU;
+            cpu.report(Figure.cpuMs());
         }
         outcome.getSummary().getFailures().forEach(failure -> failure.getException()
                 .printStackTrace());

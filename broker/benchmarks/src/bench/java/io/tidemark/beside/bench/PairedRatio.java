@@ -30,7 +30,7 @@ record PairedRatio(double mean, double least, double most, int pairs) {
     @Override
     public String toString() {
         return pairs < LEAST_PAIRS
-                ? String.format(Locale.ROOT, "%.3f (too few pairs for an interval)", mean)
+                ? String.format(Locale.ROOT, "%.3f (an interval needs -Dbench.forks=%d or more)", mean, LEAST_PAIRS)
                 : String.format(Locale.ROOT, "%.3f (%.3f to %.3f)", mean, least, most);
     }
 }

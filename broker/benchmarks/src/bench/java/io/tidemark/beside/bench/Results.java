@@ -61,17 +61,19 @@ final class Results {
 
     /** Returns a line for each figure of which a JVM has one value. */
     String coldRatios() {
-        StringBuilder text =
-                new StringBuilder("Tidemark's share of the test kit's time, pair by pair (95 % interval)\n");
+        String method = ", from " + all(Figure.READY_COLD, 0).size() + " pairs (95 % interval)\n";
+        StringBuilder text = new StringBuilder("Tidemark divided by the test kit" + method);
         for (Figure figure :
                 List.of(Figure.READY_COLD, Figure.READY_COLD_CPU, Figure.JUNIT_PROCESS, Figure.JUNIT_CPU)) {
-            text.append(String.format("%-66s%s%n", figure, PairedRatio.of(all(figure, 0), all(figure, 1))));
+            text.append(ratio(figure, all(figure, 1)));
         }
-        return text
-                + String.format(
-                        "%-66s%s%n",
-                        "that process, divided by the one on a running cluster",
-                        PairedRatio.of(all(Figure.JUNIT_PROCESS, 0), all(Figure.JUNIT_ON_RUNNING, 0)));
+        return text + "\nTidemark divided by the process on a cluster that already runs" + method
+                + ratio(Figure.JUNIT_PROCESS, all(Figure.JUNIT_ON_RUNNING, 0))
+                + ratio(Figure.JUNIT_CPU, all(Figure.JUNIT_ON_RUNNING_CPU, 0));
+    }
+
+    private String ratio(Figure ours, List<Double> divisors) {
+        return String.format("%-66s%s%n", ours.text(), PairedRatio.of(all(ours, 0), divisors));
     }
 
     private List<Double> all(Figure figure, int contender) {

@@ -21,11 +21,20 @@ final class Turns {
 
     private Turns() {}
 
-    /**
-     * In a forked JVM: ends its turn and waits for the next one. The turn ends when its files are on disk, and when its
-     * compilers and collectors have finished or five seconds have passed. They would otherwise slow a later round down.
-     */
+    /** In a forked JVM: ends its turn when it is idle, and waits for the next one. */
     static void next() throws IOException, InterruptedException {
+        awaitIdle();
+        System.out.println(WAITING);
+        if (System.in.read() < 0) {
+            throw new EOFException("The benchmark that started this JVM has ended");
+        }
+    }
+
+    /**
+     * Returns when the files of this JVM are on disk, and when its compilers and collectors have finished or five seconds
+     * have passed. They would otherwise slow the next measurement down.
+     */
+    static void awaitIdle() throws IOException, InterruptedException {
         writeDirtyPages();
         OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         for (int sample = 0; sample < MOST_SAMPLES; sample++) {
@@ -34,10 +43,6 @@ final class Turns {
             if (TimeUnit.NANOSECONDS.toMillis(system.getProcessCpuTime() - before) <= IDLE_CPU_MS) {
                 break;
             }
-        }
-        System.out.println(WAITING);
-        if (System.in.read() < 0) {
-            throw new EOFException("The benchmark that started this JVM has ended");
         }
     }
 
