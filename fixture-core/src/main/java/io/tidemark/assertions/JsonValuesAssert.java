@@ -13,6 +13,7 @@ import io.tidemark.json.JsonValue;
 import io.tidemark.json.JsonValue.JsonEither;
 import io.tidemark.json.JsonValue.JsonLiteral;
 import io.tidemark.json.Pairing;
+import io.tidemark.secrets.SecretRule;
 import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -180,7 +181,13 @@ public final class JsonValuesAssert {
 
     private String nearest(JsonValue expected, List<TypedRecord<byte[], JsonValue>> candidates) {
         return candidates.stream()
-                .map(record -> Map.entry(record, JsonDifferences.between(expected, valueOf(record), matching)))
+                .map(record -> Map.entry(
+                        record,
+                        JsonDifferences.between(
+                                expected,
+                                valueOf(record),
+                                matching,
+                                (path, value) -> SecretRule.hidesUnder(path) ? SecretRule.HIDDEN : value)))
                 .min(Comparator.comparing(Map.Entry::getValue, JsonDifferences.NEAREST_FIRST))
                 .map(near ->
                         "\n  The nearest record is at offset " + near.getKey().offset() + " of "

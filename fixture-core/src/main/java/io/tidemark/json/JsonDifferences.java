@@ -5,13 +5,13 @@ import io.tidemark.json.JsonValue.JsonArray;
 import io.tidemark.json.JsonValue.JsonEither;
 import io.tidemark.json.JsonValue.JsonObject;
 import io.tidemark.json.JsonValue.JsonString;
-import io.tidemark.secrets.SecretRule;
 import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
 
 /** Explains where JSON differs from the expected JSON, and how near to it it is. */
@@ -29,16 +29,20 @@ public final class JsonDifferences {
     private static final Pattern PLAIN_NAME = Pattern.compile("[\\w-]+");
 
     private final JsonMatching matching;
+    private final BinaryOperator<String> hiding;
     private final List<String> lines = new ArrayList<>();
     private int matchCount;
     private int leadingMatchCount;
 
-    private JsonDifferences(JsonMatching matching) {
+    private JsonDifferences(JsonMatching matching, BinaryOperator<String> hiding) {
+        this.hiding = hiding;
         this.matching = matching;
     }
 
-    public static JsonDifferences between(JsonValue expected, JsonValue actual, JsonMatching matching) {
-        JsonDifferences differences = new JsonDifferences(matching);
+    /** @param hiding gets a path and its value, and returns what a message may show */
+    public static JsonDifferences between(
+            JsonValue expected, JsonValue actual, JsonMatching matching, BinaryOperator<String> hiding) {
+        JsonDifferences differences = new JsonDifferences(matching, hiding);
         differences.compare("$", expected, actual);
         return differences;
     }
@@ -126,7 +130,7 @@ public final class JsonDifferences {
         return PLAIN_NAME.matcher(name).matches() ? path + "." + name : path + "[" + new JsonString(name) + "]";
     }
 
-    private static String shown(String path, JsonValue value) {
-        return SecretRule.hidesUnder(path) ? SecretRule.HIDDEN : Html.shortened(value.toString(), MAX_VALUE_CHARS);
+    private String shown(String path, JsonValue value) {
+        return hiding.apply(path, Html.shortened(value.toString(), MAX_VALUE_CHARS));
     }
 }

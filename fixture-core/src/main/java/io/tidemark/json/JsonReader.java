@@ -40,6 +40,11 @@ public final class JsonReader {
         return new JsonReader(text, false).whole();
     }
 
+    /** Reads leniently, and ignores what follows the value. */
+    public static JsonValue readFirst(String text) throws ParseException {
+        return new JsonReader(text, false).value(0);
+    }
+
     private JsonValue whole() throws ParseException {
         JsonValue value = value(0);
         skipSpace();

@@ -48,7 +48,7 @@ class JsonComparisonTest {
         }
         assertThat(String.join(
                         "; ",
-                        JsonDifferences.between(json(expected), json(actual), matching)
+                        JsonDifferences.between(json(expected), json(actual), matching, (path, value) -> value)
                                 .lines()))
                 .isEqualTo(differences == null ? "" : differences.replace('\'', '"'));
     }

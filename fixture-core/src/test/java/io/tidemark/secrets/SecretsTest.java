@@ -3,6 +3,7 @@ package io.tidemark.secrets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.config.BrokerConfigs;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -175,7 +176,25 @@ class SecretsTest {
 
         assertThat(Secrets.UNKNOWN.hide(json)).isEqualTo("{\"password\":\"hidden\"}");
         assertThat(JsonStrings.replace(json, (name, value) -> value.substring(0, 2)))
-                .isEqualTo("{\"password\":\"a\\n\"}");
+                .isEqualTo("{\"password\":\"a\\u000a\"}");
+    }
+
+    @Test
+    void configsAreFoundInARequestWithABraceTooMany() {
+        List<String> found = new ArrayList<>();
+
+        JsonStrings.forEach(
+                "{\"config\": {\"tasks.max\": 1, \"password\": \"s3cret\"}}}",
+                (name, value) -> found.add(name + "=" + value));
+
+        assertThat(found).containsExactly("password=s3cret");
+    }
+
+    @Test
+    void aRecordWithoutASecretKeepsItsBytes() {
+        for (String value : List.of("{ \"worker_id\" : \"a\\/b\" }", "no JSON: \"worker_id\"")) {
+            assertThat(JsonStrings.replace(value, (name, text) -> text)).isEqualTo(value);
+        }
     }
 
     @Test
