@@ -65,10 +65,13 @@ final class ClientCauses {
                                 + " ms. Raise the quota, or wait longer"));
     }
 
-    /** An application may have a producer that it does not use, so this counts only if no client has ever written. */
+    /** An application may have a producer that it does not use, so this counts only if no record was written or read since its last request. */
     static Stream<Cause> onlyBootstrapped(Facts facts) {
         return facts.clients()
-                .filter(client -> facts.account.writes().isEmpty()
+                .filter(client -> facts.account.writes().stream()
+                                .allMatch(write -> write.when().isBefore(client.lastSeen()))
+                        && facts.account.deliveries().stream()
+                                .allMatch(sent -> sent.when().isBefore(client.lastSeen()))
                         && mayProduce(client)
                         && client.hasSent(ApiKey.METADATA)
                         && client.topics().isEmpty()

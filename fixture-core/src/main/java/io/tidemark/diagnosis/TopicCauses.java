@@ -10,7 +10,9 @@ import io.tidemark.state.PartitionState;
 import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TimelineEvent;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -118,9 +120,11 @@ final class TopicCauses {
 
     /** A test that names a topic in its failure has read it with an assertion, and needs no consumer. */
     Stream<Cause> withoutConsumer() {
-        List<String> unread = unread();
+        boolean hasListeners = fetched.stream().anyMatch(facts::isOfApplication);
+        List<String> unread = unread().stream()
+                .filter(topic -> !hasListeners || isAllThatLacks(topic))
+                .toList();
         if (unread.isEmpty()
-                || fetched.stream().anyMatch(facts::isOfApplication)
                 || facts.topics().stream().anyMatch(failure.symptom::isAbout)
                 || facts.partitions.stream().map(PartitionState::name).anyMatch(failure.symptom::names)
                 || facts.clients()
@@ -133,6 +137,23 @@ final class TopicCauses {
                         account.now(),
                         "No consumer has asked for the records in " + Words.listed(unread.stream())
                                 + ". If one should, it was not started, has other bootstrap.servers, or was polled too briefly: poll in a loop"));
+    }
+
+    /** Beside a listener, an unread topic is often its output. It counts only if no other topic has as many records as the test lacks. */
+    private boolean isAllThatLacks(String topic) {
+        Map<String, Long> sizes = account.writes().stream()
+                .filter(write -> write.isAcknowledged()
+                        && failure.testStart.isBefore(write.when())
+                        && !isForDeadLetters(write.partition().topic()))
+                .collect(Collectors.groupingBy(
+                        write -> write.partition().topic(),
+                        Collectors.summingLong(write -> write.batch().recordCount())));
+        long size = sizes.getOrDefault(topic, 0L);
+        return Collections.frequency(sizes.values(), size) == 1
+                && failure.symptom
+                        .counts()
+                        .filter(both -> both.actual() == 0 && both.expected() == size)
+                        .isPresent();
     }
 
     static boolean isForDeadLetters(String topic) {

@@ -46,17 +46,9 @@ class CausesIT {
         }
     }
 
-    /** Leaves out the scenarios in which no listener can get a record. */
-    static Stream<Mistake> mistakesBesideAListener() {
-        return mistakes()
-                .filter(mistake -> !(mistake instanceof RightsMistake)
-                        && mistake != ClusterMistake.WRONG_ADVERTISED_ADDRESS
-                        && mistake != ClusterMistake.WRONG_BOOTSTRAP_SERVERS);
-    }
-
     @Tag("long")
     @ParameterizedTest
-    @MethodSource("mistakesBesideAListener")
+    @MethodSource("mistakes")
     void anExpectedErrorDoesNotHideTheMistake(Mistake mistake) {
         try (Scene scene = new Scene().afterAnExpectedError()) {
             assertIsFirst(mistake, findingsOf(scene, failureOf(mistake, scene)));

@@ -26,7 +26,7 @@ enum RightsMistake implements Mistake {
     MAY_NOT_WRITE {
         @Override
         public void run(Scene scene, boolean isMade) throws Exception {
-            Cluster cluster = scene.start(builder -> builder.authorizer().topic("orders"));
+            Cluster cluster = scene.startWithAuthorizer();
             cluster.access().allow("ANONYMOUS", AclOperation.WRITE).onTopic(isMade ? "payments" : "orders");
             sendAndForget(scene.producer("shop"), order("order-1"));
             expect(1, scene.orders().committedRecords());
@@ -41,7 +41,7 @@ enum RightsMistake implements Mistake {
     MAY_NOT_JOIN_GROUP {
         @Override
         public void run(Scene scene, boolean isMade) throws Exception {
-            Cluster cluster = scene.start(builder -> builder.authorizer().topic("orders"));
+            Cluster cluster = scene.startWithAuthorizer();
             cluster.access()
                     .allow("ANONYMOUS", AclOperation.WRITE, AclOperation.READ)
                     .onTopic("orders");

@@ -7,6 +7,7 @@ import static io.tidemark.diagnosis.Steps.pollUntil;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.PartitionHandle;
+import io.tidemark.broker.acl.AclOperation;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -42,6 +43,7 @@ final class Scene implements AutoCloseable {
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
     private @Nullable Cluster cluster;
     private boolean provokesError;
+    private boolean hasAuthorizer;
     private long testStartNanos = System.nanoTime();
 
     /** Starts the cluster of a scenario that needs another one than the default. */
@@ -59,6 +61,11 @@ final class Scene implements AutoCloseable {
         return cluster;
     }
 
+    Cluster startWithAuthorizer() {
+        hasAuthorizer = true;
+        return start(builder -> builder.authorizer().topic("orders"));
+    }
+
     /** Begins the scenario with a listener that fails at a bad record, and goes on to a good one. */
     Scene afterAnExpectedError() {
         provokesError = true;
@@ -67,6 +74,13 @@ final class Scene implements AutoCloseable {
 
     private void provokeError() {
         cluster().createTopic("samples", topic -> topic.partitions(1).config("min.insync.replicas", "1"));
+        if (hasAuthorizer) {
+            cluster()
+                    .access()
+                    .allow("ANONYMOUS", AclOperation.WRITE, AclOperation.READ)
+                    .onTopic("samples");
+            cluster().access().allow("ANONYMOUS", AclOperation.READ).onGroup("sampling");
+        }
         try (Producer<String, String> producer = producer("sampler", "enable.idempotence=false")) {
             Consumer<String, String> listener = consumer("sample-consumer", "group.id=sampling");
             TopicPartition samples = new TopicPartition("samples", 0);
