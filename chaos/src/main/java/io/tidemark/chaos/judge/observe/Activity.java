@@ -25,6 +25,9 @@ public final class Activity {
     /** True from a step after a fetch until its commit is answered. */
     private boolean isInBatch;
 
+    /** True if it has sent offsets to a transaction after a pause, and no other step since. */
+    private boolean hasPaused;
+
     private Toxic toxic = Toxic.NONE;
     private int disturbedRequests;
     private int commits;
@@ -64,6 +67,7 @@ public final class Activity {
     synchronized void onFetch(List<String> partitions) {
         newInput.addAll(partitions);
         sinceFetch.clear();
+        hasPaused = false;
         hasFetched = true;
         awaitsCommit = true;
         stepNanos = System.nanoTime();
@@ -73,6 +77,7 @@ public final class Activity {
     synchronized void onRequest(Step step) {
         sinceFetch.add(step);
         if (step.role() != Role.QUERY) {
+            hasPaused = step.role() == Role.COMMIT && step.isInTransaction() && isAfterPause();
             stepNanos = System.nanoTime();
             isInBatch = awaitsCommit;
         }
@@ -96,6 +101,11 @@ public final class Activity {
     /** Returns true if the instance has taken no step for this time. */
     public synchronized boolean isQuietFor(Duration time) {
         return Timing.hasPassed(time, stepNanos);
+    }
+
+    /** Returns true if a step that begins now follows a pause. The offsets of a transaction may overtake its lingering records. */
+    synchronized boolean isAfterPause() {
+        return hasPaused || isQuietFor(Timing.REACTION);
     }
 
     /** Records that the current batch may end without a commit. */

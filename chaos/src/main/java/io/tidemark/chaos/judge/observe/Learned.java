@@ -67,7 +67,7 @@ final class Learned {
         if (isLearning && instance.sinceFetch().contains(step)) {
             repeated.add(step);
         }
-        if (isLearning && step.isOutput() && !isSource && instance.isQuietFor(Timing.REACTION)) {
+        if (isLearning && step.isOutput() && !isSource && instance.isAfterPause()) {
             traits.add(Trait.BUFFERS);
         }
         if (hasLearned && step.isPlainSend() && !steps.contains(step)) {
