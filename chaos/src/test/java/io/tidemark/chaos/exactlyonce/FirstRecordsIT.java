@@ -164,8 +164,8 @@ class FirstRecordsIT extends Bookshop {
                         }));
 
         assertThat(test.verdict().report())
-                .contains("DUPLICATED (1): 0", "delivered the record again", "onPartitionsRevoked")
-                .doesNotContain("the test may expect");
+                .contains("DUPLICATED (1): 0", "delivered the record again", "in one Kafka transaction")
+                .doesNotContain("the test may expect", "onPartitionsRevoked");
     }
 
     @Test

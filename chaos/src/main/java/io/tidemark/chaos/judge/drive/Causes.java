@@ -10,16 +10,26 @@ import io.tidemark.chaos.judge.report.Moment;
 import io.tidemark.chaos.judge.report.Violation;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Gives each violation its cause, and says why an output is wrong where no trial has caused it. */
 record Causes(Harness harness, Backlog backlog) {
     /** Records the cause of each violation that is new, and returns all that the output has now. */
     List<Violation> blame(Function<Violation, Cause> cause) {
+        return blame(violation -> true, cause);
+    }
+
+    /** Leaves the duplicates to a later call, because their cure depends on the steps of the application. */
+    List<Violation> blameWhileLearning(Function<Violation, Cause> cause) {
+        return blame(violation -> violation.damage() != Damage.DUPLICATED, cause);
+    }
+
+    private List<Violation> blame(Predicate<Violation> which, Function<Violation, Cause> cause) {
         backlog.confirm();
         List<Violation> wrong = backlog.violations();
         List<String> logged = harness.logged().quotes();
-        wrong.forEach(violation ->
-                harness.coverage().blame(violation, () -> completed(cause.apply(violation), violation, logged)));
+        wrong.stream().filter(which).forEach(violation -> harness.coverage()
+                .blame(violation, () -> completed(cause.apply(violation), violation, logged)));
         if (!wrong.isEmpty()) {
             harness.phase().markBroken();
         }
@@ -60,12 +70,17 @@ record Causes(Harness harness, Backlog backlog) {
         if (violation.damage() == Damage.DUPLICATED && wasDeliveredAgain(violation.number())) {
             return Cause.withoutTrial(
                     "appeared before the first fault, when Kafka delivered the record again, as it does in a rebalance while instances start",
-                    Cure.HANDLE_REVOCATION.text("", false));
+                    cureOfEarlyRepeat(symptomsOf(violation)));
         }
         return Cause.withoutTrial(
                 "appeared without any fault, so the test may expect an output"
                         + " that the application is not meant to write",
                 cure(violation));
+    }
+
+    /** A run that has ended before the steps were learned cannot choose a cure. */
+    private static String cureOfEarlyRepeat(Symptoms seen) {
+        return seen.cycle().steps().isEmpty() ? "" : Faults.newMember().cure(seen);
     }
 
     private boolean wasDeliveredAgain(long number) {

@@ -61,7 +61,7 @@ final class Learning {
                 rejection.check(true);
             }
             isComplete = isComplete && backlog.awaitEmpty();
-            causes.blame(causes::withoutTrial);
+            causes.blameWhileLearning(causes::withoutTrial);
             isComplete = isComplete && tryAbortedInput() && learnSteps();
             if (isFirst) {
                 rejection.checkDeadLetters();
@@ -119,7 +119,7 @@ final class Learning {
                 .since(startNanos);
         Predicate<Violation> isItsDamage = one -> one.damage() == Damage.ABORTED_VISIBLE
                 || (!wasBroken && one.damage() == Damage.WRONG_VALUE && harness.readsUncommitted());
-        List<Violation> wrong = causes.blame(one -> isItsDamage.test(one)
+        List<Violation> wrong = causes.blameWhileLearning(one -> isItsDamage.test(one)
                 ? Cause.of(
                         result,
                         List.of(),

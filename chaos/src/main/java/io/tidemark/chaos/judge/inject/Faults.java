@@ -62,4 +62,8 @@ public final class Faults {
     public static StepFault kill(boolean isAfterwards) {
         return new Kill(isAfterwards);
     }
+
+    public static StepFault newMember() {
+        return new NewMember();
+    }
 }
