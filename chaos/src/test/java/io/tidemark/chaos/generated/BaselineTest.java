@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** How the undisturbed work of a slow or large application is recorded, on models. */
 class BaselineTest {
+    private static final Policy STRICT = new Policy(true, Set.of());
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private static Application inserting(int oldRows, long workMs) {
@@ -62,6 +63,30 @@ class BaselineTest {
         recorder.warmUp(() -> {});
         recorder.learn();
         assertThat(recorder.model().orElseThrow().disagreements()).isEmpty();
+    }
+
+    private static long timeOfBaselineMs(Application application, Policy policy) {
+        ModelSubject subject = new ModelSubject(application, 1);
+        Recorder recorder = new Recorder(subject, new Allowances(Set.of(), Set.of(), false), policy, PATIENCE);
+        recorder.warmUp(() -> {});
+        recorder.learn();
+        assertThat(recorder.model().orElseThrow().numbers(subject.look())).hasSameSizeAs(subject.backend.log);
+        return subject.nowMs();
+    }
+
+    @Test
+    void batchEndsWithItsCommitAndItsUsualEffects() {
+        Application application = inserting(0, 1);
+
+        assertThat(timeOfBaselineMs(application, STRICT))
+                .isLessThanOrEqualTo(timeOfBaselineMs(application, Policy.LENIENT) - 600);
+    }
+
+    @Test
+    void applicationThatWritesAfterItsCommitKeepsItsQuietTimes() {
+        Application application = inserting(0, 200).with(Flaw.COMMITS_AT_POLL);
+
+        assertThat(timeOfBaselineMs(application, STRICT)).isEqualTo(timeOfBaselineMs(application, Policy.LENIENT));
     }
 
     /** Gets no CPU time near the end of a baseline, with a fetch under way, and catches up right after it. */

@@ -27,7 +27,7 @@ public record Snapshot(
     }
 
     /** Returns a place as it is here, which is empty if it does not exist yet. */
-    Place stateOf(Place other) {
+    public Place stateOf(Place other) {
         return places.getOrDefault(other.name(), other.emptied());
     }
 

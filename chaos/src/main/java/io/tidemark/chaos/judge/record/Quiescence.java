@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out when an application whose effects are not known yet has finished its work. Its times follow those that the application
@@ -37,7 +38,13 @@ final class Quiescence {
     /** The longest time so far between two changes of one place, while the input was not committed. */
     private long paceMs;
 
-    Quiescence(Subject subject, Duration patience) {
+    /** True while a batch may end with its commit and its usual effects. An effect after a commit ends that. */
+    private boolean goesByEvents;
+
+    private Growth usual = Growth.UNKNOWN;
+
+    Quiescence(Subject subject, Duration patience, boolean goesByEvents) {
+        this.goesByEvents = goesByEvents;
         this.subject = subject;
         this.patienceMs = patience.toMillis();
     }
@@ -48,6 +55,7 @@ final class Quiescence {
     }
 
     void bePatientFor(Duration time) {
+        goesByEvents = false;
         quietMs = Math.max(quietMs, time.toMillis());
     }
 
@@ -79,11 +87,14 @@ final class Quiescence {
         subject.await(FOREVER, () -> {
             watch.look();
             onLook.run();
+            watch.followCommit();
             return watch.isOutOfPatience() || watch.isAtRest(isFirst);
         });
         awaited = isFirst || watch.firstChanges.isEmpty()
                 ? Set.copyOf(watch.firstChanges.keySet())
                 : watch.firstChanges.keySet().stream().filter(awaited::contains).collect(Collectors.toSet());
+        usual = watch.growth();
+        goesByEvents &= watch.hasEndedWithCommit();
         return !watch.firstChanges.isEmpty();
     }
 
@@ -105,7 +116,8 @@ final class Quiescence {
     private final class Watch {
         private final Map<String, Long> firstChanges = new HashMap<>();
         private final Map<String, Long> lastChanges = new HashMap<>();
-        private Map<String, Place> last = subject.look().places();
+        private final Snapshot start = subject.look();
+        private Snapshot last = start;
         private long changedMs = subject.nowMs();
         private long rebalancedMs = -1;
         private long uncommittedMs = subject.nowMs();
@@ -118,12 +130,14 @@ final class Quiescence {
         /** Since when the application has been done with the input; negative while it is not. */
         private long doneMs = -1;
 
+        /** The effects when all input was first seen to be committed. */
+        private @Nullable Snapshot atCommit;
+
         boolean look() {
             Snapshot snapshot = subject.look();
-            Map<String, Place> now = snapshot.places();
             boolean hasChanged = false;
-            for (Place place : now.values()) {
-                Place before = last.get(place.name());
+            for (Place place : snapshot.places().values()) {
+                Place before = last.places().get(place.name());
                 if (!restless.contains(place.name())
                         && (before == null ? !isEmpty(place) : !place.hasContentOf(before))) {
                     hasChanged = true;
@@ -134,7 +148,7 @@ final class Quiescence {
                                     && snapshot.recentInputsIn(place) > snapshot.recentInputsIn(before));
                 }
             }
-            last = now;
+            last = snapshot;
             return hasChanged;
         }
 
@@ -168,6 +182,24 @@ final class Quiescence {
             return subject.nowMs() - Math.max(changedMs, deliveredMs) >= patienceMs;
         }
 
+        void followCommit() {
+            if (goesByEvents && atCommit == null && subject.commits() == Commits.ALL) {
+                atCommit = subject.lookClosely();
+                look();
+            }
+        }
+
+        /** Returns true if all input is committed, and no effect has come afterwards. */
+        boolean hasEndedWithCommit() {
+            Snapshot then = atCommit;
+            return then != null
+                    && last.places().values().stream().allMatch(place -> place.hasContentOf(then.stateOf(place)));
+        }
+
+        Growth growth() {
+            return Growth.between(start, last, firstChanges.keySet());
+        }
+
         boolean hasLasted(long timeMs) {
             return subject.nowMs() - changedMs >= timeMs;
         }
@@ -189,6 +221,9 @@ final class Quiescence {
                         && isCommitted
                         && nowMs - uncommittedMs >= ampleMs
                         && nowMs - doneMs >= RESTLESS_MS + ampleMs;
+            }
+            if (hasEndedWithCommit() && growth().repeats(usual)) {
+                return true;
             }
             long neededMs = isFirst
                     ? isCommitted ? MARGIN_MS : Timing.COMMIT_INTERVAL.toMillis()

@@ -48,7 +48,7 @@ public final class Recorder {
         this.allowances = allowances;
         this.policy = policy;
         this.patience = patience;
-        this.quiescence = new Quiescence(subject, patience);
+        this.quiescence = new Quiescence(subject, patience, policy.isStrict());
     }
 
     /**
