@@ -11,11 +11,14 @@ import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
 import io.tidemark.chaos.judge.inject.Cure;
 import io.tidemark.gallery.plain.Remedies;
 import io.tidemark.gallery.plain.StreamsBilling;
+import io.tidemark.gallery.spring.OrderDeserializer;
 import io.tidemark.requests.ClientFault;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.kafka.support.serializer.ErrorHandlingDeserializer;
 
 /** For each cure, tests that a wrong application is given it, and that the finding goes when it is applied. */
 class CuresIT {
@@ -34,6 +37,14 @@ class CuresIT {
 
         Patient running(Application other) {
             return new Patient(pair, other, setup);
+        }
+
+        /** Returns the correct form of a Spring application, with other properties. */
+        Patient configured(List<String> properties) {
+            return running(new Application.SpringBoot(
+                    ((Application.SpringBoot) application).source(),
+                    Stream.concat(properties.stream(), Stream.of("billing.mistake=false"))
+                            .toArray(String[]::new)));
         }
 
         Patient at(String trial) {
@@ -126,27 +137,73 @@ class CuresIT {
     }
 
     static Stream<Cure> cures() {
-        return Stream.of(Cure.values())
-                .filter(cure -> Pair.chosen().anyMatch(patientOf(cure).pair()::equals))
-                .filter(cure -> cure.name().matches(System.getProperty("tidemark.gallery.cures", ".*")));
+        return Stream.of(Cure.values()).filter(cure -> isChosen(cure, patientOf(cure)));
+    }
+
+    private static boolean isChosen(Cure cure, Patient patient) {
+        return Pair.chosen().anyMatch(patient.pair()::equals)
+                && cure.name().matches(System.getProperty("tidemark.gallery.cures", ".*"));
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("cures")
     void findingGoesWithItsCure(Cure cure) throws Exception {
-        assertThatThrownBy(() -> judge(cure, false).assertHolds())
+        assertThatThrownBy(() -> judge(cure, patientOf(cure), false).assertHolds())
                 .as("%s", cure)
-                .hasMessageContaining("usual cure: " + cure.text("bills", false));
+                .hasMessageContaining("usual cure: "
+                        + cure.text("bills", patientOf(cure).application() instanceof Application.SpringBoot));
 
-        ExactlyOnceVerdict cured = judge(cure, true);
+        ExactlyOnceVerdict cured = judge(cure, patientOf(cure), true);
         // With a long timeout, the only trial of that test is impossible.
         assertThat(cured.conclusion())
                 .as("%s: %s", cure, cured)
                 .isEqualTo(cure == Cure.LONGER_TIMEOUT ? Conclusion.SHOWN_NOTHING : Conclusion.HOLDS);
     }
 
-    private static ExactlyOnceVerdict judge(Cure cure, boolean isCured) throws Exception {
-        Patient patient = patientOf(cure);
+    /** Returns the application for a cure that has a further sentence for Spring. */
+    private static Patient springPatientOf(Cure cure, boolean isCured) {
+        String prefix = "spring.kafka.producer.transaction-id-prefix=billing-${tidemark.instance}-";
+        String deserializer = "spring.kafka.consumer.value-deserializer=";
+        return switch (cure) {
+            case ONE_TRANSACTION ->
+                new Patient(Pair.SPRING_TRANSACTIONS).configured(isCured ? List.of(prefix) : List.of());
+            case SEEK_WHEN_FENCED ->
+                new Patient(Pair.SPRING_TRANSACTIONS)
+                        .configured(List.of(prefix, "billing.stop-when-fenced=" + isCured))
+                        .at("a transaction timeout before END_TXN");
+            case SKIP_ONE_RECORD ->
+                new Patient(Pair.SPRING_ERROR_HANDLER)
+                        .configured(List.of(
+                                deserializer
+                                        + (isCured ? ErrorHandlingDeserializer.class : OrderDeserializer.class)
+                                                .getName(),
+                                "spring.kafka.consumer.properties.spring.deserializer.value.delegate.class="
+                                        + OrderDeserializer.class.getName()))
+                        .at("unreadable input after FETCH");
+            default -> throw new AssertionError("Add a Spring application for " + cure);
+        };
+    }
+
+    /** Two cures have the same sentence about the error handler, and the usual case of one of them is a Spring application. */
+    static Stream<Cure> springCures() {
+        return Stream.of(Cure.values())
+                .filter(cure -> !cure.text("", true).equals(cure.text("", false)))
+                .filter(cure -> cure != Cure.UNLIMITED_RETRIES && cure != Cure.RETRY_AFTER_ERROR)
+                .filter(cure -> isChosen(cure, springPatientOf(cure, false)));
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("springCures")
+    void findingGoesWithItsCureForSpring(Cure cure) throws Exception {
+        assertThatThrownBy(
+                        () -> judge(cure, springPatientOf(cure, false), false).assertHolds())
+                .hasMessageContaining("usual cure: " + cure.text("bills", true));
+
+        ExactlyOnceVerdict cured = judge(cure, springPatientOf(cure, true), true);
+        assertThat(cured.conclusion()).as("%s: %s", cure, cured).isEqualTo(Conclusion.HOLDS);
+    }
+
+    private static ExactlyOnceVerdict judge(Cure cure, Patient patient, boolean isCured) throws Exception {
         // One cure changes the promise, and not the application.
         boolean hasMistake = !isCured && cure != Cure.ALLOW_REPEATS;
         int instances = cure == Cure.LONGER_TIMEOUT || cure == Cure.ALLOW_REPEATS ? 1 : Layout.USUAL.instances();

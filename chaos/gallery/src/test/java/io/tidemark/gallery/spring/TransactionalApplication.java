@@ -36,6 +36,8 @@ public class TransactionalApplication {
     void bill(ConsumerRecord<String, String> order) {
         if (hasMistake) {
             kafka.executeInTransaction(own -> own.send("bills", order.key(), order.value()));
+        } else if (!kafka.isTransactional()) {
+            kafka.send("bills", order.key(), order.value()).join();
         } else {
             kafka.send("bills", order.key(), order.value());
         }
