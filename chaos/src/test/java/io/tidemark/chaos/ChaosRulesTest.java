@@ -38,6 +38,8 @@ class ChaosRulesTest {
                                 "starts the server of the application's own H2, which is optional",
                                 "ObjectJson",
                                 "reads the fields of any object that a function of the test returns",
+                                "ProtobufObjects",
+                                "reads messages of the user's Protobuf, which is no dependency",
                                 "SchemaObjects",
                                 "copies objects of the user's Avro and Protobuf, which are no dependencies",
                                 "RecordingProxy",

@@ -97,6 +97,26 @@ public final class ReplicaRecord {
         this.decodingProblem = decodingProblem;
     }
 
+    private ReplicaRecord(byte @Nullable [] key, byte @Nullable [] value, List<Header> headers) {
+        this.offset = -1;
+        this.leaderEpoch = -1;
+        this.timestampMs = -1;
+        this.producerId = -1;
+        this.producerEpoch = -1;
+        this.transactionOutcome = TransactionOutcome.PLAIN;
+        this.key = key;
+        this.value = value;
+        this.headers = headers;
+        this.decodedKey = null;
+        this.decodedValue = null;
+        this.decodingProblem = null;
+    }
+
+    /** Returns a record that is in no log, for a service to decode. Its offset, its time and its epochs are -1. */
+    public static ReplicaRecord unstored(byte @Nullable [] key, byte @Nullable [] value, List<Header> headers) {
+        return new ReplicaRecord(key, value, headers);
+    }
+
     public static ReplicaRecord of(RecordBatch batch, LogRecord record) {
         return new ReplicaRecord(batch, record);
     }

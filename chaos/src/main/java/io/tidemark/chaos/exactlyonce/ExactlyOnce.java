@@ -12,6 +12,7 @@ import io.tidemark.chaos.judge.effects.Allowances;
 import io.tidemark.chaos.judge.effects.Rounds;
 import io.tidemark.chaos.judge.inject.Faults;
 import io.tidemark.chaos.judge.plan.Selection;
+import io.tidemark.chaos.judge.read.RecordDecoding;
 import io.tidemark.chaos.judge.report.Policy;
 import io.tidemark.chaos.judge.report.ReportFiles;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
@@ -114,6 +115,7 @@ public final class ExactlyOnce {
     private @Nullable LongConsumer preparation;
     private @Nullable Duration windowStep;
     private final Map<String, Callable<? extends Iterable<?>>> readers = new HashMap<>();
+    private final Map<String, RecordDecoding.Decoder> decoders = new HashMap<>();
 
     /** One application of a chain, with the topic that it reads. */
     private record Stage(String input, String group, int instances, Pipeline.Factory factory) {}
@@ -135,6 +137,13 @@ public final class ExactlyOnce {
     public interface Call {
         /** Gives the application the input with a number. Throws if the application has not accepted it. */
         void send(long number, RunningApplication application) throws Exception;
+    }
+
+    /** Reads the binary value of a record. */
+    @FunctionalInterface
+    public interface Decoder {
+        /** Returns a record of Avro, a message of Protobuf, a map, another object or a text of JSON. */
+        Object decode(byte[] value) throws Exception;
     }
 
     /** Writes the state that one input needs. */
@@ -306,6 +315,19 @@ public final class ExactlyOnce {
             throw new IllegalArgumentException(
                     "Each call of reading(...) needs a name of its own, such as mongo.payment: [" + name + "]");
         }
+        return this;
+    }
+
+    /**
+     * Lets a verdict without a description of the output read the fields of binary values, in an input or an output topic. Values
+     * whose schema is in the cluster's registry need no decoder.
+     *
+     * <pre>{@code
+     * .decoding("bills", Bill::parseFrom)
+     * }</pre>
+     */
+    public ExactlyOnce decoding(String topic, Decoder values) {
+        decoders.put(topic, values::decode);
         return this;
     }
 
@@ -774,9 +796,9 @@ public final class ExactlyOnce {
                     "ignoring(), atLeastOnceIn() and database() are for a verdict that finds the effects by itself. With to(), toSink()"
                             + " or expect(), only these outputs are checked");
         }
-        if (isDescribed() && (!readers.isEmpty() || windowStep != null)) {
+        if (isDescribed() && (!readers.isEmpty() || !decoders.isEmpty() || windowStep != null)) {
             throw new IllegalStateException(
-                    "reading() and closingWindows() are for a verdict that finds the effects by itself. Leave out to(), toSink() and expect()");
+                    "reading(), decoding() and closingWindows() are for a verdict that finds the effects by itself. Leave out to(), toSink() and expect()");
         }
         if (source != null && windowStep != null) {
             throw new IllegalStateException("closingWindows() sets the timestamps of records, so it needs from(topic)");
@@ -850,6 +872,7 @@ public final class ExactlyOnce {
                                 new Allowances(ignored, repeatable, allowsRepeats, windowStep != null),
                                 logins,
                                 Map.copyOf(readers),
+                                Map.copyOf(decoders),
                                 windowStep),
                 group,
                 records,

@@ -75,9 +75,10 @@ final class InputObjects implements Description.InputRecords {
     @SuppressWarnings("unchecked") // The serializer is that of the object's own class.
     private static byte[] ofKafka(String topic, Headers headers, Object content, boolean isKey) {
         if (!OF_KAFKA.contains(content.getClass())) {
-            throw new IllegalStateException("The test cannot serialize a "
-                    + content.getClass().getName() + ", because only SpringBootPipeline knows"
-                    + " the serializers of an application. Use inputRecord(record, keySerializer, valueSerializer)");
+            throw new IllegalStateException(
+                    "The test cannot serialize a "
+                            + content.getClass().getName() + ", because only SpringBootPipeline knows"
+                            + " the serializers of an application. Use inputExample(record, keySerializer, valueSerializer), or inputRecord(n -> record, keySerializer, valueSerializer)");
         }
         return Serdes.serdeFrom((Class<Object>) content.getClass()).serializer().serialize(topic, content);
     }

@@ -162,6 +162,10 @@ record Application(
         return new Application(store, work, flush, guard, other, otherPauseMs, extra, flaw, around);
     }
 
+    Application with(Extra other) {
+        return new Application(store, work, flush, guard, handling, pauseMs, other, flaw, around);
+    }
+
     Application with(Flaw other) {
         return new Application(store, work, flush, guard, handling, pauseMs, extra, other, around);
     }

@@ -37,6 +37,14 @@ class GeneratedApplicationsIT {
         Seeds.check("judge-applications", List.of(1_144L, 1_242L, 1_265L, 1_964L), AT_A_TIME, this::check);
     }
 
+    @Test
+    @Tag("long")
+    @DisabledIfSystemProperty(named = "tidemark.judge.from", matches = ".+", disabledReason = "Other seeds are chosen")
+    void propertiesHoldForBinaryRecordsAndUnroutedHttp() throws InterruptedException {
+        Seeds.check(
+                "judge-applications", List.of(2_021L, 2_022L, 2_024L, 2_127L, 2_624L, 4_624L), AT_A_TIME, this::check);
+    }
+
     private void check(Design design, Tally tally) throws Exception {
         int slot = slots.take();
         try (DatabaseServer server = new DatabaseServer(DatabaseServer.Product.of(design), slot)) {

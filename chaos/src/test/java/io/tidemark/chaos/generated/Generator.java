@@ -8,6 +8,7 @@ import io.tidemark.chaos.generated.Application.Handling;
 import io.tidemark.chaos.generated.Application.IdKind;
 import io.tidemark.chaos.generated.Application.Store;
 import io.tidemark.chaos.generated.Application.Work;
+import io.tidemark.chaos.generated.Surroundings.Route;
 import io.tidemark.requests.ClientFault;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,6 +30,9 @@ final class Generator {
 
     /** The same for windows of event time. */
     private static final long WINDOWS = 6;
+
+    /** The same for binary records, and for HTTP past the proxy. */
+    private static final long OTHER_WIRES = 2;
 
     private final SplittableRandom random;
 
@@ -56,6 +60,9 @@ final class Generator {
         }
         if (tens == WINDOWS) {
             return buffered(plain, Flush.WINDOW);
+        }
+        if (tens == OTHER_WIRES) {
+            return seed % 10 < 3 ? unrouted(plain) : binary(plain);
         }
         return FURTHER_SHAPES.contains(seed % 10) ? reshaped(plain) : plain;
     }
@@ -180,7 +187,25 @@ final class Generator {
                 plain.around());
     }
 
+    private Application unrouted(Application plain) {
+        return plain.with(oneOf(random, Extra.NONE, Extra.READING_POST))
+                .with(plain.around().with(oneOf(random, Route.URL_CONNECTION, Route.HTTP_CLIENT)));
+    }
+
+    /** More of them than usual write to a topic, where the effects are binary too. */
+    private Application binary(Application plain) {
+        Application form = plain;
+        for (int draws = 0; draws < 3 && form.store() != Store.TOPIC; draws++) {
+            form = correct();
+        }
+        return form.with(
+                form.around().with(oneOf(random, Encoding.AVRO, Encoding.PROTOBUF), oneOf(random, IdKind.values())));
+    }
+
     private Application wrong(Application correct) {
+        if (correct.around().route() != Route.PROXY) {
+            return correct.with(Flaw.UNGUARDED_ARCHIVE);
+        }
         List<Application> forms = new ArrayList<>();
         IntStream.range(0, 5).forEach(unused -> forms.add(correct.with(wrongGuard(correct))));
         forms.addAll(Collections.nCopies(

@@ -51,10 +51,10 @@ final class JudgeProperties {
     void check(boolean withVariant) throws Exception {
         Set<String> lines = checkCorrectForm();
         Judgement wrong = verify(design.wrong(), Set.of(), Property.HARM_NEVER_PASSES);
-        tally.addWrongForm(wrong);
-        if (!lines.isEmpty()) {
-            verify(design.wrong(), lines, Property.LINES_DO_NOT_LET_HARM_PASS);
-        }
+        Judgement answered =
+                lines.isEmpty() ? wrong : verify(design.wrong(), lines, Property.LINES_DO_NOT_LET_HARM_PASS);
+        // A question may end the first run before any fault.
+        tally.addWrongForm(wrong.isHarmed() ? wrong : answered);
         if (withVariant && wrong.isHarmed()) {
             verify(design.variant(), Set.of(), Property.NAMES_ROWS_AND_SPEED_GRANT_NO_PASS);
             tally.add(Tally.Count.VARIANTS);

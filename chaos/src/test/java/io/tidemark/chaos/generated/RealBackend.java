@@ -3,6 +3,7 @@ package io.tidemark.chaos.generated;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.chaos.exactlyonce.Pipeline;
+import io.tidemark.chaos.generated.Surroundings.Route;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -11,6 +12,9 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,6 +34,8 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -40,14 +46,17 @@ final class RealBackend implements Backend, AutoCloseable {
     private final Pipeline.Instance instance;
     private final DatabaseServer server;
     private final RealServices services;
-    private final KafkaConsumer<String, String> consumer;
+    private final Surroundings around;
+    private final KafkaConsumer<String, byte[]> consumer;
     private final Map<TopicPartition, OffsetAndMetadata> positions = new HashMap<>();
     private RealDatabase database;
-    private KafkaProducer<String, String> producer;
-    private KafkaProducer<String, String> transactional;
+    private KafkaProducer<String, byte[]> producer;
+    private KafkaProducer<String, byte[]> transactional;
     private Socket archive;
+    private HttpClient http;
 
-    RealBackend(Pipeline.Instance instance, DatabaseServer server, RealServices services) {
+    RealBackend(Pipeline.Instance instance, DatabaseServer server, RealServices services, Surroundings around) {
+        this.around = around;
         this.instance = instance;
         this.server = server;
         this.services = services;
@@ -60,7 +69,7 @@ final class RealBackend implements Backend, AutoCloseable {
                         "max.poll.records", "10",
                         "heartbeat.interval.ms", "500")),
                 new StringDeserializer(),
-                new StringDeserializer());
+                new ByteArrayDeserializer());
         consumer.subscribe(List.of(instance.input()));
     }
 
@@ -83,9 +92,9 @@ final class RealBackend implements Backend, AutoCloseable {
     public List<Order> poll() {
 
         List<Order> orders = new ArrayList<>();
-        for (ConsumerRecord<String, String> record : consumer.poll(POLL)) {
+        for (ConsumerRecord<String, byte[]> record : consumer.poll(POLL)) {
             Order order = Order.of(
-                    Rows.parse(record.value()),
+                    around.encoding().decode(record.value()),
                     new Order.Origin(record.partition(), record.offset(), record.timestamp()));
             positions.put(partitionOf(order), new OffsetAndMetadata(record.offset() + 1));
             orders.add(order);
@@ -114,17 +123,18 @@ final class RealBackend implements Backend, AutoCloseable {
         }
     }
 
-    private KafkaProducer<String, String> producerWith(Map<String, String> settings) {
+    private KafkaProducer<String, byte[]> producerWith(Map<String, String> settings) {
         Map<String, Object> config = configWith(settings);
         config.put("linger.ms", "0");
-        return new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
+        return new KafkaProducer<>(config, new StringSerializer(), new ByteArraySerializer());
     }
 
     @Override
     public void send(String topic, String key, Map<String, String> message) {
         producer = producer == null ? producerWith(Map.of()) : producer;
         try {
-            producer.send(new ProducerRecord<>(topic, key, Rows.json(message))).get();
+            producer.send(new ProducerRecord<>(topic, key, around.encoding().encode(message)))
+                    .get();
         } catch (ExecutionException | KafkaException e) {
             throw new Failure(true, e);
         } catch (InterruptedException e) {
@@ -142,7 +152,9 @@ final class RealBackend implements Backend, AutoCloseable {
             prepareTransactions();
             transactional.beginTransaction();
             messages.forEach(message -> transactional.send(new ProducerRecord<>(
-                    topic, message.getOrDefault("customer", orders.get(0).customer()), Rows.json(message))));
+                    topic,
+                    message.getOrDefault("customer", orders.get(0).customer()),
+                    around.encoding().encode(message))));
             transactional.sendOffsetsToTransaction(offsets, consumer.groupMetadata());
             transactional.commitTransaction();
         } catch (KafkaException | IllegalStateException e) {
@@ -164,22 +176,43 @@ final class RealBackend implements Backend, AutoCloseable {
 
     @Override
     public void post(String path, Map<String, String> body, String idempotencyKey) {
-        request(path, Rows.json(body), idempotencyKey);
+        if (path.equals(Naming.QUOTES) && around.route() != Route.PROXY) {
+            requestPastProxy(services.bank(), path, Rows.json(body));
+        } else {
+            request(services.bankFor(instance), path, Rows.json(body), idempotencyKey);
+        }
     }
 
     @Override
     public void postAll(String path, List<Map<String, String>> items) {
-        request(path, items.stream().map(Rows::json).collect(Collectors.joining("\n")), "");
+        request(services.bankFor(instance), path, items.stream().map(Rows::json).collect(Collectors.joining("\n")), "");
     }
 
-    private void request(String path, String body, String idempotencyKey) {
+    private static URI uriOf(InetSocketAddress service, String path) {
+        return URI.create("http://" + service.getHostString() + ":" + service.getPort() + path);
+    }
+
+    private void requestPastProxy(InetSocketAddress service, String path, String body) {
+        if (around.route() == Route.URL_CONNECTION) {
+            request(service, path, body, "");
+            return;
+        }
+        http = http == null
+                ? HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build()
+                : http;
+        http.sendAsync(
+                        HttpRequest.newBuilder(uriOf(service, path))
+                                .POST(HttpRequest.BodyPublishers.ofString(body))
+                                .build(),
+                        HttpResponse.BodyHandlers.discarding())
+                .join();
+    }
+
+    private static void request(InetSocketAddress service, String path, String body, String idempotencyKey) {
         byte[] bytes = body.getBytes(UTF_8);
-        InetSocketAddress bank = services.bankFor(instance);
         try {
             HttpURLConnection request =
-                    (HttpURLConnection) URI.create("http://" + bank.getHostString() + ":" + bank.getPort() + path)
-                            .toURL()
-                            .openConnection(Proxy.NO_PROXY);
+                    (HttpURLConnection) uriOf(service, path).toURL().openConnection(Proxy.NO_PROXY);
             request.setDoOutput(true);
             // Otherwise the client sends a request again by itself.
             request.setFixedLengthStreamingMode(bytes.length);
@@ -203,6 +236,10 @@ final class RealBackend implements Backend, AutoCloseable {
 
     @Override
     public void archive(String text) {
+        if (around.route() != Route.PROXY) {
+            requestPastProxy(services.httpArchive(), "/", text);
+            return;
+        }
         try {
             if (archive == null) {
                 InetSocketAddress address = services.archiveFor(instance);

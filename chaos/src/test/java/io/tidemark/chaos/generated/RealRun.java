@@ -1,7 +1,5 @@
 package io.tidemark.chaos.generated;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.tidemark.Cluster;
 import io.tidemark.chaos.exactlyonce.ExactlyOnce;
 import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
@@ -23,16 +21,19 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** One strict verdict on a generated application, with a cluster of its own and real clients. */
 final class RealRun implements Truth, AutoCloseable {
+    private static final String UNDECODED = "undecoded values in ";
     private static final Pattern LINE = Pattern.compile("\\.allowing\\(\"([^\"]*)\"\\)");
 
     private final Cluster cluster;
     private final RealDatabase database;
     private final RealServices services;
+    private final Encoding encoding;
 
     /** A query of the oracle on the thread of an instance would raise a question, which lets no harm pass whatever the judge sees. */
     private final ScheduledThreadPoolExecutor queries = new ScheduledThreadPoolExecutor(1);
 
-    private RealRun(Cluster cluster, RealDatabase database, RealServices services) {
+    private RealRun(Cluster cluster, RealDatabase database, RealServices services, Encoding encoding) {
+        this.encoding = encoding;
         this.cluster = cluster;
         this.database = database;
         this.services = services;
@@ -51,7 +52,8 @@ final class RealRun implements Truth, AutoCloseable {
         try (Cluster cluster = builder.start();
                 RealDatabase database = server.direct();
                 RealServices services = new RealServices(form);
-                RealRun run = new RealRun(cluster, database, services)) {
+                RealRun run =
+                        new RealRun(cluster, database, services, form.around().encoding())) {
             database.create(Table.allOf(form).values());
             return run.judge(server, design, form, allowed);
         }
@@ -76,6 +78,16 @@ final class RealRun implements Truth, AutoCloseable {
         if (form.flush() == Application.Flush.WINDOW) {
             test.closingWindows(Duration.ofMillis(form.flush().periodMs));
         }
+        Set<String> waived = new TreeSet<>(allowed);
+        if (encoding != Encoding.JSON) {
+            // A user thinks of the main topics, and adds a decoder for another one when the verdict asks for it.
+            test.decoding(Naming.INPUT, encoding::toJson).decoding(form.names().topic(), encoding::toJson);
+            for (String topic : List.of(form.rejections(), Naming.RELAYED)) {
+                if (waived.remove(UNDECODED + topic)) {
+                    test.decoding(topic, encoding::toJson);
+                }
+            }
+        }
         ExactlyOnceVerdict verdict = StrictRun.of(test.from(Naming.INPUT)
                 .group("booking")
                 .seed(design.seed())
@@ -84,14 +96,17 @@ final class RealRun implements Truth, AutoCloseable {
                 .inputRecord(number -> new ProducerRecord<>(
                         Naming.INPUT,
                         form.order(number).customer(),
-                        Rows.json(form.order(number).row())))
+                        encoding.encode(form.order(number).row())))
                 .only(design.faults().toArray(ClientFault[]::new))
                 .atLeastOnceIn(form.repeatableTopics().toArray(String[]::new))
-                .allowing(allowed.toArray(String[]::new))
+                .allowing(waived.toArray(String[]::new))
                 .pipeline(
                         1,
                         instance -> new RealInstance(
-                                form, () -> new RealBackend(instance, server, services), oracle.witness(), errors)));
+                                form,
+                                () -> new RealBackend(instance, server, services, form.around()),
+                                oracle.witness(),
+                                errors)));
         if (!errors.isEmpty()) {
             throw new IllegalStateException("The application has ended by itself: " + errors, errors.peek());
         }
@@ -101,7 +116,9 @@ final class RealRun implements Truth, AutoCloseable {
                 .flatMap(finding -> finding.evidence().stream())
                 .flatMap(line -> LINE.matcher(line).results())
                 .forEach(line -> lines.add(line.group(1)));
-        boolean hasTriedAll = verdict.findings().isEmpty() && !verdict.report().contains("no fault was tried");
+        boolean hasTriedAll = verdict.findings().isEmpty()
+                && !verdict.report().contains("no fault was tried")
+                && lines.stream().noneMatch(line -> line.startsWith(UNDECODED));
 
         return new Judgement(
                 verdict.conclusion(),
@@ -118,7 +135,7 @@ final class RealRun implements Truth, AutoCloseable {
                 .forEachRecord(
                         true,
                         (record, partition) -> orders.add(Order.of(
-                                Rows.parse(new String(record.value(), UTF_8)),
+                                encoding.decode(record.value()),
                                 new Order.Origin(partition, record.offset(), record.timestampMs()))));
         return orders;
     }
@@ -138,7 +155,7 @@ final class RealRun implements Truth, AutoCloseable {
     @Override
     public List<Map<String, String>> messages(String topic) {
         return cluster.topic(topic).readCommittedRecords().stream()
-                .map(record -> Rows.parse(new String(record.value(), UTF_8)))
+                .map(record -> encoding.decode(record.value()))
                 .toList();
     }
 

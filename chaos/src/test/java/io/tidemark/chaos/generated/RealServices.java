@@ -24,12 +24,21 @@ final class RealServices implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final HttpServer bank;
     private final ServerSocket archive;
+    private final HttpServer httpArchive;
 
     RealServices(Application application) throws IOException {
         this.bank = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         this.archive = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
         bank.createContext("/", exchange -> answer(application, exchange));
         bank.start();
+        this.httpArchive = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        httpArchive.createContext("/", exchange -> {
+            try (exchange) {
+                archived.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+                exchange.sendResponseHeaders(201, -1);
+            }
+        });
+        httpArchive.start();
         threads.submit(() -> {
             while (true) {
                 Socket client = archive.accept();
@@ -61,6 +70,14 @@ final class RealServices implements AutoCloseable {
         return true;
     }
 
+    InetSocketAddress bank() {
+        return bank.getAddress();
+    }
+
+    InetSocketAddress httpArchive() {
+        return httpArchive.getAddress();
+    }
+
     InetSocketAddress bankFor(Pipeline.Instance instance) {
         return instance.addressOf(
                 "bank",
@@ -76,6 +93,7 @@ final class RealServices implements AutoCloseable {
     @Override
     public void close() throws IOException {
         bank.stop(0);
+        httpArchive.stop(0);
         archive.close();
         threads.shutdownNow();
     }

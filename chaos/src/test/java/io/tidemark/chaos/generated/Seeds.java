@@ -67,10 +67,11 @@ final class Seeds {
         return failure;
     }
 
-    /** Returns the seeds that {@code tidemark.judge.from} and {@code tidemark.judge.seeds} name, or else these. */
+    /** Returns the seeds that {@code tidemark.judge.from} and {@code tidemark.judge.seeds} name, or else these. {@code tidemark.judge.matching} filters them. */
     static List<Long> chosenOr(LongStream usual) {
         Long from = Long.getLong("tidemark.judge.from");
         return (from == null ? usual : LongStream.range(from, from + Long.getLong("tidemark.judge.seeds", 1)))
+                .filter(seed -> Long.toString(seed).matches(System.getProperty("tidemark.judge.matching", ".*")))
                 .boxed()
                 .toList();
     }

@@ -51,10 +51,10 @@ final class ConfiguredSerializers implements Serializers {
 
     @Override
     public byte[] serialize(String topic, Headers headers, Object content, boolean isKey) {
-        IllegalStateException failure =
-                new IllegalStateException("The application has no serializer for a " + (isKey ? "key" : "value")
+        IllegalStateException failure = new IllegalStateException(
+                "The application has no serializer for a " + (isKey ? "key" : "value")
                         + " of the type " + content.getClass().getName()
-                        + ". Return text, or use inputRecord(record, keySerializer, valueSerializer)");
+                        + ". Return text, or pass a serializer for keys and one for values to inputExample(...) or inputRecord(...)");
         for (Serializer<Object> serializer : isKey ? ofKeys : ofValues) {
             try {
                 return serializer.serialize(topic, headers, content);

@@ -7,6 +7,7 @@ import io.tidemark.chaos.judge.check.Promise;
 import io.tidemark.chaos.judge.effects.Allowances;
 import io.tidemark.chaos.judge.effects.Rounds;
 import io.tidemark.chaos.judge.plan.Selection;
+import io.tidemark.chaos.judge.read.RecordDecoding;
 import io.tidemark.chaos.judge.report.Policy;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
 import io.tidemark.chaos.judge.run.Instances;
@@ -64,6 +65,7 @@ public record Description(
             Allowances allowances,
             DatabaseLogins logins,
             Map<String, Callable<? extends Iterable<?>>> readers,
+            Map<String, RecordDecoding.Decoder> decoders,
             @Nullable Duration windowStep) {}
 
     /** Makes the input. */

@@ -35,6 +35,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** Lets a run without a description of the output record a history, and reports what the checker concludes from it. */
 final class EffectsCheck implements OutputCheck {
@@ -42,6 +43,7 @@ final class EffectsCheck implements OutputCheck {
     private final Backlog backlog;
     private final Description.Effects settings;
     private final Places reader;
+    private final BinaryValues binary;
     private final LiveSubject subject;
     private final Recorder recorder;
     private final Confirmation confirmation;
@@ -61,9 +63,15 @@ final class EffectsCheck implements OutputCheck {
         this.harness = harness;
         this.backlog = backlog;
         this.settings = settings;
-        this.reader =
-                new Places(test.cluster(), harness.traffic(), settings.logins(), settings.allowances(), test.inputs());
-        this.subject = new LiveSubject(harness, backlog, reader);
+        this.binary = new BinaryValues(harness, settings);
+        this.reader = new Places(
+                test.cluster(),
+                harness.traffic(),
+                settings.logins(),
+                settings.allowances(),
+                test.inputs(),
+                binary.decoding);
+        this.subject = new LiveSubject(harness, backlog, reader, binary);
         this.recorder = new Recorder(subject, settings.allowances(), test.policy(), test.patience());
         this.confirmation = new Confirmation(recorder, this::learnAgain);
         this.firstFreeInInput = harness.input().wasUsed(test.inputs()) ? afterEarlierInput() : 0;
@@ -151,7 +159,9 @@ final class EffectsCheck implements OutputCheck {
                 .forEach(topic -> harness.reportBypass(topic.name()));
         Policy policy = harness.test().policy();
         Preconditions preconditions = new Preconditions(model);
-        if (!preconditions.whyNothingIsCompared(policy).isEmpty()) {
+        if (binary.mustEndRun()) {
+            giveUp("no fault was tried, because the test cannot decode some values");
+        } else if (!preconditions.whyNothingIsCompared(policy).isEmpty()) {
             giveUp(preconditions.whyNothingIsCompared(policy));
         } else if (policy.isStrict()
                 && !preconditions.questions().stream().allMatch(one -> policy.allows(one.difference()))) {
@@ -256,6 +266,11 @@ final class EffectsCheck implements OutputCheck {
                 .orElse(Exhibit.NONE);
     }
 
+    @Override
+    public List<ProducerRecord<byte[], byte[]>> decoded(List<ProducerRecord<byte[], byte[]>> input) {
+        return binary.decoded(input);
+    }
+
     private EffectViolations translation(Observation.Background background) {
         List<String> written = subject.last().places().values().stream()
                 .filter(place -> !place.effects().isEmpty())
@@ -277,11 +292,14 @@ final class EffectsCheck implements OutputCheck {
 
     @Override
     public boolean isWrongForGood(Consumer<List<Input>> probe) {
-        return model().isPresent() && confirmation.isDue(isDisturbed());
+        return model().isPresent() && (binary.mustEndRun() || confirmation.isDue(isDisturbed()));
     }
 
     @Override
     public void confirm() {
+        if (model().isPresent() && binary.mustEndRun()) {
+            giveUp("the trials have ended early, because the test cannot decode some values");
+        }
         if (model().isPresent()) {
             confirmation.endTrial(isDisturbed(), () -> {
                 backlog.compare();
@@ -370,7 +388,8 @@ final class EffectsCheck implements OutputCheck {
     public List<Violation> finish(List<Input> inputs, Observation.Background background) {
         subject.readClosely();
         subject.onInput(inputs);
-        recorder.model().ifPresent(model -> {
+        // Other questions about undecoded values would offer waivers that hide too much.
+        recorder.model().filter(known -> !binary.mustEndRun()).ifPresent(model -> {
             History history = recorder.history(subject.last());
             Assessment last = recorder.assessAll(subject.last());
             last.doubted().stream()
@@ -384,6 +403,7 @@ final class EffectsCheck implements OutputCheck {
                 take(last);
             }
         });
+        binary.questions().forEach(harness.coverage()::ask);
         reader.report(harness.coverage());
         harness.coverage()
                 .notChecked(

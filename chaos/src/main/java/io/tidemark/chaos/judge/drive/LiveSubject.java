@@ -33,6 +33,7 @@ final class LiveSubject implements Subject {
     private final Harness harness;
     private final Backlog backlog;
     private final Places reader;
+    private final BinaryValues binary;
     private final PreparedRows prepared = new PreparedRows();
     private final long startNanos = System.nanoTime();
     private final Map<Long, Map<String, List<String>>> fields = new HashMap<>();
@@ -41,7 +42,8 @@ final class LiveSubject implements Subject {
     private List<Sample> samples = List.of();
     private boolean mustReadClosely;
 
-    LiveSubject(Harness harness, Backlog backlog, Places reader) {
+    LiveSubject(Harness harness, Backlog backlog, Places reader, BinaryValues binary) {
+        this.binary = binary;
         this.harness = harness;
         this.backlog = backlog;
         this.reader = reader;
@@ -54,7 +56,7 @@ final class LiveSubject implements Subject {
 
     private void onPrepared(Map<Long, List<ProducerRecord<byte[], byte[]>>> records) {
         Map<Long, Map<String, List<String>>> coming = new TreeMap<>();
-        records.forEach((number, own) -> coming.put(number, RecordFields.of(own)));
+        records.forEach((number, own) -> coming.put(number, RecordFields.of(binary.decoded(own))));
         prepared.onPrepared(
                 coming, reader.readAfterOwnWrites().values(), new Times(System.currentTimeMillis(), nowMs()));
     }
@@ -92,7 +94,8 @@ final class LiveSubject implements Subject {
                         input,
                         fields.computeIfAbsent(
                                 input.number(),
-                                number -> RecordFields.of(harness.input().sentRecords(number)))))
+                                number -> RecordFields.of(
+                                        binary.decoded(harness.input().sentRecords(number))))))
                 .toList();
     }
 

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** Reads one output of the application, and compares it with the input. */
 interface OutputCheck extends AutoCloseable {
@@ -69,6 +70,11 @@ interface OutputCheck extends AutoCloseable {
 
     /** Returns the expected and the actual output of a violation that {@link #finish} has returned. */
     Exhibit exhibit(Violation violation);
+
+    /** Returns the records of an input as the page shows them. */
+    default List<ProducerRecord<byte[], byte[]>> decoded(List<ProducerRecord<byte[], byte[]>> input) {
+        return input;
+    }
 
     /**
      * Returns true if waiting cannot mend the output. Called from time to time while it is incomplete and does not change.

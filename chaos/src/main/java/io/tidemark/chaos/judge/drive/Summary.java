@@ -101,7 +101,7 @@ record Summary(
             return traced;
         }
         return traced.with(check.exhibit(one)
-                .withInput(harness.input().sentRecords(one.number()).stream()
+                .withInput(check.decoded(harness.input().sentRecords(one.number())).stream()
                         .map(record -> Exhibit.textOf(RecordFields.of(List.of(record)), path -> false))
                         .toList()));
     }

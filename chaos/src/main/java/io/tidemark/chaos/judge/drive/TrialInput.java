@@ -116,8 +116,11 @@ final class TrialInput implements Workload {
 
     @Override
     public void sendUnreadable() {
-        sendWithExtra(like ->
-                InputProducer.copy(like, like.partition(), null, HexFormat.of().parseHex(UNREADABLE)));
+        sendWithExtra(like -> InputProducer.copy(like, like.partition(), null, unreadableValue()));
+    }
+
+    static byte[] unreadableValue() {
+        return HexFormat.of().parseHex(UNREADABLE);
     }
 
     @Override

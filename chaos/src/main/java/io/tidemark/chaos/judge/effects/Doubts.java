@@ -141,7 +141,8 @@ record Doubts(Place place) {
                 ? ofLog()
                 : new Doubt(
                         "repeats " + where() + " with another " + path,
-                        "Can the receivers recognize a repeat although its " + path + " differs?",
+                        "To keep an id equal in each attempt, derive it from the input. Can the receivers recognize a repeat although its "
+                                + path + " differs?",
                         isOfEnvelope || Names.isOfAnAttempt(path) || isBookkeeping(path),
                         true);
     }

@@ -52,6 +52,7 @@ final class ObjectJson {
             return new JsonLiteral("null");
         }
         JsonValue json = containerOf(value)
+                .or(() -> ProtobufObjects.plain(value).map(this::convert))
                 .or(() -> textOf(value).map(ObjectJson::parsed))
                 .orElseGet(() -> objectOf(fieldsOf(value)));
         enclosing.remove(value);

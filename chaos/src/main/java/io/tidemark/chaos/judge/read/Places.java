@@ -36,11 +36,17 @@ public final class Places implements AutoCloseable {
     private final List<FunctionTable> functions = new ArrayList<>();
 
     /** @param inputs the topics of the test, which have no effects */
-    public Places(Cluster cluster, Traffic traffic, DatabaseLogins logins, Allowances allowances, List<String> inputs) {
+    public Places(
+            Cluster cluster,
+            Traffic traffic,
+            DatabaseLogins logins,
+            Allowances allowances,
+            List<String> inputs,
+            RecordDecoding decoding) {
         this.traffic = traffic;
         this.allowances = allowances;
         this.inputs = inputs;
-        this.topics = new TopicPlaces(cluster);
+        this.topics = new TopicPlaces(cluster, decoding);
         this.requests = new RequestPlaces(traffic.services());
         this.stores = new Stores(
                 traffic, logins, allowances, cell -> used.values().stream().anyMatch(numbers -> numbers.mayBeIn(cell)));

@@ -34,17 +34,13 @@ public final class RecordFields {
         return fields;
     }
 
-    /** Data with a schema of the registry is read as its JSON. */
-    static Map<String, List<String>> of(ReplicaRecord record) {
+    static Map<String, List<String>> of(
+            byte @Nullable [] key, byte @Nullable [] value, List<ReplicaRecord.Header> headers) {
         Map<String, List<String>> fields = new TreeMap<>();
-        add(fields, "key", decoded(record.key(), record.keyText()));
-        add(fields, "value", decoded(record.value(), record.valueText()));
-        record.headers().forEach(header -> add(fields, "header." + header.name(), header.value()));
+        add(fields, "key", key);
+        add(fields, "value", value);
+        headers.forEach(header -> add(fields, "header." + header.name(), header.value()));
         return fields;
-    }
-
-    private static byte @Nullable [] decoded(byte @Nullable [] bytes, @Nullable String text) {
-        return bytes == null || text == null || text.equals(new String(bytes, UTF_8)) ? bytes : text.getBytes(UTF_8);
     }
 
     private static void add(Map<String, List<String>> fields, String path, byte @Nullable [] content) {

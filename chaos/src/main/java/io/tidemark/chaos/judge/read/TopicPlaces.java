@@ -24,6 +24,7 @@ final class TopicPlaces {
     private static final int MOST_RECORDS = 100_000;
 
     private final Cluster cluster;
+    private final RecordDecoding decoding;
     private final Map<String, Long> starts = new HashMap<>();
     /** The offset from which each partition has to be read. */
     private final Map<String, Long> positions = new HashMap<>();
@@ -36,7 +37,8 @@ final class TopicPlaces {
 
     private record Look(long stableOffset, long nanos) {}
 
-    TopicPlaces(Cluster cluster) {
+    TopicPlaces(Cluster cluster, RecordDecoding decoding) {
+        this.decoding = decoding;
         this.cluster = cluster;
         cluster.partitions()
                 .forEach(partition ->
@@ -105,7 +107,7 @@ final class TopicPlaces {
                                 ? ""
                                 : RecordFields.numberIn(record.key())
                                         .orElse(RecordText.shown(RecordText.exactKey(record))),
-                        RecordFields.of(record),
+                        decoding.fieldsOfOutput(partition.topic(), record),
                         partition.name() + " offset " + record.offset()));
                 end = record.offset() + 1;
             }

@@ -19,6 +19,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /** The gateway of one instance, and the readers of what passes it. The test itself acts as the application. */
@@ -36,7 +37,12 @@ final class WatchedInstance implements AutoCloseable {
         traffic.watch(gateway, 0);
         gateways.intercept(traffic);
         places = new Places(
-                cluster, traffic, logins, new Allowances(Set.of(ignored), Set.of(), false), List.of("orders"));
+                cluster,
+                traffic,
+                logins,
+                new Allowances(Set.of(ignored), Set.of(), false),
+                List.of("orders"),
+                new RecordDecoding(List.of(), Map.of(), value -> Optional.empty()));
     }
 
     /** Returns what {@code .ci/services} says about a server that it has started. */
