@@ -91,6 +91,7 @@ final class DirectoryChanges {
                             directory.id(),
                             image.topics().topic(topic.topicId()),
                             partition.partitionIndex(),
+                            image,
                             records);
                     answers.partitions()
                             .add(new AssignReplicasToDirsResponse.PartitionData()
@@ -111,8 +112,13 @@ final class DirectoryChanges {
         return new CommandResult<>(records, response);
     }
 
-    private static ErrorCode assign(
-            int brokerId, Uuid directory, @Nullable TopicImage topic, int partitionId, List<ApiMessage> records) {
+    private ErrorCode assign(
+            int brokerId,
+            Uuid directory,
+            @Nullable TopicImage topic,
+            int partitionId,
+            MetadataImage image,
+            List<ApiMessage> records) {
         if (topic == null) {
             return ErrorCode.UNKNOWN_TOPIC_ID;
         }
@@ -124,7 +130,13 @@ final class DirectoryChanges {
         if (index < 0) {
             return ErrorCode.NOT_LEADER_OR_FOLLOWER;
         }
-        if (!partition.directory(brokerId).equals(directory)) {
+        if (Reassignment.of(partition).isCompleteWith(partition.isr())) {
+            // An election can leave a finished reassignment open. As in Kafka, any next change completes it.
+            records.add(Objects.requireNonNull(new LeaderChanges(image, configs)
+                    .builder(topic, partitionId, partition, image.cluster()::isActive)
+                    .directory(brokerId, directory)
+                    .build()));
+        } else if (!partition.directory(brokerId).equals(directory)) {
             List<Uuid> directories = new ArrayList<>(partition.directories());
             directories.set(index, directory);
             records.add(new PartitionChangeRecord()

@@ -5,7 +5,9 @@ import io.tidemark.broker.protocol.metadata.PartitionChangeRecord;
 import io.tidemark.broker.types.Uuid;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
@@ -36,6 +38,7 @@ final class PartitionChangeBuilder {
     private Election election = Election.CLEAN;
     private int uncleanBroker = NO_BROKER;
     private byte recoveryState;
+    private final Map<Integer, Uuid> moved = new TreeMap<>();
     private Reassignment assignment;
     private List<Integer> isr;
     private List<Integer> elr;
@@ -82,6 +85,11 @@ final class PartitionChangeBuilder {
     /** Sets the replicas, with those that a reassignment adds and removes. */
     PartitionChangeBuilder assignment(Reassignment wanted) {
         this.assignment = wanted;
+        return this;
+    }
+
+    PartitionChangeBuilder directory(int brokerId, Uuid directory) {
+        moved.put(brokerId, directory);
         return this;
     }
 
@@ -270,7 +278,7 @@ final class PartitionChangeBuilder {
         for (int replica : assignment.replicas()) {
             directories.add(
                     partition.replicas().contains(replica)
-                            ? partition.directory(replica)
+                            ? moved.getOrDefault(replica, partition.directory(replica))
                             : defaultDirectory.apply(replica));
         }
         return directories;

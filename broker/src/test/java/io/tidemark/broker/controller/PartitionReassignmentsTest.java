@@ -10,6 +10,7 @@ import io.tidemark.broker.protocol.message.AlterPartitionReassignmentsRequest.Re
 import io.tidemark.broker.protocol.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
 import io.tidemark.broker.protocol.message.AlterPartitionReassignmentsResponse;
 import io.tidemark.broker.protocol.message.AlterPartitionResponse;
+import io.tidemark.broker.protocol.message.AssignReplicasToDirsRequest;
 import io.tidemark.broker.protocol.message.ListPartitionReassignmentsRequest;
 import io.tidemark.broker.protocol.message.ListPartitionReassignmentsResponse;
 import io.tidemark.broker.types.Uuid;
@@ -86,6 +87,30 @@ class PartitionReassignmentsTest {
         assertThat(orders().addingReplicas()).isEmpty();
         assertThat(orders().removingReplicas()).isEmpty();
         assertThat(second.isr()).containsExactly(1, 4, 5);
+    }
+
+    @Test
+    void theChoiceOfADirectoryCompletesWhatAnElectionHasLeftOpen() {
+        fixture.loseAllBut(1, 4, 5);
+        fixture.loseAllBut(4, 5);
+        reassign(List.of(1));
+        fixture.heartbeat(1);
+        assertThat(orders().leader()).isEqualTo(1);
+        assertThat(orders().removingReplicas()).containsExactly(2, 3);
+
+        var partitions = List.of(new AssignReplicasToDirsRequest.PartitionData());
+        var topics = List.of(new AssignReplicasToDirsRequest.TopicData()
+                .setTopicId(fixture.topicId("orders"))
+                .setPartitions(partitions));
+        fixture.commit(fixture.controller.assignReplicas(new AssignReplicasToDirsRequest()
+                .setBrokerId(1)
+                .setBrokerEpoch(fixture.image().cluster().broker(1).epoch())
+                .setDirectories(List.of(new AssignReplicasToDirsRequest.DirectoryData()
+                        .setId(PartitionRegistration.UNASSIGNED_DIRECTORY)
+                        .setTopics(topics)))));
+
+        assertThat(orders().replicas()).containsExactly(1);
+        assertThat(orders().directories()).containsExactly(PartitionRegistration.UNASSIGNED_DIRECTORY);
     }
 
     @Test
