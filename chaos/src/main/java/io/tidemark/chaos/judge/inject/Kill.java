@@ -69,7 +69,7 @@ final class Kill extends StepFault {
                 peers.stream().mapToInt(peer -> nemesis.traffic.of(peer).heal()).sum();
         boolean killsAll = nemesis.killedWhole.add(hit.step().stage()) || held > 0;
         if (killsAll) {
-            peers.forEach(peer -> nemesis.instances.kill(peer, "", () -> nemesis.traffic.hasUncommittedWork(peer)));
+            peers.forEach(peer -> nemesis.instances.kill(peer, "", () -> false));
             nemesis.instances.start(hit.instance());
         }
         if (nemesis.traffic.cycle(hit.step().stage()).membership() != Membership.NONE) {
