@@ -13,7 +13,7 @@ final class Tally {
     private final Map<Count, Integer> counts = new EnumMap<>(Count.class);
     private final Map<String, Integer> databases = new TreeMap<>();
 
-    /** What is counted. All but the last two count the first verdict on a form. */
+    /** What is counted. All but the last two count the first verdict on a form, or the second if a wrong form did no harm in it. */
     enum Count {
         CORRECT_FORMS,
         CORRECT_AND_PASSED,
