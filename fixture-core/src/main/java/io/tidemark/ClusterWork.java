@@ -2,17 +2,21 @@ package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.clients.LocalClients;
+import io.tidemark.quiet.FirstLag;
+import io.tidemark.quiet.Obstacle;
 import io.tidemark.quiet.ProcessingProof;
 import io.tidemark.quiet.ProofScope;
+import io.tidemark.state.GroupState;
 import java.util.List;
 import java.util.Objects;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the fixture's other packages what they need to know whether an application has processed its input. Thread-safe.
  *
  * <pre>{@code
- * boolean isProcessed = ClusterWork.missingProof(cluster, List.of("orders"), "bills", null).isEmpty();
+ * boolean isProcessed = ClusterWork.obstacles(cluster, List.of("orders"), List.of(), "bills", null).isEmpty();
  * }</pre>
  *
  * @hidden
@@ -29,22 +33,43 @@ public final class ClusterWork {
                 Objects.requireNonNullElse(cluster.attachments.putIfAbsent(LocalClients.class, first), first);
     }
 
-    /**
-     * Returns a sentence for each reason why the input may still cause records in the output topic.
-     *
-     * @param selected the test that must have written input; null if any input will do
-     */
+    /** @deprecated Use {@link #obstacles}. */
+    @Deprecated
     public static List<String> missingProof(
             Cluster cluster, List<String> inputs, String output, RunningTests.@Nullable Test selected) {
+        return obstacles(cluster, inputs, List.of(), output, selected).stream()
+                .filter(obstacle -> obstacle.weighs(Obstacle.Weight.BETWEEN))
+                .map(Obstacle::text)
+                .toList();
+    }
+
+    /** Returns the records that a group has not finished, by partition name, also where it has never committed an offset. */
+    public static SortedMap<String, Long> unfinished(Cluster cluster, GroupState group) {
+        return FirstLag.of(cluster.members(), () -> ClusterAccount.of(cluster), group);
+    }
+
+    /**
+     * Returns the reasons why more records may come in the output topic.
+     *
+     * @param groups the only groups that count; empty for all
+     * @param selected the test that must have written input; null if any input will do
+     */
+    public static List<Obstacle> obstacles(
+            Cluster cluster,
+            List<String> inputs,
+            List<String> groups,
+            String output,
+            RunningTests.@Nullable Test selected) {
         RunningTests.Test test =
                 selected != null ? selected : RunningTests.of(cluster).find().orElse(null);
         ProofScope scope = new ProofScope(
                 inputs,
+                groups,
                 output,
                 selected != null,
                 when -> test == null || when.nanos() - test.startNanos >= 0,
                 partition -> test == null ? record -> true : test.start().isLaterIn(partition));
-        return new ProcessingProof(cluster.members(), () -> ClusterAccount.of(cluster), localClients(cluster), scope)
-                .missing();
+        return ProcessingProof.obstacles(
+                cluster.members(), () -> ClusterAccount.of(cluster), localClients(cluster), scope);
     }
 }

@@ -14,6 +14,7 @@ import io.tidemark.broker.protocol.message.MetadataResponse;
 import io.tidemark.broker.protocol.message.OffsetFetchResponse;
 import io.tidemark.broker.protocol.message.ProduceRequest;
 import io.tidemark.broker.protocol.message.ProduceResponse;
+import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.broker.types.Uuid;
 import io.tidemark.html.Html;
 import java.util.Collections;
@@ -119,6 +120,13 @@ public final class AccountKeeper {
                 closeCalls.onAnswer(call, (EndTxnResponse) answer);
             }
             default -> coordinators.onAnswer(call, answer);
+        }
+    }
+
+    /** Notes that the leader of a partition has an empty log. Clients without topic ids show a new topic in no other way. */
+    public synchronized void onEmptyLog(TopicPartition partition) {
+        for (ClientProfile client : clients.values()) {
+            client.fetchedLogs.onEmptyLog(now(), partition);
         }
     }
 

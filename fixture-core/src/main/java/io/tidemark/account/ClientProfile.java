@@ -1,6 +1,8 @@
 package io.tidemark.account;
 
 import io.tidemark.broker.protocol.ApiKey;
+import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.broker.types.TopicPartition;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -8,15 +10,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What the requests of a client show of its settings and its work. The copy in an {@link Account} does not change. */
 public final class ClientProfile {
     private static final int MOST_TOPICS = 32;
+    private static final int MAX_PARTITIONS = 1_000;
 
     private final String id;
     private final Set<String> topics = new LinkedHashSet<>();
     private final Map<ApiKey, When> lastRequests = new HashMap<>();
     private When lastSeen;
+    private @Nullable SplitBatches splitBatches;
+    private boolean owesSplitBatch;
+    final FetchedLogs fetchedLogs = new FetchedLogs();
+    final Newest<TopicPartition, Commit> askedCommits = new Newest<>(MAX_PARTITIONS);
     When lastJoin;
     String groupId = "";
     boolean isReadCommitted;
@@ -45,10 +53,25 @@ public final class ClientProfile {
         }
     }
 
+    void onAnswer(Write write) {
+        if (splitBatches == null && write.error() == ErrorCode.MESSAGE_TOO_LARGE) {
+            splitBatches = new SplitBatches();
+        }
+        // The commit of a transaction awaits all parts, and its abort drops them.
+        if (splitBatches != null && write.transactionalId().isEmpty()) {
+            splitBatches.onAnswer(write);
+            owesSplitBatch = !splitBatches.isEmpty();
+        }
+    }
+
     ClientProfile copy() {
         ClientProfile copy = new ClientProfile(id, lastSeen);
         copy.topics.addAll(topics);
         copy.lastRequests.putAll(lastRequests);
+        fetchedLogs.copyTo(copy.fetchedLogs);
+        askedCommits.toMap().forEach(copy.askedCommits::put);
+        copy.owesSplitBatch = owesSplitBatch;
+        copy.lastJoin = lastJoin;
         copy.groupId = groupId;
         copy.isReadCommitted = isReadCommitted;
         copy.fetchMinBytes = fetchMinBytes;
@@ -73,6 +96,36 @@ public final class ClientProfile {
     /** Returns the first topics for whose metadata it has asked. */
     public Set<String> topics() {
         return Collections.unmodifiableSet(topics);
+    }
+
+    /** Returns false if it may use further topics than {@link #topics()}. */
+    public boolean hasKnownTopics() {
+        return !topics.isEmpty() && topics.size() < MOST_TOPICS && !asksForAllTopics;
+    }
+
+    /**
+     * Returns the newest leader epoch whose records it could get from a partition at a moment. That is -1 if it fetched an earlier
+     * topic with that name, and {@link Integer#MAX_VALUE} if its requests do not tell.
+     *
+     * @param topicId the id of today's topic
+     */
+    public int newestLeaderEpoch(When when, TopicPartition partition, String topicId) {
+        return fetchedLogs.newestLeaderEpoch(when, partition, topicId);
+    }
+
+    /** Returns the last commit that it has asked for in a partition, whether the coordinator has accepted it or not. */
+    public Optional<Commit> askedCommit(TopicPartition partition) {
+        return Optional.ofNullable(askedCommits.get(partition));
+    }
+
+    /** Returns true if a broker has refused one of its batches as too large, and not all of these records have come again. */
+    public boolean owesSplitBatch() {
+        return owesSplitBatch;
+    }
+
+    /** Returns when it has last asked to join a group, or else the time of its first request. */
+    public When lastJoin() {
+        return lastJoin;
     }
 
     public Optional<When> last(ApiKey api) {

@@ -81,7 +81,16 @@ final class CoordinatorBook {
             owners.add(add.transactionalId());
         }
         String owner = owners.isEmpty() ? "" : AccountKeeper.shortened(owners.get(owners.size() - 1));
-        pending.put(call.connection(), new Pending(owner, aimOf(call, request, owner), offsetsOf(call, request)));
+        Map<TopicPartition, Long> offsets = offsetsOf(call, request);
+        for (Map.Entry<TopicPartition, Long> asked : offsets.entrySet()) {
+            call.client().askedCommits.put(asked.getKey(), commitOf(call, owner, asked.getKey(), asked.getValue()));
+        }
+        pending.put(call.connection(), new Pending(owner, aimOf(call, request, owner), offsets));
+    }
+
+    private static Commit commitOf(Call call, String groupId, TopicPartition partition, long offset) {
+        return new Commit(
+                call.when(), call.client().id(), groupId, partition, offset, call.api() == ApiKey.TXN_OFFSET_COMMIT);
     }
 
     private Milestone.@Nullable Type aimOf(Call call, ApiMessage request, String owner) {
@@ -171,15 +180,7 @@ final class CoordinatorBook {
             // An idle consumer repeats its commit for ever.
             List<Object> key = List.of(call.client().id(), open.owner(), partition, offset);
             if (commits.get(key) == null) {
-                commits.put(
-                        key,
-                        new Commit(
-                                call.when(),
-                                call.client().id(),
-                                open.owner(),
-                                partition,
-                                offset,
-                                call.api() == ApiKey.TXN_OFFSET_COMMIT));
+                commits.put(key, commitOf(call, open.owner(), partition, offset));
             }
         }
     }

@@ -43,11 +43,11 @@ final class ReadBook {
         call.client().awaitsFetch = true;
         call.client().fetchMinBytes = request.minBytes();
         call.client().fetchMaxWaitMs = request.maxWaitMs();
-        request.topics().forEach(topic -> topic.partitions()
-                .forEach(wanted -> onFetch(
-                        call,
-                        call.partition(topic.topic(), topic.topicId(), wanted.partition()),
-                        wanted.fetchOffset())));
+        request.topics().forEach(topic -> topic.partitions().forEach(wanted -> {
+            TopicPartition partition = call.partition(topic.topic(), topic.topicId(), wanted.partition());
+            call.client().fetchedLogs.onFetch(call.when(), partition, topic.topicId(), wanted.currentLeaderEpoch());
+            onFetch(call, partition, wanted.fetchOffset());
+        }));
     }
 
     private void onFetch(Call call, TopicPartition partition, long offset) {

@@ -51,6 +51,10 @@ final class WriteBook {
             Long id = unanswered.remove(call.connection(partition));
             if (id != null) {
                 writes.update(id, write -> write.answered(ErrorCode.forCode(result.errorCode()), offset));
+                Write answered = writes.get(id);
+                if (answered != null) {
+                    call.client().onAnswer(answered);
+                }
             }
         }));
     }

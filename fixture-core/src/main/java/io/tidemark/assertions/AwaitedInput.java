@@ -4,21 +4,33 @@ import io.tidemark.ClusterWork;
 import io.tidemark.TopicHandle;
 import io.tidemark.account.Mismatch;
 import io.tidemark.assertions.Verdict.Met;
+import io.tidemark.assertions.Verdict.MetSoFar;
 import io.tidemark.assertions.Verdict.NotYet;
 import io.tidemark.broker.controller.TopicNames;
+import io.tidemark.quiet.NotProcessed;
+import io.tidemark.quiet.Obstacle;
+import io.tidemark.quiet.Obstacle.Weight;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The topics that an application must have processed before an assertion checks its output.
  *
  * @param topics at least one
+ * @param groups the only groups that count; empty if the test has named none
  */
-record AwaitedInput(List<String> topics) {
+record AwaitedInput(List<String> topics, List<String> groups) {
+    private static final Logger LOG = LoggerFactory.getLogger(AwaitedInput.class);
+    private static final String NAME_THE_GROUPS = "name the groups that count: whenProcessed(...).byGroups(...).";
+
     /** Longer than usual, because each check asks for the state of all groups. */
-    static final Duration INTERVAL = Duration.ofMillis(10);
+    private static final Duration INTERVAL = Duration.ofMillis(10);
 
     AwaitedInput {
         for (String topic : topics) {
@@ -30,33 +42,71 @@ record AwaitedInput(List<String> topics) {
     }
 
     /** The parts of the proof that are missing. */
-    record Gaps(List<String> all, String output) {
+    record Gaps(List<Obstacle> all, String output, boolean hasNamedGroups) {
         @Override
         public String toString() {
             return "Topic " + output
                     + " was not checked, because more records may come. A group has finished a record when it has committed its offset."
-                    + "\nBy default, Kafka Streams commits every 30 s (commit.interval.ms), and a consumer every 5 s (auto.commit.interval.ms).";
+                    + "\nBy default, Kafka Streams commits every 30 s (commit.interval.ms), and a consumer every 5 s (auto.commit.interval.ms)."
+                    + (hasNamedGroups
+                            ? ""
+                            : "\nIf a group has no part in the way to " + output + ", " + NAME_THE_GROUPS);
         }
     }
 
-    Subject<Gaps> subject(TopicHandle output, RecordSelection selection) {
-        return new Subject<>(
+    /**
+     * Waits for the proof, and throws unless it holds in time. Until then it also waits for other work, which is no failure: a test
+     * may rely on a group that it has given work through a topic that it has not named.
+     *
+     * @param awaited the least weight of that other work
+     * @return true if there is work that it has not waited for
+     */
+    boolean await(TopicAssert topic, RecordSelection selection, Eventually patience, Weight awaited) {
+        TopicHandle output = topic.handle();
+        AtomicReference<List<Obstacle>> last = new AtomicReference<>(List.of());
+        Subject<Gaps> subject = new Subject<>(
                 String.join(" and ", topics),
                 "topic",
                 output.cluster(),
-                () -> Optional.of(new Gaps(
-                        ClusterWork.missingProof(output.cluster(), topics, output.name(), selection.test()),
-                        output.name())),
+                () -> {
+                    last.set(ClusterWork.obstacles(output.cluster(), topics, groups, output.name(), selection.test()));
+                    return Optional.of(new Gaps(last.get(), output.name(), !groups.isEmpty()));
+                },
                 Absence.UNEXPLAINED,
                 seen -> null,
                 output.name());
+        Expectation<Gaps> finished = new Expectation<Gaps>("the processing", "finished", gaps -> judge(gaps, awaited))
+                .reporting(gaps -> new Mismatch.Absent(gaps.output()));
+        try {
+            topic.checkWithoutProof(subject, finished, patience.every(INTERVAL));
+        } catch (AssertionError refusal) {
+            refusal.addSuppressed(new NotProcessed(weighing(last.get(), Weight.BETWEEN)));
+            throw refusal;
+        }
+        List<Obstacle> unfinished = weighing(last.get(), awaited);
+        if (!unfinished.isEmpty() && awaited == Weight.BESIDE) {
+            LOG.warn(
+                    "whenProcessed({}) has waited for its whole timeout, although the input is processed: {}. To skip that wait, {}",
+                    String.join(", ", topics),
+                    textOf(unfinished, "; "),
+                    NAME_THE_GROUPS);
+        }
+        return last.get().size() > unfinished.size();
     }
 
-    Expectation<Gaps> expectation() {
-        return new Expectation<Gaps>(
-                        "the processing",
-                        "finished",
-                        gaps -> gaps.all().isEmpty() ? new Met() : new NotYet(String.join("\n  ", gaps.all())))
-                .reporting(gaps -> new Mismatch.Absent(gaps.output()));
+    private static Verdict judge(Gaps gaps, Weight awaited) {
+        List<Obstacle> between = weighing(gaps.all(), Weight.BETWEEN);
+        if (!between.isEmpty()) {
+            return new NotYet(textOf(between, "\n  "));
+        }
+        return weighing(gaps.all(), awaited).isEmpty() ? new Met() : new MetSoFar();
+    }
+
+    private static List<Obstacle> weighing(List<Obstacle> all, Weight least) {
+        return all.stream().filter(obstacle -> obstacle.weighs(least)).toList();
+    }
+
+    private static String textOf(List<Obstacle> obstacles, String separator) {
+        return obstacles.stream().map(Obstacle::text).distinct().collect(Collectors.joining(separator));
     }
 }

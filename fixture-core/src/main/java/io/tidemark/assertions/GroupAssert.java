@@ -1,5 +1,7 @@
 package io.tidemark.assertions;
 
+import io.tidemark.ClusterAccount;
+import io.tidemark.ClusterWork;
 import io.tidemark.GroupHandle;
 import io.tidemark.TopicHandle;
 import io.tidemark.account.Mismatch;
@@ -22,6 +24,8 @@ import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Assertions on a group of any type. Each one checks the current state. After {@link #eventually()} each one waits until
@@ -38,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  */
 @ApiStatus.Stable
 public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupAssert.class);
+
     /** The states of classic groups and of groups with Kafka's newer protocols. */
     private static final List<String> STATES = List.of(
             "Empty", "PreparingRebalance", "CompletingRebalance", "Stable", "Assigning", "Reconciling", "NotReady");
@@ -107,9 +113,17 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
                 group -> new Mismatch.Count(topic, offset, group.committed().getOrDefault(name, 0L)));
     }
 
-    /** Verifies that the group has no committed offset for a partition. Passes until the first commit. */
+    /**
+     * Verifies that the group has no committed offset for a partition. Passes until the first commit. If the partition does not
+     * exist, it passes with a warning that names a similar topic, because the test may create it later.
+     *
+     * @throws IllegalArgumentException if no client has asked for the topic, and its name is that of another topic with two letters
+     *     swapped
+     */
     public GroupAssert hasNotCommitted(String topic, int partition) {
         String name = topic + "-" + partition;
+        isNotNull();
+        MissingPartition.report(actual.cluster(), "hasNotCommitted", topic, partition);
         return check(
                 "committed offset of " + name,
                 "none",
@@ -195,12 +209,13 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
     /**
      * Verifies the number of records that the group still has to read, summed over all partitions for which it has
      * committed an offset. With three records and a committed offset of 1, {@code hasLag(2)} passes and
-     * {@code hasLag(0)} fails. For a share group, verifies the number of records that it has not finished.
+     * {@code hasLag(0)} fails. For a share group, verifies the number of records that it has not finished. {@code hasLag(0)} is
+     * {@link #hasNoLag()}.
      *
      * @see GroupHandle#lag()
      */
     public GroupAssert hasLag(long records) {
-        return checkLag("lag", records, Lag::sum);
+        return records == 0 ? hasNoLag() : checkLag("lag", records, Lag::sum, this::committedLag);
     }
 
     /**
@@ -210,15 +225,44 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
      */
     public GroupAssert hasLag(String topic, int partition, long records) {
         String name = topic + "-" + partition;
-        return checkLag("lag in " + name, records, lag -> lag.by().getOrDefault(name, -1L));
+        return checkLag("lag in " + name, records, lag -> lag.by().getOrDefault(name, -1L), this::committedLag);
     }
 
     /**
-     * Verifies that the group has no more records to read. The same as {@link #hasLag(long) hasLag(0)}, so a partition counts only
-     * after the group's first commit in it. To wait for that commit too, use {@link #hasCommitted}.
+     * Verifies that the group has committed all records that it has to read. In a partition without a committed offset, the records
+     * count from where its consumer has begun to read. So it fails for a group that has joined and hangs, and passes for one that has
+     * skipped all records with {@code auto.offset.reset=latest}. A running cluster does not show that start, so there such a partition
+     * causes only a warning.
      */
     public GroupAssert hasNoLag() {
-        return hasLag(0);
+        isNotNull();
+        if (ClusterAccount.isKept(actual.cluster())) {
+            return checkLag("lag", 0, Lag::sum, this::wholeLag);
+        }
+        checkLag("lag", 0, Lag::sum, this::committedLag);
+        actual.snapshotIfPresent()
+                .filter(group -> !group.type().equals(GroupState.SHARE))
+                .map(group -> group.assigned().stream()
+                        .filter(name -> !group.committed().containsKey(name))
+                        .toList())
+                .filter(unchecked -> !unchecked.isEmpty())
+                .ifPresent(unchecked -> LOG.warn(
+                        "hasNoLag() has not checked {}, where group {} has never committed. Use hasCommitted for them",
+                        unchecked,
+                        actual.groupId()));
+        return this;
+    }
+
+    private Lag committedLag(GroupState group) {
+        return new Lag(group, actual.lag());
+    }
+
+    private Lag wholeLag(GroupState group) {
+        Lag lag = committedLag(group);
+        if (lag.sum() == 0) {
+            lag.by().putAll(ClusterWork.unfinished(actual.cluster(), group));
+        }
+        return lag;
     }
 
     /**
@@ -323,10 +367,11 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
         }
     }
 
-    private GroupAssert checkLag(String what, long records, ToLongFunction<Lag> lagOf) {
+    private GroupAssert checkLag(
+            String what, long records, ToLongFunction<Lag> lagOf, Function<GroupState, Lag> reading) {
         isNotNull();
         Subject<Lag> subject =
-                Subject.of(actual, () -> actual.snapshotIfPresent().map(state -> new Lag(state, actual.lag())));
+                Subject.of(actual, () -> actual.snapshotIfPresent().map(reading));
         return check(
                 subject,
                 new Expectation<Lag>(what, Long.toString(records), lag -> {

@@ -13,6 +13,7 @@ import io.tidemark.clients.KafkaReaders;
 import io.tidemark.clients.RecordDeserializer;
 import io.tidemark.diagnosis.RecordStories;
 import io.tidemark.json.JsonMatching;
+import io.tidemark.quiet.Obstacle.Weight;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
@@ -84,8 +85,9 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
      * assertThat(cluster.topic("bills")).whenProcessed("orders").hasNoRecords();
      * }</pre>
      *
-     * <p>The proof is that there is input, that a group reads it, that all groups have received and committed their records,
-     * also those of intermediate topics, and that all sends have arrived. Without that proof, the assertion fails after 20
+     * <p>The proof is that there is input, that a group reads it, that the groups have received and committed it, and that all
+     * sends have arrived. The same holds for each topic that was written since the input, because it may be an intermediate one;
+     * {@link #byGroups} narrows that. Without that proof, the assertion fails after 20
      * seconds, and says who has not finished what. {@link #eventually(Duration)} only changes that limit.
      *
      * <p>It cannot see work after the commit, for example in the application's own threads, in a timer or through an outbox.
@@ -101,13 +103,37 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
         actual.cluster().require(Capability.REQUEST_FAULTS);
         return of(
                 selection,
-                new AwaitedInput(Stream.of(
-                                input == null ? Stream.<String>empty() : input.topics().stream(),
-                                Stream.of(inputTopic),
-                                Stream.of(moreTopics))
-                        .flatMap(names -> names)
-                        .distinct()
-                        .toList()));
+                new AwaitedInput(
+                        Stream.of(
+                                        input == null ? Stream.<String>empty() : input.topics().stream(),
+                                        Stream.of(inputTopic),
+                                        Stream.of(moreTopics))
+                                .flatMap(names -> names)
+                                .distinct()
+                                .toList(),
+                        input == null ? List.of() : input.groups()));
+    }
+
+    /**
+     * Names the groups that lie between the input of {@link #whenProcessed} and this topic. Each of them must exist and finish its
+     * records, and no other group is awaited. Use it if the application also writes to a topic whose reader does not finish.
+     *
+     * <pre>{@code
+     * // passes although the group "audit" hangs
+     * assertThat(cluster.topic("bills")).whenProcessed("orders").byGroups("billing").hasValues("book");
+     * }</pre>
+     *
+     * @throws IllegalStateException if {@code whenProcessed} does not come before it
+     */
+    public TopicAssert byGroups(String groupId, String... moreGroupIds) {
+        if (input == null) {
+            throw new IllegalStateException(
+                    "Cannot use byGroups(" + groupId + ") without input. Put whenProcessed(inputTopic) before it");
+        }
+        List<String> groups = new ArrayList<>(input.groups());
+        groups.add(groupId);
+        groups.addAll(List.of(moreGroupIds));
+        return of(selection, new AwaitedInput(input.topics(), List.copyOf(groups)));
     }
 
     boolean awaitsProof() {
@@ -119,11 +145,19 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
         if (input == null) {
             return super.check(subject, expectation, patience);
         }
-        super.check(
-                input.subject(actual, selection),
-                input.expectation(),
-                (patience == null ? new Eventually(PATIENCE) : patience).every(AwaitedInput.INTERVAL));
+        Eventually limit = patience == null ? new Eventually(PATIENCE) : patience;
+        if (input.await(this, selection, limit, Weight.BESIDE)) {
+            if (subject.unmet(expectation, null) == null) {
+                return this;
+            }
+            // The test may expect a result of work that was there before it began.
+            input.await(this, selection, limit, Weight.LEFT_OVER);
+        }
         return super.check(subject, expectation, null);
+    }
+
+    <S> void checkWithoutProof(Subject<S> subject, Expectation<S> expectation, Eventually patience) {
+        super.check(subject, expectation, patience);
     }
 
     /**

@@ -169,6 +169,7 @@ public final class Clients implements AutoCloseable {
         Consumer<K, V> consumer = new KafkaConsumer<K, V>(all, key, value) {
             @Override
             public ConsumerRecords<K, V> poll(Duration timeout) {
+                polled.startNanos = System.nanoTime();
                 polled.thread = Thread.currentThread();
                 return super.poll(timeout);
             }

@@ -3,6 +3,7 @@ package io.tidemark.clients;
 import io.tidemark.broker.types.ApiStatus;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -41,6 +42,7 @@ public final class LocalClients {
     /** A consumer of the fixture, and the thread that has polled it last. */
     static final class Polled {
         private final boolean hasNamedGroup;
+        volatile long startNanos;
         volatile @Nullable Thread thread;
 
         Polled(boolean hasNamedGroup) {
@@ -90,6 +92,12 @@ public final class LocalClients {
     public boolean isIdle(String clientId) {
         Polled polled = consumers.get(clientId);
         return polled != null && polled.isIdle();
+    }
+
+    /** Returns when a consumer of the fixture has begun its last poll, by {@link System#nanoTime}. */
+    public OptionalLong lastPollNanos(String clientId) {
+        Polled polled = consumers.get(clientId);
+        return polled == null || polled.thread == null ? OptionalLong.empty() : OptionalLong.of(polled.startNanos);
     }
 
     /** Returns true for an idle consumer with which the test only looks at records: it has not given it a group. */

@@ -163,6 +163,9 @@ public final class ClusterJournal {
         logEnds.onReplica(brokerId, partition, change.leads(), change.logEndOffset());
         if (change.leads()) {
             highWatermarks(partition).add(clockMs.getAsLong(), change.highWatermark());
+            if (change.logEndOffset() == 0) {
+                account.onEmptyLog(partition);
+            }
         }
         if (!partition.topic().startsWith("__")) {
             ReplicaTrack track = track(new Replica(partition.topic(), partition.partition(), brokerId));

@@ -2,9 +2,12 @@ package io.tidemark.quiet;
 
 import io.tidemark.clients.LocalClients.SendBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
@@ -14,10 +17,11 @@ import javax.management.ObjectName;
  * The clients of all clusters in this JVM, as the MBeans show them that kafka-clients registers by default.
  *
  * @param clientIds the ids of consumers and admin clients
+ * @param polledAfterNanos by client id, a value of {@link System#nanoTime} after which the consumer has begun its last poll
  */
-record ClientBeans(Set<String> clientIds, List<SendBuffer> buffers) {
+record ClientBeans(Set<String> clientIds, List<SendBuffer> buffers, Map<String, Long> polledAfterNanos) {
     static ClientBeans read() {
-        ClientBeans beans = new ClientBeans(new HashSet<>(), new ArrayList<>());
+        ClientBeans beans = new ClientBeans(new HashSet<>(), new ArrayList<>(), new HashMap<>());
         for (MBeanServer server : MBeanServerFactory.findMBeanServer(null)) {
             for (ObjectName name : server.queryNames(null, null)) {
                 if (name.getDomain().startsWith("kafka.")) {
@@ -38,6 +42,9 @@ record ClientBeans(Set<String> clientIds, List<SendBuffer> buffers) {
         String clientId = id.startsWith("\"") ? ObjectName.unquote(id) : id;
         if (!name.getDomain().equals("kafka.producer")) {
             clientIds.add(clientId);
+            if ("consumer-metrics".equals(type)) {
+                addLastPoll(server, name, clientId);
+            }
         } else if ("producer-metrics".equals(type)) {
             try {
                 buffers.add(new SendBuffer(
@@ -48,6 +55,18 @@ record ClientBeans(Set<String> clientIds, List<SendBuffer> buffers) {
                 // The producer is starting or closing. As long as it has a connection, it counts as one that cannot be
                 // seen.
             }
+        }
+    }
+
+    private void addLastPoll(MBeanServer server, ObjectName name, String clientId) {
+        long nowNanos = System.nanoTime();
+        try {
+            // The metric counts whole seconds, and is -1 before the first poll.
+            if (server.getAttribute(name, "last-poll-seconds-ago") instanceof Number ago && ago.longValue() >= 0) {
+                polledAfterNanos.put(clientId, nowNanos - TimeUnit.SECONDS.toNanos(ago.longValue() + 1));
+            }
+        } catch (JMException e) {
+            // The consumer is starting or closing.
         }
     }
 }

@@ -11,6 +11,7 @@ import io.tidemark.state.GroupState;
 import io.tidemark.state.GroupState.Member;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.SharePartitionState;
+import io.tidemark.state.TransactionOutcome;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,6 +19,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -35,17 +37,23 @@ final class GroupReading {
 
     /** Returns all groups that the brokers know. */
     List<GroupWork> groups() {
-        return GroupSurvey.of(nodes).stream().map(this::workOf).toList();
+        return GroupSurvey.of(nodes).stream()
+                .map(group -> workOf(group, Map.of(), false))
+                .toList();
     }
 
-    GroupWork workOf(SubscribedGroup subscribed) {
+    /**
+     * @param starts where the group has begun to read the partitions in which it has no offset, by name; 0 for all others
+     * @param readsAborted true if the records of aborted transactions are work for the group
+     */
+    GroupWork workOf(SubscribedGroup subscribed, Map<String, Long> starts, boolean readsAborted) {
         GroupState group = subscribed.state();
         SortedMap<String, Long> unfinished = new TreeMap<>();
         SortedSet<String> withoutOffset = new TreeSet<>();
         if (group.type().equals(GroupState.SHARE)) {
-            addDeliveries(group, unfinished, withoutOffset);
+            addDeliveries(group, readsAborted, unfinished, withoutOffset);
         } else {
-            addLag(subscribed, unfinished, withoutOffset);
+            addLag(subscribed, starts, readsAborted, unfinished, withoutOffset);
         }
         return new GroupWork(
                 group.groupId(),
@@ -59,10 +67,18 @@ final class GroupReading {
                 withoutOffset);
     }
 
-    private void addLag(SubscribedGroup subscribed, SortedMap<String, Long> unfinished, Set<String> withoutOffset) {
+    private void addLag(
+            SubscribedGroup subscribed,
+            Map<String, Long> starts,
+            boolean readsAborted,
+            SortedMap<String, Long> unfinished,
+            Set<String> withoutOffset) {
         GroupState group = subscribed.state();
         SortedSet<String> names = new TreeSet<>(group.committed().keySet());
         names.addAll(group.assigned());
+        if (group.members().isEmpty()) {
+            names.addAll(starts.keySet());
+        }
         partitions.forEach((name, partition) -> {
             if (subscribed.topics().contains(partition.topic())) {
                 names.add(name);
@@ -71,7 +87,8 @@ final class GroupReading {
         for (String name : names) {
             // The tasks of a streams group and deleted topics are no partitions.
             PartitionState partition = partitions.get(name);
-            long lag = partition == null ? 0 : lag(partition, group.committed().getOrDefault(name, 0L));
+            long from = group.committed().getOrDefault(name, starts.getOrDefault(name, 0L));
+            long lag = partition == null ? 0 : lag(partition, from, readsAborted);
             if (lag > 0) {
                 unfinished.put(name, lag);
                 if (!group.committed().containsKey(name)) {
@@ -81,19 +98,24 @@ final class GroupReading {
         }
     }
 
-    private long lag(PartitionState partition, long committedOffset) {
-        if (partition.leader().isEmpty() || partition.highWatermark().orElse(0) <= committedOffset) {
+    private long lag(PartitionState partition, long fromOffset, boolean readsAborted) {
+        if (partition.leader().isEmpty() || partition.highWatermark().orElse(0) <= fromOffset) {
             return 0;
         }
         // The rest may consist of transaction markers and aborted records only.
-        TopicPartition name = new TopicPartition(partition.topic(), partition.partition());
-        return partition.lag(
-                new PartitionInspection(nodes, name)
-                        .recordsOn(partition.leader().getAsInt()),
-                committedOffset);
+        AtomicLong lag = new AtomicLong();
+        new PartitionInspection(nodes, new TopicPartition(partition.topic(), partition.partition()))
+                .forEachReadable(partition, false, record -> {
+                    if (record.offset() >= fromOffset
+                            && (readsAborted || record.transactionOutcome() != TransactionOutcome.ABORTED)) {
+                        lag.incrementAndGet();
+                    }
+                });
+        return lag.get();
     }
 
-    private void addDeliveries(GroupState group, SortedMap<String, Long> unfinished, Set<String> withoutOffset) {
+    private void addDeliveries(
+            GroupState group, boolean readsAborted, SortedMap<String, Long> unfinished, Set<String> withoutOffset) {
         SortedMap<String, SharePartitionState> deliveries = ShareGroupInspection.partitions(nodes, group);
         deliveries.forEach((name, delivered) -> {
             if (delivered.lag() > 0) {
@@ -103,7 +125,7 @@ final class GroupReading {
         for (String name : group.assigned()) {
             SharePartitionState delivered = deliveries.get(name);
             PartitionState partition = partitions.get(name);
-            long lag = partition == null ? 0 : lag(partition, 0);
+            long lag = partition == null ? 0 : lag(partition, 0, readsAborted);
             if ((delivered == null || delivered.lag() < 0) && lag > 0) {
                 unfinished.put(name, lag);
                 withoutOffset.add(name);

@@ -11,12 +11,14 @@ import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.clients.LocalClients;
 import io.tidemark.clients.LocalClients.SendBuffer;
 import io.tidemark.inspection.SubscribedGroup;
+import io.tidemark.quiet.Obstacle.Kind;
+import io.tidemark.quiet.Obstacle.Weight;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -28,10 +30,7 @@ import java.util.function.Supplier;
  * @param matters tells the output, and the topics that are read
  */
 record OpenSends(LocalClients local, ProofScope scope, Predicate<String> matters) {
-    List<String> of(Supplier<Account> accounts, Collection<ClientActivity> activities, List<SubscribedGroup> groups) {
-        Set<String> connected = new TreeSet<>();
-        activities.forEach(
-                activity -> activity.connections().forEach(connection -> connected.add(connection.clientId())));
+    List<Obstacle> of(Supplier<Account> accounts, Set<String> connected, List<SubscribedGroup> groups) {
         ClientBeans beans = ClientBeans.read();
         Map<String, Boolean> isHolding = new TreeMap<>();
         for (SendBuffer buffer : local.buffers()) {
@@ -42,18 +41,27 @@ record OpenSends(LocalClients local, ProofScope scope, Predicate<String> matters
         // It is read after the buffers, so that it has the answer to each send that has ended.
         Account account = accounts.get();
 
-        List<String> open = new ArrayList<>(refused(account));
+        List<Obstacle> open = new ArrayList<>(refused(account));
         isHolding.forEach((clientId, holds) -> {
-            if (holds && (connected.contains(clientId) || account.clients().containsKey(clientId))) {
-                open.add("producer " + clientId
-                        + " holds records that no broker has acknowledged yet, for example because of linger.ms");
+            ClientProfile client = account.client(clientId);
+            boolean isOfCluster =
+                    connected.contains(clientId) || account.clients().containsKey(clientId);
+            if ((holds && isOfCluster) || client.owesSplitBatch()) {
+                open.add(new Obstacle(
+                        Kind.HOLDS_RECORDS,
+                        clientId,
+                        "producer " + clientId + " holds records that no broker has acknowledged yet, "
+                                + (holds
+                                        ? "for example because of linger.ms"
+                                        : "in the parts of a batch that was too large"),
+                        weightOf(client)));
             }
         });
 
         List<SubscribedGroup> withoutTransactions = groups.stream()
                 .filter(group -> !commitsInTransactions(group, account))
                 .toList();
-        for (String clientId : connected) {
+        for (String clientId : new TreeSet<>(connected)) {
             ClientProfile client = account.client(clientId);
             boolean isElsewhere = !beans.clientIds().contains(clientId) && !local.hasConsumer(clientId);
             boolean maySend = client.hasSent(ApiKey.PRODUCE, ApiKey.INIT_PRODUCER_ID)
@@ -70,12 +78,37 @@ record OpenSends(LocalClients local, ProofScope scope, Predicate<String> matters
                             .anyMatch(member -> member.clientId().equals(clientId));
             if (isHiddenReader || (isHiddenProducer && !withoutTransactions.isEmpty())) {
                 open.add(
-                        "Tidemark cannot see whether the application with the client [" + clientId
-                                + "] still holds records, because it runs in another process or has no JMX metrics. Run it in this JVM with Kafka's JmxReporter."
-                                + " If it awaits its sends before it commits, you can use assertThat(cluster).eventually().isQuiet() instead");
+                        new Obstacle(
+                                Kind.HIDDEN_CLIENT,
+                                clientId,
+                                "Tidemark cannot see whether the application with the client [" + clientId
+                                        + "] still holds records, because it runs in another process or has no JMX metrics. Run it in this JVM with Kafka's JmxReporter."
+                                        + " If it awaits its sends before it commits, you can use assertThat(cluster).eventually().isQuiet() instead"));
             }
         }
         return open;
+    }
+
+    /** Names the requests that can change something and have no response yet. The state of a group shows those of its members. */
+    List<Obstacle> pending(Account account, SortedMap<Integer, ClientActivity> activities) {
+        List<Obstacle> open = new ArrayList<>();
+        activities.forEach((broker, activity) -> activity.connections().forEach(connection -> {
+            ClientProfile client = account.client(connection.clientId());
+            if (!client.hasSent(ApiKey.JOIN_GROUP) || client.hasSent(ApiKey.PRODUCE)) {
+                OpenWork.ofPendingChange(broker, connection)
+                        .ifPresent(
+                                text -> open.add(new Obstacle(Kind.BUSY_CLIENT, client.id(), text, weightOf(client))));
+            }
+        }));
+        return open;
+    }
+
+    /** A producer asks for the metadata of a topic before it accepts a record for it. */
+    private Weight weightOf(ClientProfile client) {
+        if (!client.hasKnownTopics() || client.topics().stream().anyMatch(matters)) {
+            return Weight.BETWEEN;
+        }
+        return scope.groups().isEmpty() ? Weight.BESIDE : Weight.LEFT_OVER;
     }
 
     private boolean isWrittenByApplication(String topic) {
@@ -91,7 +124,7 @@ record OpenSends(LocalClients local, ProofScope scope, Predicate<String> matters
                 .isPresent();
     }
 
-    private List<String> refused(Account account) {
+    private List<Obstacle> refused(Account account) {
         Map<TopicPartition, Write> newest = new LinkedHashMap<>();
         account.writes().stream()
                 .filter(write -> scope.isInTest().test(write.when())
@@ -100,8 +133,11 @@ record OpenSends(LocalClients local, ProofScope scope, Predicate<String> matters
         return newest.values().stream()
                 .filter(write ->
                         write.transactionalId().isEmpty() && write.error() != null && write.error() != ErrorCode.NONE)
-                .map(write -> "producer " + write.clientId() + " has sent records to " + write.partition()
-                        + ", and the broker has refused them with " + write.error())
+                .map(write -> new Obstacle(
+                        Kind.REFUSED_WRITE,
+                        write.clientId(),
+                        "producer " + write.clientId() + " has sent records to " + write.partition()
+                                + ", and the broker has refused them with " + write.error()))
                 .toList();
     }
 }

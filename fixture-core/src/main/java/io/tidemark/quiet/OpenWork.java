@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -30,16 +31,24 @@ final class OpenWork {
 
     static List<String> ofGroup(GroupWork group) {
         List<String> open = new ArrayList<>();
-        if (REBALANCING.contains(group.state())) {
-            open.add("group " + group.groupId() + " is rebalancing (" + group.state() + ")");
-        }
-        group.unfinished().forEach((partition, count) -> {
-            String records = (count == 1 ? "1 record" : count + " records") + " of " + partition;
-            open.add("group " + group.groupId() + " has not finished " + records
-                    + (group.withoutOffset().contains(partition) ? ", where it has never committed an offset" : "")
-                    + (group.members().isEmpty() ? ", and has no members" : "; its members are " + group.members()));
-        });
+        ofRebalance(group).ifPresent(open::add);
+        group.unfinished().keySet().forEach(partition -> open.add(ofLag(group, partition)));
         return open;
+    }
+
+    static Optional<String> ofRebalance(GroupWork group) {
+        return REBALANCING.contains(group.state())
+                ? Optional.of("group " + group.groupId() + " is rebalancing (" + group.state() + ")")
+                : Optional.empty();
+    }
+
+    static String ofLag(GroupWork group, String partition) {
+        long count = group.unfinished().getOrDefault(partition, 0L);
+        return "group " + group.groupId() + " has not finished " + (count == 1 ? "1 record" : count + " records")
+                + " of "
+                + partition
+                + (group.withoutOffset().contains(partition) ? ", where it has never committed an offset" : "")
+                + (group.members().isEmpty() ? ", and has no members" : "; its members are " + group.members());
     }
 
     /**
@@ -51,19 +60,31 @@ final class OpenWork {
     static List<String> ofClients(
             SortedMap<Integer, ClientActivity> activities, Collection<GroupWork> groups, Predicate<String> isIgnored) {
         List<String> open = new ArrayList<>();
+        activities.forEach((broker, activity) -> activity.connections()
+                .forEach(connection -> ofPendingChange(broker, connection).ifPresent(open::add)));
+        open.addAll(ofFetches(activities, groups, isIgnored));
+        return open;
+    }
+
+    static Optional<String> ofPendingChange(int broker, Connection connection) {
+        return connection.pendingChange().isEmpty()
+                ? Optional.empty()
+                : Optional.of(connection.pendingChange() + " of " + nameOf(connection.clientId())
+                        + " is not answered yet by broker " + broker);
+    }
+
+    static List<String> ofFetches(
+            SortedMap<Integer, ClientActivity> activities, Collection<GroupWork> groups, Predicate<String> isIgnored) {
+        List<String> open = new ArrayList<>();
         SortedMap<String, List<Fetched>> fetches = new TreeMap<>();
-        activities.forEach((broker, activity) -> {
+        for (ClientActivity activity : activities.values()) {
             for (Connection connection : activity.connections()) {
-                if (!connection.pendingChange().isEmpty()) {
-                    open.add(connection.pendingChange() + " of " + nameOf(connection.clientId())
-                            + " is not answered yet by broker " + broker);
-                }
                 if (connection.fetched() != Fetched.NEVER && !isIgnored.test(connection.clientId())) {
                     fetches.computeIfAbsent(connection.clientId(), id -> new ArrayList<>())
                             .add(connection.fetched());
                 }
             }
-        });
+        }
         Set<String> members = new HashSet<>();
         Set<String> readers = new HashSet<>();
         groups.forEach(group -> {

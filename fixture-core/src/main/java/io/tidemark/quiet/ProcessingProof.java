@@ -1,132 +1,250 @@
 package io.tidemark.quiet;
 
+import static io.tidemark.quiet.GroupTrail.nameOf;
+
 import io.tidemark.account.Account;
+import io.tidemark.account.Delivery;
+import io.tidemark.account.Milestone;
 import io.tidemark.broker.faults.network.ClientActivity;
-import io.tidemark.broker.protocol.ApiKey;
-import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.clients.LocalClients;
 import io.tidemark.inspection.GroupSurvey;
 import io.tidemark.inspection.SubscribedGroup;
+import io.tidemark.names.KnownNames;
 import io.tidemark.node.ClusterNodes;
 import io.tidemark.node.ClusterView;
+import io.tidemark.quiet.Obstacle.Kind;
+import io.tidemark.quiet.Obstacle.Weight;
+import io.tidemark.quiet.Route.Entry;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.PartitionState;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * One attempt to prove that the input can cause no more output. The proof is in the order of its steps, and needs no delay:
  *
  * <ol>
  *   <li>Read where the logs end.
- *   <li>Each group has received and committed its records up to there. It has therefore called {@code send} for them.
+ *   <li>Each group has received and committed its records up to there, and no former member still has one. The group has
+ *       therefore called {@code send} for them.
  *   <li>No producer holds a record. These sends have therefore ended.
  *   <li>The logs that are read still end at the same offsets. These sends have therefore given nobody new work.
  * </ol>
  *
- * <p>Requests do not show which producer works for which group. So every group that reads more than the output counts as a
- * possible step between input and output.
+ * <p>{@link Steps} chooses the groups, and the {@link Route} says how much each of their partitions matters.
  */
 public final class ProcessingProof {
-    private final ClusterNodes nodes;
-    private final Supplier<Account> accounts;
-    private final LocalClients local;
     private final ProofScope scope;
+    private final LocalClients local;
+    private final ClusterView before;
+    private final List<SubscribedGroup> allGroups;
+    private final SortedMap<Integer, ClientActivity> activities;
+    private final Set<String> connected = new HashSet<>();
+    private final Account account;
+    private final Route route;
+    private final Steps steps;
+    private final List<SubscribedGroup> groups;
+    private final List<Obstacle> open = new ArrayList<>();
 
-    public ProcessingProof(ClusterNodes nodes, Supplier<Account> accounts, LocalClients local, ProofScope scope) {
-        this.nodes = nodes;
-        this.accounts = accounts;
-        this.local = local;
+    private ProcessingProof(ClusterNodes nodes, Supplier<Account> accounts, LocalClients local, ProofScope scope) {
         this.scope = scope;
+        this.local = local;
+        this.before = nodes.view();
+        this.allGroups = GroupSurvey.of(nodes);
+        this.activities = QuietCheck.clients(nodes);
+        activities.values().forEach(broker -> broker.connections()
+                .forEach(connection -> connected.add(connection.clientId())));
+        this.account = accounts.get();
+        this.route = new Route(nodes, before, account, scope);
+        this.steps = new Steps(scope, account, local, connected, route);
+        this.groups = steps.among(allGroups, before);
     }
 
-    /** Returns a sentence for each part of the proof that is missing. */
-    public List<String> missing() {
-        List<String> open = new ArrayList<>(QuietCheck.ofNodes(nodes));
-        if (!open.isEmpty()) {
-            return open;
-        }
-        ClusterView before = nodes.view();
-        List<SubscribedGroup> all = GroupSurvey.of(nodes);
-        SortedMap<Integer, ClientActivity> activities = QuietCheck.clients(nodes);
-        Account account = accounts.get();
-        List<SubscribedGroup> groups =
-                all.stream().flatMap(group -> asStep(group, account).stream()).toList();
+    /** Returns what is missing. The proof holds if nothing lies {@linkplain Weight#BETWEEN between} the input and the output. */
+    public static List<Obstacle> obstacles(
+            ClusterNodes nodes, Supplier<Account> accounts, LocalClients local, ProofScope scope) {
+        return new ProcessingProof(nodes, accounts, local, scope)
+                .attempt(nodes, accounts).stream().distinct().toList();
+    }
+
+    private List<Obstacle> attempt(ClusterNodes nodes, Supplier<Account> accounts) {
+        Map<String, Set<String>> withoutGroup = topicsOfReadersWithoutGroup();
         Set<String> read = new TreeSet<>(scope.inputs());
         groups.forEach(group -> read.addAll(group.topics()));
-        Set<String> withoutGroup = new HashSet<>();
-        account.positions().keySet().forEach(reader -> {
-            if (account.client(reader.clientId()).groupId().isEmpty()
-                    && !local.isIdle(reader.clientId())
-                    && !isOnlyOutput(reader.partition().topic())) {
-                withoutGroup.add(reader.clientId());
-                read.add(reader.partition().topic());
-            }
-        });
-        Predicate<String> matters = topic -> read.contains(topic) || topic.equals(scope.output());
-        // A group is unknown while its coordinator is not ready.
-        Predicate<String> mustBeReady = matters.or(InternalTopics::contains);
+        withoutGroup.values().forEach(read::addAll);
 
-        open.addAll(QuietCheck.ofPartitions(before, mustBeReady));
+        checkLogs(before, read);
+        open.addAll(steps.withoutCoordinator(before, before));
+        open.addAll(steps.absent(groups, allGroups));
         GroupReading reading = new GroupReading(nodes, before);
-        groups.forEach(group -> open.addAll(OpenWork.ofGroup(reading.workOf(group))));
-
-        if (open.isEmpty()) {
-            open.addAll(new InputReceipt(nodes, account, scope).missing(before.partitions(), groups));
+        Map<String, GroupWork> work = new HashMap<>();
+        groups.forEach(group -> work.put(group.state().groupId(), checkOffsets(group, reading)));
+        if (holdsSoFar()) {
+            checkInput();
+            groups.forEach(group -> checkReceipt(group, work.get(group.state().groupId())));
         }
-        if (open.isEmpty()) {
-            open.addAll(new OpenSends(local, scope, matters).of(accounts, activities.values(), groups));
+        if (holdsSoFar()) {
+            OpenSends sends =
+                    new OpenSends(local, scope, topic -> read.contains(topic) || topic.equals(scope.output()));
+            open.addAll(sends.of(accounts, connected, groups));
+            open.addAll(sends.pending(account, activities));
         }
-        open.addAll(OpenWork.ofClients(activities, List.of(), client -> !withoutGroup.contains(client)));
-        if (open.isEmpty()) {
+        withoutGroup.forEach((id, topics) -> OpenWork.ofFetches(activities, List.of(), other -> !other.equals(id))
+                .forEach(text -> open.add(new Obstacle(Kind.BUSY_CLIENT, id, text, route.weightOf(topics)))));
+        if (holdsSoFar()) {
             ClusterView after = nodes.view();
-            open.addAll(QuietCheck.ofPartitions(after, mustBeReady));
-            Map<String, OptionalLong> ends = before.partitions().stream()
-                    .collect(Collectors.toMap(PartitionState::name, PartitionState::highWatermark));
-            after.partitions().stream()
-                    .filter(partition -> read.contains(partition.topic())
-                            && !partition.highWatermark().equals(ends.get(partition.name())))
-                    .forEach(partition -> open.add(partition.name() + " still gets new records"));
+            checkLogs(after, read);
+            open.addAll(steps.withoutCoordinator(before, after));
+            checkEnds(after, read);
         }
         return open;
     }
 
-    /** Returns the group with all topics that it reads, or nothing if it cannot be a step between input and output. */
-    private Optional<SubscribedGroup> asStep(SubscribedGroup group, Account account) {
-        GroupState state = group.state();
-        Set<String> clients = new HashSet<>();
-        state.members().forEach(member -> clients.add(member.clientId()));
-        account.clients().values().stream()
-                .filter(client -> client.groupId().equals(state.groupId())
-                        && scope.isInTest().test(client.lastSeen()))
-                .filter(client -> client.hasSent(ApiKey.FETCH, ApiKey.SHARE_FETCH))
-                .forEach(client -> clients.add(client.id()));
-        Set<String> topics = new TreeSet<>(group.topics());
-        Stream.concat(state.committed().keySet().stream(), state.assigned().stream())
-                .filter(name -> name.contains("-"))
-                .forEach(name -> topics.add(name.substring(0, name.lastIndexOf('-'))));
-        // The coordinator forgets the subscription of a member that has left.
-        account.seeks().stream()
-                .filter(seek -> state.members().isEmpty() && seek.groupId().equals(state.groupId()))
-                .forEach(seek -> topics.add(seek.partition().topic()));
-        boolean isDownstream = !topics.isEmpty() && topics.stream().allMatch(this::isOnlyOutput);
-        return isDownstream || clients.stream().allMatch(local::isObserver)
-                ? Optional.empty()
-                : Optional.of(new SubscribedGroup(state, topics));
+    private boolean holdsSoFar() {
+        return open.stream().noneMatch(obstacle -> obstacle.weighs(Weight.BETWEEN));
     }
 
-    private boolean isOnlyOutput(String topic) {
-        return topic.equals(scope.output()) && !scope.inputs().contains(topic);
+    private Map<String, Set<String>> topicsOfReadersWithoutGroup() {
+        Map<String, Set<String>> topics = new HashMap<>();
+        account.positions().keySet().forEach(reader -> {
+            if (scope.groups().isEmpty()
+                    && account.client(reader.clientId()).groupId().isEmpty()
+                    && !local.isIdle(reader.clientId())
+                    && !scope.isOnlyOutput(reader.partition().topic())) {
+                topics.computeIfAbsent(reader.clientId(), id -> new HashSet<>())
+                        .add(reader.partition().topic());
+            }
+        });
+        return topics;
+    }
+
+    private void checkLogs(ClusterView view, Set<String> read) {
+        for (PartitionState partition : view.partitions()) {
+            boolean isOutput = partition.topic().equals(scope.output());
+            if (isOutput || read.contains(partition.topic())) {
+                QuietCheck.ofPartition(view, partition)
+                        .forEach(obstacle -> open.add(isOutput ? obstacle : obstacle.with(route.weightOf(partition))));
+            }
+        }
+    }
+
+    private GroupWork checkOffsets(SubscribedGroup group, GroupReading reading) {
+        GroupTrail trail = new GroupTrail(group.state(), account);
+        GroupWork work = reading.workOf(group, trail.starts(route.partitions()), trail.mayReadAborted());
+        OpenWork.ofRebalance(work)
+                .ifPresent(text ->
+                        open.add(new Obstacle(Kind.REBALANCING, work.groupId(), text, steps.weightOfRebalance(group))));
+        for (PartitionState partition : route.partitions()) {
+            if (work.unfinished().containsKey(partition.name())) {
+                open.add(new Obstacle(
+                        Kind.UNFINISHED,
+                        work.groupId(),
+                        OpenWork.ofLag(work, partition.name()) + hintOnRollbacks(trail, partition),
+                        steps.weightOf(group, partition)));
+            }
+        }
+        return work;
+    }
+
+    /** An application with transactions reads a record again after each rollback, and may give it up without a commit. */
+    private String hintOnRollbacks(GroupTrail trail, PartitionState partition) {
+        long offset = trail.group().committed().getOrDefault(partition.name(), 0L);
+        List<Delivery> deliveries = trail.deliveries(nameOf(partition));
+        Delivery last = deliveries.isEmpty() ? null : deliveries.get(deliveries.size() - 1);
+        long count = deliveries.stream()
+                .filter(sent -> last != null
+                        && sent.clientId().equals(last.clientId())
+                        && sent.endOffset() > offset
+                        && sent.covers(last.fromOffset()))
+                .count();
+        return count > 1
+                        && account.milestones(Milestone.Type.INITIALIZED)
+                                .findAny()
+                                .isPresent()
+                ? ". It has received the same record " + count
+                        + " times. If it gives a record up after rollbacks, it must"
+                        + " commit its offset; in Spring, set commitRecovered of the DefaultAfterRollbackProcessor"
+                : "";
+    }
+
+    private void checkInput() {
+        List<String> topics = before.topics();
+        scope.inputs().stream()
+                .filter(input -> !topics.contains(input))
+                .forEach(input -> open.add(new Obstacle(
+                        Kind.NO_TOPIC,
+                        input,
+                        "there is no topic " + input + ". " + new KnownNames("topics", topics).insteadOf(input))));
+        List<String> written = route.of(scope.inputs()).stream()
+                .filter(partition -> !route.records(partition).isEmpty())
+                .map(PartitionState::topic)
+                .toList();
+        if (written.isEmpty() && holdsSoFar()) {
+            open.add(new Obstacle(
+                    Kind.NO_INPUT,
+                    scope.inputs().get(0),
+                    "nothing was written to " + String.join(" or ", scope.inputs())
+                            + (scope.needsNewInput() ? " since the test began" : "")
+                            + ", so the application was not put to the test"));
+        }
+        written.stream()
+                .filter(topic ->
+                        groups.stream().noneMatch(group -> group.topics().contains(topic)))
+                .forEach(topic -> open.add(new Obstacle(
+                        Kind.NO_READER,
+                        topic,
+                        scope.groups().isEmpty()
+                                ? "no group of an application reads " + topic + ": it has not joined or committed"
+                                        + " yet, has stopped, or reads without a group"
+                                : "none of the groups " + scope.groups() + " reads " + topic)));
+    }
+
+    private void checkReceipt(SubscribedGroup group, GroupWork work) {
+        if (group.state().type().equals(GroupState.SHARE)) {
+            // The account has no deliveries to share groups.
+            return;
+        }
+        GroupTrail trail = new GroupTrail(group.state(), account);
+        boolean readsAborted = trail.mayReadAborted();
+        for (PartitionState partition : route.of(group.topics())) {
+            Weight weight = steps.weightOf(group, partition);
+            if (weight == Weight.LEFT_OVER || work.unfinished().containsKey(partition.name())) {
+                continue;
+            }
+            List<Entry> records = route.records(partition).stream()
+                    .filter(record -> readsAborted || !record.isAborted())
+                    .toList();
+            if (weight == Weight.BETWEEN) {
+                new Receipt(trail, partition).missing(records).ifPresent(open::add);
+            }
+            new FormerMembers(trail, local, connected)
+                    .atWork(nameOf(partition), records)
+                    .forEach(obstacle -> open.add(obstacle.with(weight)));
+        }
+    }
+
+    private void checkEnds(ClusterView after, Set<String> read) {
+        Map<String, PartitionState> earlier = new HashMap<>();
+        route.partitions().forEach(partition -> earlier.put(partition.name(), partition));
+        for (PartitionState now : after.partitions()) {
+            PartitionState then = earlier.get(now.name());
+            boolean isSame = then != null
+                    && then.topicId().equals(now.topicId())
+                    && then.highWatermark().equals(now.highWatermark());
+            if (!isSame && read.contains(now.topic())) {
+                open.add(new Obstacle(
+                        Kind.NEW_RECORDS,
+                        now.name(),
+                        now.name() + " still gets new records",
+                        scope.isOnlyOutput(now.topic()) ? Weight.BESIDE : Weight.BETWEEN));
+            }
+        }
     }
 }

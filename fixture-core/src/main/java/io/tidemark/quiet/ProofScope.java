@@ -11,13 +11,19 @@ import java.util.function.Predicate;
  * What a {@link ProcessingProof} is about. If no running test is known, everything counts as part of the test.
  *
  * @param inputs the topics whose records need a reader; the first is the one that the test writes to
+ * @param groups the only groups that count; empty if the test has named none
  * @param output the topic that the assertion checks
  * @param needsNewInput true if input from before the test proves nothing
  * @param newRecords selects the records of a partition that were appended during the test
  */
 public record ProofScope(
         List<String> inputs,
+        List<String> groups,
         String output,
         boolean needsNewInput,
         Predicate<When> isInTest,
-        Function<PartitionState, Predicate<ReplicaRecord>> newRecords) {}
+        Function<PartitionState, Predicate<ReplicaRecord>> newRecords) {
+    boolean isOnlyOutput(String topic) {
+        return topic.equals(output) && !inputs.contains(topic);
+    }
+}

@@ -9,6 +9,7 @@ import io.tidemark.inspection.TransactionInspection;
 import io.tidemark.node.ClusterNodes;
 import io.tidemark.node.ClusterView;
 import io.tidemark.node.Node;
+import io.tidemark.quiet.Obstacle.Kind;
 import io.tidemark.state.NodeState;
 import io.tidemark.state.PartitionState;
 import io.tidemark.waiting.Wait;
@@ -63,7 +64,7 @@ public final class QuietCheck {
         SortedMap<Integer, ClientActivity> before = clients(nodes);
         ClusterView view = nodes.view();
         List<String> open = new ArrayList<>(ofNodes(nodes));
-        open.addAll(ofPartitions(view, topic -> true));
+        open.addAll(ofPartitions(view));
         List<GroupWork> groups = new GroupReading(nodes, view).groups();
         groups.stream().filter(counts).forEach(group -> open.addAll(OpenWork.ofGroup(group)));
         TransactionInspection.unfinished(nodes)
@@ -89,37 +90,42 @@ public final class QuietCheck {
     }
 
     /** A node that is down has no requests. One that is paused may have some that it has not read. */
-    static List<String> ofNodes(ClusterNodes nodes) {
+    private static List<String> ofNodes(ClusterNodes nodes) {
         return nodes.all().stream()
                 .filter(node -> node.state() == NodeState.PAUSED || node.state() == NodeState.STARTING)
                 .map(node -> node + " is " + node.state())
                 .toList();
     }
 
-    static List<String> ofPartitions(ClusterView view, Predicate<String> counts) {
-        List<String> open = new ArrayList<>();
-        for (PartitionState partition : view.partitions()) {
-            if (!counts.test(partition.topic())) {
-                continue;
-            }
-            if (!view.hasLeaderInOffice(partition.topic(), partition.partition())) {
-                open.add(partition.name() + " has no leader that is ready");
-                continue;
-            }
-            if (InternalTopics.contains(partition.topic())) {
-                // Consumers commit again and again. Groups and transactions are judged by their own state.
-                continue;
-            }
-            long highWatermark = partition.highWatermark().orElse(0);
-            OptionalLong end = partition.logEndOffset(partition.leader().orElse(-1));
-            if (end.orElse(0) > highWatermark) {
-                open.add(partition.name() + " has records that the ISR has not replicated yet, from offset "
-                        + highWatermark);
-            }
-            long stable = partition.lastStableOffset().orElse(highWatermark);
-            if (stable < highWatermark) {
-                open.add(partition.name() + " has records of an open transaction, from offset " + stable);
-            }
+    private static List<String> ofPartitions(ClusterView view) {
+        return view.partitions().stream()
+                .flatMap(partition -> ofPartition(view, partition).stream())
+                .map(Obstacle::text)
+                .toList();
+    }
+
+    static List<Obstacle> ofPartition(ClusterView view, PartitionState partition) {
+        String name = partition.name();
+        if (!view.hasLeaderInOffice(partition.topic(), partition.partition())) {
+            return List.of(new Obstacle(Kind.NO_LEADER, name, name + " has no leader that is ready"));
+        }
+        if (InternalTopics.contains(partition.topic())) {
+            // Consumers commit again and again. Groups and transactions are judged by their own state.
+            return List.of();
+        }
+        List<Obstacle> open = new ArrayList<>();
+        long highWatermark = partition.highWatermark().orElse(0);
+        OptionalLong end = partition.logEndOffset(partition.leader().orElse(-1));
+        if (end.orElse(0) > highWatermark) {
+            open.add(new Obstacle(
+                    Kind.NOT_REPLICATED,
+                    name,
+                    name + " has records that the ISR has not replicated yet, from offset " + highWatermark));
+        }
+        long stable = partition.lastStableOffset().orElse(highWatermark);
+        if (stable < highWatermark) {
+            open.add(new Obstacle(
+                    Kind.OPEN_TRANSACTION, name, name + " has records of an open transaction, from offset " + stable));
         }
         return open;
     }

@@ -1,0 +1,90 @@
+package io.tidemark.quiet;
+
+import io.tidemark.account.Account;
+import io.tidemark.account.ClientProfile;
+import io.tidemark.account.Delivery;
+import io.tidemark.account.Seek;
+import io.tidemark.account.When;
+import io.tidemark.broker.protocol.ApiKey;
+import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.state.GroupState;
+import io.tidemark.state.PartitionState;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** What the requests of a group's consumers show: what they have received, where they began, and with which isolation. */
+record GroupTrail(GroupState group, Account account) {
+    static TopicPartition nameOf(PartitionState partition) {
+        return new TopicPartition(partition.topic(), partition.partition());
+    }
+
+    boolean hasMember(String clientId) {
+        return group.members().stream().anyMatch(member -> member.clientId().equals(clientId));
+    }
+
+    /** A consumer that assigns its partitions may name its group for the first time when it commits. */
+    private boolean isOwn(String clientId, String namedGroup) {
+        String groupId = namedGroup.isEmpty() ? account.client(clientId).groupId() : namedGroup;
+        return groupId.equals(group.groupId()) || hasMember(clientId);
+    }
+
+    List<Delivery> deliveries(TopicPartition partition) {
+        return account.deliveries().stream()
+                .filter(sent -> sent.partition().equals(partition) && sent.fromOffset() < sent.endOffset())
+                .filter(sent -> isOwn(sent.clientId(), sent.groupId()))
+                .toList();
+    }
+
+    List<Seek> seeks(TopicPartition partition) {
+        return account.seeks().stream()
+                .filter(seek -> seek.partition().equals(partition) && isOwn(seek.clientId(), seek.groupId()))
+                .toList();
+    }
+
+    /** Returns the newest leader epoch of today's log that a client could read at a moment; -1 for none. */
+    int newestLeaderEpoch(String clientId, When when, PartitionState partition) {
+        return account.client(clientId).newestLeaderEpoch(when, nameOf(partition), partition.topicId());
+    }
+
+    /** Returns where the group has begun to read each partition, by name. A start at the end of the log replaces earlier ones. */
+    Map<String, Long> starts(List<PartitionState> partitions) {
+        Map<TopicPartition, PartitionState> byName = new HashMap<>();
+        partitions.forEach(partition -> byName.put(nameOf(partition), partition));
+        Map<String, Long> starts = new HashMap<>();
+        for (Seek seek : account.seeks()) {
+            PartitionState partition = byName.get(seek.partition());
+            if (partition != null
+                    && isOwn(seek.clientId(), seek.groupId())
+                    && newestLeaderEpoch(seek.clientId(), seek.when(), partition) >= 0) {
+                starts.merge(
+                        partition.name(),
+                        seek.offset(),
+                        (earlier, later) -> seek.origin() == Seek.Origin.LATEST ? later : Math.min(earlier, later));
+            }
+        }
+        return starts;
+    }
+
+    /** Returns false only if the fetches show that the consumers have {@code isolation.level=read_committed}. */
+    boolean mayReadAborted() {
+        List<ClientProfile> consumers = group.members().isEmpty()
+                ? account.clients().values().stream()
+                        .filter(client -> client.groupId().equals(group.groupId()) && client.hasSent(ApiKey.FETCH))
+                        .toList()
+                : group.members().stream()
+                        .filter(member -> !member.assigned().isEmpty())
+                        .map(member -> account.client(member.clientId()))
+                        .toList();
+        return consumers.isEmpty() || !consumers.stream().allMatch(ClientProfile::isReadCommitted);
+    }
+
+    /** Returns true if the client has asked to commit beyond an offset since a moment, whatever the answer was. */
+    boolean hasAskedToCommit(ClientProfile client, TopicPartition partition, long offset, When since) {
+        return client.askedCommit(partition)
+                .filter(commit -> commit.groupId().equals(group.groupId())
+                        && commit.offset() > offset
+                        && since.isBefore(commit.when()))
+                .isPresent();
+    }
+}
