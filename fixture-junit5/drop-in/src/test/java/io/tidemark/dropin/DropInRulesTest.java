@@ -25,8 +25,10 @@ class DropInRulesTest {
                                 "reads what only newer versions of Quarkus have",
                                 "Members",
                                 "reads the settings of their fixtures",
-                                "ContainerCalls",
+                                "EngineCalls",
                                 "finds the containers of a test class",
+                                "ContainerSearch",
+                                "tells containers from the other classes of Testcontainers",
                                 "DockerCalls",
                                 "answers what a test would tell the engine"),
                         GeneralRules.NO_STATIC_STATE,
@@ -35,6 +37,8 @@ class DropInRulesTest {
                                 "a JVM has one summary, and many hooks",
                                 "QuarkusTestHook",
                                 "Quarkus creates one object for each callback",
+                                "EngineCalls",
+                                "the changed method cannot tell who calls it",
                                 "StandIns",
                                 "the changed classes have no field for their cluster")));
     }

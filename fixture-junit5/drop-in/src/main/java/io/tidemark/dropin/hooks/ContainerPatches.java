@@ -2,6 +2,7 @@ package io.tidemark.dropin.hooks;
 
 import io.tidemark.dropin.fixtures.ContainerCalls;
 import io.tidemark.dropin.fixtures.DockerCalls;
+import io.tidemark.dropin.fixtures.EngineCalls;
 import io.tidemark.dropin.patch.Diversion;
 import io.tidemark.dropin.patch.Patch;
 import io.tidemark.dropin.patch.Patcher;
@@ -10,15 +11,20 @@ import java.util.List;
 /** The changes to the containers of Testcontainers. */
 final class ContainerPatches {
     private static final String CONTAINERS = "org.testcontainers.containers";
+    private static final String JUPITER = "org.testcontainers.junit.jupiter";
 
     private ContainerPatches() {}
 
+    static boolean hasKafkaContainers(Patcher patcher) {
+        return patcher.has(CONTAINERS + ".KafkaContainer")
+                || patcher.has("org.testcontainers.kafka.KafkaContainer")
+                || patcher.has("org.testcontainers.redpanda.RedpandaContainer")
+                || patcher.has("io.strimzi.test.container.StrimziKafkaContainer");
+    }
+
     /** A type comes after those that it extends, because defining it loads them. */
     static List<Patch> of(Patcher patcher) {
-        if (!patcher.has(CONTAINERS + ".KafkaContainer")
-                && !patcher.has("org.testcontainers.kafka.KafkaContainer")
-                && !patcher.has("org.testcontainers.redpanda.RedpandaContainer")
-                && !patcher.has("io.strimzi.test.container.StrimziKafkaContainer")) {
+        if (!hasKafkaContainers(patcher)) {
             return List.of();
         }
         Patch.Edit ofContainer = Diversion.ifPresent(
@@ -37,7 +43,13 @@ final class ContainerPatches {
                 "execInContainerWithUser",
                 "copyFileToContainer",
                 "copyFileFromContainer");
+        Patch.Edit ofCondition = Diversion.ifPresent(EngineCalls.class, "isDockerAvailable");
         return List.of(
+                Patch.of(
+                        "org.testcontainers",
+                        "DockerClientFactory",
+                        "UnstableAPI",
+                        Diversion.ifPresent(EngineCalls.class, "client")),
                 Patch.of(
                         CONTAINERS,
                         "ContainerState",
@@ -80,10 +92,7 @@ final class ContainerPatches {
                                 "inspectContainerCmd",
                                 "logContainerCmd",
                                 "execCreateCmd")),
-                Patch.of(
-                        "org.testcontainers.junit.jupiter",
-                        "TestcontainersExtension",
-                        "Testcontainers",
-                        Diversion.ifPresent(ContainerCalls.class, "isDockerAvailable")));
+                Patch.of(JUPITER, "TestcontainersExtension", "Testcontainers", ofCondition),
+                Patch.of(JUPITER, "EnabledIfDockerAvailableCondition", "Testcontainers", ofCondition));
     }
 }

@@ -22,17 +22,21 @@ import java.util.function.Supplier;
 /** Lists the patches, and applies each of them once to the class loader of the drop-in. */
 final class Installation {
     private static final String HOOKS = Installation.class.getPackageName();
+    private static final String NODES = "org.junit.platform.engine.support.hierarchical";
 
     private static final Patcher PATCHER = new Patcher(Installation.class.getClassLoader());
     private static final Set<String> PATCHED = new HashSet<>();
     private static final Map<Library, Refusal> MISFITS = new LinkedHashMap<>();
     private static final Set<Library> TOLD = new HashSet<>();
 
+    static final boolean HAS_KAFKA_CONTAINERS = ContainerPatches.hasKafkaContainers(PATCHER);
+
     private Installation() {}
 
     static void ofPlatform() {
         ofFixtures();
         ofJupiter();
+        ofNodes();
         ofJUnit4();
     }
 
@@ -67,7 +71,7 @@ final class Installation {
     /** Puts the drop-in around the tests of Jupiter. */
     private static synchronized void ofJupiter() {
         if (isOn()) {
-            ofRunner("Jupiter", () -> Patch.of(
+            ofRunner("adds no evidence to the tests of Jupiter", () -> Patch.of(
                             "org.junit.jupiter.engine.extension",
                             "MutableExtensionRegistry",
                             "ExtensionRegistry",
@@ -76,16 +80,31 @@ final class Installation {
         }
     }
 
+    /** Observes which tests need a container engine, if the JUnit Platform can call this class loader. */
+    private static synchronized void ofNodes() {
+        if (isOn() && HAS_KAFKA_CONTAINERS && PATCHER.definesOutsideModules(NODES + ".Node")) {
+            ofRunner(
+                    "cannot tell which tests are skipped for lack of a container engine",
+                    () -> Patch.of(
+                            NODES,
+                            "NodeTestTask",
+                            "Node",
+                            JUnitEdits.redirect(
+                                    HOOKS + ".NodeHook", "prepare", "executionSkipped", "executionFinished")));
+        }
+    }
+
     /** Puts the drop-in around the tests of JUnit 4, unless that belongs to a parent loader, which cannot see this one. */
     static synchronized void ofJUnit4() {
         if (isOn() && PATCHER.defines("org.junit.runners.MethodSorters")) {
             ofRunner(
-                    "JUnit 4",
+                    "adds no evidence to the tests of JUnit 4",
                     () -> Patch.of(
                             "org.junit.runners",
                             "ParentRunner",
                             "MethodSorters",
-                            JUnitEdits.aroundEachTest(HOOKS + ".JUnit4Hook")));
+                            JUnitEdits.aroundEachTest(HOOKS + ".JUnit4Hook"),
+                            JUnitEdits.aroundEachClass(HOOKS + ".JUnit4Hook")));
         }
     }
 
@@ -106,10 +125,14 @@ final class Installation {
         }
     }
 
-    /** Tests also run without this patch. */
-    private static void ofRunner(String runner, Supplier<Patch> patch) {
+    /**
+     * Applies a patch without which tests run too.
+     *
+     * @param loss what the drop-in does not do then
+     */
+    private static void ofRunner(String loss, Supplier<Patch> patch) {
         try {
-            if (PATCHED.add(runner)) {
+            if (PATCHED.add(loss)) {
                 PATCHER.apply(patch.get());
             }
         } catch (IOException
@@ -117,7 +140,7 @@ final class Installation {
                 | UnmodifiableClassException
                 | RuntimeException
                 | LinkageError e) {
-            System.err.println("Tidemark's drop-in adds no evidence to the tests of " + runner + ": " + reasonOf(e));
+            System.err.println("Tidemark's drop-in " + loss + ": " + reasonOf(e));
         }
     }
 

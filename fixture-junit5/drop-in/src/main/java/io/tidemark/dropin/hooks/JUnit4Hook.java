@@ -1,5 +1,7 @@
 package io.tidemark.dropin.hooks;
 
+import io.tidemark.dropin.fixtures.EngineSkips;
+import io.tidemark.dropin.fixtures.ObservedTest;
 import io.tidemark.dropin.fixtures.StandIn;
 import io.tidemark.dropin.fixtures.StandIns;
 import io.tidemark.junit5.manners.RunUntilExit;
@@ -9,7 +11,7 @@ import org.junit.runner.Description;
 import org.junit.runners.model.MultipleFailureException;
 import org.junit.runners.model.Statement;
 
-/** Gives each test of JUnit 4 the manners of the run, and its failure the evidence. */
+/** Gives each test of JUnit 4 the manners of the run, and its failure the evidence. It also tells of its skips. */
 public final class JUnit4Hook extends Statement {
     private static final RunUntilExit RUN = new RunUntilExit();
 
@@ -26,7 +28,36 @@ public final class JUnit4Hook extends Statement {
     /** Called by the changed {@code ParentRunner}. */
     public static Statement around(Statement test, Description description) {
         Class<?> testClass = description.getTestClass();
-        return testClass == null ? test : new JUnit4Hook(test, testClass, description);
+        return testClass == null ? test : observed(new JUnit4Hook(test, testClass, description), testClass, false);
+    }
+
+    /** Called by the changed {@code ParentRunner}. */
+    public static Statement aroundClass(Statement tests, Description description) {
+        Class<?> testClass = description.getTestClass();
+        return testClass == null ? tests : observed(tests, testClass, true);
+    }
+
+    private static Statement observed(Statement statement, Class<?> testClass, boolean isClass) {
+        if (!Installation.HAS_KAFKA_CONTAINERS) {
+            return statement;
+        }
+        return new Statement() {
+            @Override
+            public void evaluate() throws Throwable {
+                ObservedTest group = ObservedTest.current()
+                        .filter(running -> running.testClass() == testClass)
+                        .orElse(null);
+                ObservedTest test = ObservedTest.begin(testClass, isClass, group);
+                try {
+                    statement.evaluate();
+                } catch (AssumptionViolatedException skipped) {
+                    EngineSkips.onSkip(test, skipped);
+                    throw skipped;
+                } finally {
+                    test.end();
+                }
+            }
+        };
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.tidemark.dropin.hooks;
 
+import io.tidemark.dropin.fixtures.SpringContexts;
 import io.tidemark.dropin.fixtures.StandIns;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ public final class SpringHook extends AbstractTestExecutionListener implements C
         for (;
                 context instanceof ConfigurableApplicationContext open && open.isActive();
                 context = context.getParent()) {
+            SpringContexts.onLoaded(open);
             SingletonBeanRegistry beans = open.getBeanFactory();
             for (String name : beans.getSingletonNames()) {
                 StandIns.onBean(test.getTestClass(), beans.getSingleton(name));

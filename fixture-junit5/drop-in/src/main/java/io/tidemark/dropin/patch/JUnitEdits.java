@@ -81,4 +81,53 @@ public final class JUnitEdits {
                             }
                         });
     }
+
+    /** Lets {@code ParentRunner.classBlock} of JUnit 4 return {@code Wrapper.aroundClass(statement, description)}. */
+    public static Patch.Edit aroundEachClass(String wrapper) {
+        return new Patch.Edit(
+                List.of("classBlock()"),
+                (name, descriptor, access, code, matched) -> !name.equals("classBlock")
+                        ? code
+                        : new MethodVisitor(Opcodes.ASM9, code) {
+                            @Override
+                            public void visitInsn(int opcode) {
+                                if (opcode == Opcodes.ARETURN) {
+                                    matched.add(name + "()");
+                                    code.visitVarInsn(Opcodes.ALOAD, 0);
+                                    code.visitMethodInsn(
+                                            Opcodes.INVOKEVIRTUAL,
+                                            "org/junit/runner/Runner",
+                                            "getDescription",
+                                            "()Lorg/junit/runner/Description;",
+                                            false);
+                                    code.visitMethodInsn(
+                                            Opcodes.INVOKESTATIC,
+                                            wrapper.replace('.', '/'),
+                                            "aroundClass",
+                                            OF_TEST + ")" + STATEMENT,
+                                            false);
+                                }
+                                super.visitInsn(opcode);
+                            }
+                        });
+    }
+
+    /** Turns each call {@code target.method(arguments)} of an interface into {@code Hook.method(target, arguments)}. */
+    public static Patch.Edit redirect(String hook, String... methods) {
+        List<String> calls = List.of(methods);
+        return new Patch.Edit(
+                calls, (name, descriptor, access, code, matched) -> new MethodVisitor(Opcodes.ASM9, code) {
+                    @Override
+                    public void visitMethodInsn(
+                            int opcode, String owner, String call, String type, boolean isInterface) {
+                        if (opcode == Opcodes.INVOKEINTERFACE && calls.contains(call)) {
+                            matched.add(call);
+                            String withTarget = "(L" + owner + ";" + type.substring(1);
+                            code.visitMethodInsn(Opcodes.INVOKESTATIC, hook.replace('.', '/'), call, withTarget, false);
+                        } else {
+                            super.visitMethodInsn(opcode, owner, call, type, isInterface);
+                        }
+                    }
+                });
+    }
 }

@@ -7,6 +7,7 @@ import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.lang.invoke.MethodHandles;
 import java.security.ProtectionDomain;
+import java.util.Optional;
 import net.bytebuddy.agent.ByteBuddyAgent;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,10 +25,20 @@ public record Patcher(ClassLoader loader) {
 
     /** Returns true if this loader defines the class, and does not get it from its parent. */
     public boolean defines(String className) {
+        return load(className).filter(type -> type.getClassLoader() == loader).isPresent();
+    }
+
+    /** Returns true if this loader defines the class, and not in a named module, which could not read the drop-in. */
+    public boolean definesOutsideModules(String className) {
+        return defines(className)
+                && load(className).filter(type -> !type.getModule().isNamed()).isPresent();
+    }
+
+    private Optional<Class<?>> load(String className) {
         try {
-            return Class.forName(className, false, loader).getClassLoader() == loader;
+            return Optional.of(Class.forName(className, false, loader));
         } catch (ClassNotFoundException | NoClassDefFoundError e) {
-            return false;
+            return Optional.empty();
         }
     }
 
