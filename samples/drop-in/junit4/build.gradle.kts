@@ -24,4 +24,12 @@ tasks.register<Test>("testWithJUnit4") {
     exclude("**/EmbeddedRuleTest*")
 }
 
-tasks.withType<Test> { testLogging { events("passed", "failed") } }
+tasks.withType<Test> {
+    val settings = providers.systemPropertiesPrefixedBy("tidemark.").get()
+    systemProperties(settings)
+    outputs.upToDateWhen { settings.isEmpty() }
+    testLogging {
+        events("passed", "skipped", "failed", "standard_out", "standard_error")
+        setExceptionFormat("full")
+    }
+}
