@@ -2,7 +2,7 @@
  * Internal: finds out whether the applications of a cluster have finished their work. {@link
  * io.tidemark.quiet.QuietCheck} reads the cluster, {@link io.tidemark.quiet.OpenWork} decides from plain values who still
  * has something to do. {@link io.tidemark.quiet.ProcessingProof} asks for more: that given input was received and
- * finished, and that no producer holds a record.
+ * finished, and that no producer holds a record. Its result is a list of {@link io.tidemark.quiet.Obstacle}s.
  *
  * <p>Nothing here runs before a test asks. Thread rule: any thread, each call with its own objects.
  */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
+import org.apache.flink.api.common.functions.FilterFunction;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.api.common.typeinfo.Types;
 import org.apache.flink.api.java.tuple.Tuple2;
@@ -35,9 +36,14 @@ final class FlinkBilling {
     private FlinkBilling() {}
 
     static MiniCluster start(Pipeline.Instance instance, Path checkpoints, boolean isCorrect) {
+        return start(instance, checkpoints, isCorrect, value -> true);
+    }
+
+    static MiniCluster start(
+            Pipeline.Instance instance, Path checkpoints, boolean hasTransactions, FilterFunction<byte[]> isBilled) {
         try {
             Configuration settings = settings(checkpoints);
-            JobGraph job = job(settings, instance, isCorrect);
+            JobGraph job = job(settings, instance, hasTransactions, isBilled);
             MiniCluster flink = new MiniCluster(new MiniClusterConfiguration.Builder()
                     .setConfiguration(settings)
                     .setCommonBindAddress(LOOPBACK)
@@ -51,7 +57,11 @@ final class FlinkBilling {
         }
     }
 
-    private static JobGraph job(Configuration settings, Pipeline.Instance instance, boolean isCorrect) {
+    private static JobGraph job(
+            Configuration settings,
+            Pipeline.Instance instance,
+            boolean hasTransactions,
+            FilterFunction<byte[]> isBilled) {
         String output = instance.output();
         KafkaSource<Tuple2<byte[], byte[]>> orders = KafkaSource.<Tuple2<byte[], byte[]>>builder()
                 .setBootstrapServers(instance.bootstrapServers())
@@ -63,7 +73,8 @@ final class FlinkBilling {
                 .build();
         KafkaSink<Tuple2<byte[], byte[]>> bills = KafkaSink.<Tuple2<byte[], byte[]>>builder()
                 .setBootstrapServers(instance.bootstrapServers())
-                .setDeliveryGuarantee(isCorrect ? DeliveryGuarantee.EXACTLY_ONCE : DeliveryGuarantee.AT_LEAST_ONCE)
+                .setDeliveryGuarantee(
+                        hasTransactions ? DeliveryGuarantee.EXACTLY_ONCE : DeliveryGuarantee.AT_LEAST_ONCE)
                 .setTransactionalIdPrefix(instance.group())
                 // A checkpoint's transaction must outlast a restart. Flink's default is more than brokers allow.
                 .setProperty("transaction.timeout.ms", "900000")
@@ -73,6 +84,7 @@ final class FlinkBilling {
         environment
                 .fromSource(orders, WatermarkStrategy.noWatermarks(), "orders")
                 .uid("orders")
+                .filter(order -> isBilled.filter(order.f1))
                 .sinkTo(bills)
                 .uid("bills");
         return environment.getStreamGraph().getJobGraph();
