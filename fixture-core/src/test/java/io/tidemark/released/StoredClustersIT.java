@@ -42,7 +42,9 @@ class StoredClustersIT {
                 "data-975964a3",
                 "saved-975964a3",
                 "data-f3a7d3ce",
-                "saved-f3a7d3ce"
+                "saved-f3a7d3ce",
+                "data-cb962ab0",
+                "saved-cb962ab0"
             })
     void folderOpensWithAllItsContent(String name, @TempDir Path folder) throws Exception {
         unzip(file(name + ".zip"), folder);
@@ -66,7 +68,7 @@ class StoredClustersIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"recording-fc9148a9", "recording-975964a3", "recording-f3a7d3ce"})
+    @ValueSource(strings = {"recording-fc9148a9", "recording-975964a3", "recording-f3a7d3ce", "recording-cb962ab0"})
     void recordingOfALaterReleaseOpens(String name) throws Exception {
         ClusterRecording recording = ClusterRecording.read(file(name + ".zip"));
 

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The registry answers as its releases did, and reads the topics that they wrote. See the README beside the files. */
@@ -27,12 +28,12 @@ class ReleasedRegistryIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"f5ae3ab3", "f3a7d3ce"})
-    void storedTopicOpensWithAllItsContent(String commit) throws Exception {
+    @CsvSource({"f5ae3ab3, f5ae3ab3", "f3a7d3ce, f3a7d3ce", "cb962ab0, f3a7d3ce"})
+    void storedTopicOpensWithAllItsContent(String commit, String commitOfAnswers) throws Exception {
         ClusterRecording recording = ClusterRecording.read(file("schemas-" + commit + ".zip"));
 
         try (Cluster cluster = recording.open(recording.length(), ReleasedRegistryIT::start)) {
-            replay("reads-" + commit + ".txt", cluster);
+            replay("reads-" + commitOfAnswers + ".txt", cluster);
         }
     }
 

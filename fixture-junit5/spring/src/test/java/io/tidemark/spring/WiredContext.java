@@ -1,6 +1,7 @@
 package io.tidemark.spring;
 
 import io.tidemark.chaos.exactlyonce.Pipeline;
+import io.tidemark.chaos.judge.run.RoutedConfig;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
@@ -30,6 +31,7 @@ final class WiredContext extends AnnotationConfigApplicationContext {
     SharedDatabases databases;
 
     String input = "orders";
+    RoutedConfig.Routes routesOfRun = RoutedConfig.Routes.DIRECT;
 
     /** Returns a type by its name in Spring Boot 3 or 4. */
     static Class<?> bootType(String module, String name) {
@@ -66,7 +68,7 @@ final class WiredContext extends AnnotationConfigApplicationContext {
         ConfigurationPropertySources.attach(getEnvironment());
         Wiring.addTo(
                 this,
-                new Pipeline.Instance(0, GATEWAY, input, "", "", login),
+                new Pipeline.Instance(0, GATEWAY, input, "", "", new RoutedConfig(login, routesOfRun)),
                 (name, host, port) -> {
                     routes.add(name + " " + port);
                     return InetSocketAddress.createUnresolved(host, port + 1);
