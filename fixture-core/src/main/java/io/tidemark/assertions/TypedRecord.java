@@ -52,7 +52,7 @@ public record TypedRecord<K, V>(int partition, long offset, Instant timestamp, K
     /** Returns for example {@code order-3=Bill[amount=30] with headers [trace-id=t-1] (partition 0, offset 5)}. */
     @Override
     public String toString() {
-        return RecordText.shown(key) + "=" + RecordText.shown(value)
+        return RecordText.printed(key) + "=" + RecordText.printed(value)
                 + (headers.isEmpty() ? "" : " with headers " + headers) + " (partition " + partition + ", offset "
                 + offset + ")";
     }

@@ -67,7 +67,7 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Ab
     <S> A check(Subject<S> subject, Expectation<S> expectation, @Nullable Eventually patience) {
         UnmetExpectation unmet = subject.unmet(expectation, patience);
         if (unmet != null) {
-            String message = RecordText.shown(unmet.message());
+            String message = RecordText.legible(unmet.message());
             String shown = Secrets.UNKNOWN.hide(message);
             AssertionError error = failure(
                     "%s",

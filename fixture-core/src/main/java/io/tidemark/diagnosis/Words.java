@@ -29,7 +29,7 @@ final class Words {
     static String shown(String text) {
         return text.isEmpty()
                 ? "\"\""
-                : RecordText.shown(Html.shortened(text, LONGEST_NAME)).replaceAll("\\p{Cntrl}", "?");
+                : Html.shortened(RecordText.printed(text), LONGEST_NAME).replaceAll("[\\t\\r\\n]", " ");
     }
 
     static String of(List<ReplicaRecord> records) {

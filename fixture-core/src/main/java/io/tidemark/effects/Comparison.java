@@ -12,6 +12,7 @@ import io.tidemark.effects.Judgement.Kind;
 import io.tidemark.html.Html;
 import io.tidemark.settings.Habit;
 import io.tidemark.state.PartitionState;
+import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.waiting.Wait;
 import java.time.Duration;
@@ -119,9 +120,11 @@ final class Comparison {
     }
 
     private void report(ReplicaRecord record, Change change, String doubt) {
-        String key = record.keyText();
+        String key = RecordText.exactKey(record);
         String what = "delivery of " + delivery.partition() + " offset " + record.offset()
-                + (key != null && key.matches("\\p{Print}+") ? " (key " + Html.shortened(key, LONGEST_KEY) + ")" : "")
+                + (key != null && !key.isEmpty()
+                        ? " (key " + Html.shortened(RecordText.printed(key), LONGEST_KEY) + ")"
+                        : "")
                 + " to group [" + delivery.groupId() + "]";
         String subject = Subjects.of(cluster)
                 .consumer(

@@ -58,7 +58,8 @@ final class MissingOutput {
                     + (key == null
                             ? ""
                             : " (key "
-                                    + Html.shortened(RecordText.shown(key).replaceAll("\\p{Cntrl}", "?"), LONGEST_KEY)
+                                    + Html.shortened(
+                                            RecordText.printed(key).replaceAll("[\\t\\r\\n]", " "), LONGEST_KEY)
                                     + ")");
         }
     }

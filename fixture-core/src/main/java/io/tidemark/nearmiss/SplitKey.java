@@ -38,7 +38,7 @@ final class SplitKey extends RiskWatch {
 
         @Override
         public String toString() {
-            return RecordText.shown(bytes);
+            return RecordText.printed(bytes);
         }
     }
 

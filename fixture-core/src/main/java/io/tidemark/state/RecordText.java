@@ -1,11 +1,13 @@
 package io.tidemark.state;
 
 import io.tidemark.broker.types.ApiStatus;
+import java.io.ByteArrayOutputStream;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.stream.Collectors;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * String shown = RecordText.shown(new byte[] {'a', (byte) 200}); // a\xC8
  * }</pre>
+ *
+ * <p>Verdicts compare shown texts, so these keep control characters. What people read is {@link #printed} or {@link #legible}.
  *
  * @hidden
  */
@@ -66,19 +70,67 @@ public final class RecordText {
 
     /** Returns the shown text of an array of bytes, of a buffer, or of any object whose text contains exact texts. */
     public static String shown(@Nullable Object data) {
+        boolean isBinary = data instanceof ByteBuffer || data instanceof byte[];
+        return escaped(isBinary ? exact(bytesOf(data)) : String.valueOf(data), RecordText::isByte);
+    }
+
+    /**
+     * Returns a key, a value or a header for people to read. What Kafka's serializers write for an integer is {@code (int) 123} or
+     * {@code (long) 123}, and other data that is no text has an escape for each byte that is not printable ASCII.
+     *
+     * @param data bytes, a buffer or an exact text
+     */
+    public static String printed(@Nullable Object data) {
+        byte[] bytes = bytesOf(data);
+        String text = exact(bytes);
+        if (text.codePoints().noneMatch(point -> isByte(point) || isControl(point))) {
+            return text;
+        }
+        boolean isSmall = bytes[0] == 0 || bytes[0] == -1;
+        if (isSmall && (bytes.length == Integer.BYTES || (bytes.length == Long.BYTES && bytes[1] == bytes[0]))) {
+            return (bytes.length == Integer.BYTES ? "(int) " : "(long) ") + new BigInteger(bytes);
+        }
+        return escaped(text, point -> isByte(point) || point < ' ' || isControl(point));
+    }
+
+    /** Returns a text that quotes data, with an escape for each byte and each control character other than a tab or a line end. */
+    public static String legible(String text) {
+        return escaped(text, point -> isByte(point) || isControl(point));
+    }
+
+    private static byte[] bytesOf(@Nullable Object data) {
+        if (data instanceof byte[] bytes) {
+            return bytes;
+        }
         if (data instanceof ByteBuffer buffer) {
             byte[] bytes = new byte[buffer.remaining()];
             buffer.duplicate().get(bytes);
-            return shown(bytes);
+            return bytes;
         }
-        String text = data instanceof byte[] bytes ? exact(bytes) : String.valueOf(data);
-        if (text.codePoints().noneMatch(RecordText::isByte)) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        String.valueOf(data)
+                .codePoints()
+                .forEach(point -> bytes.writeBytes(
+                        isByte(point)
+                                ? new byte[] {(byte) point}
+                                : Character.toString(point).getBytes(StandardCharsets.UTF_8)));
+        return bytes.toByteArray();
+    }
+
+    private static String escaped(String text, IntPredicate isEscaped) {
+        if (text.codePoints().noneMatch(isEscaped)) {
             return text;
         }
         HexFormat hex = HexFormat.of().withUpperCase();
-        return text.codePoints()
-                .mapToObj(point -> isByte(point) ? "\\x" + hex.toHexDigits((byte) point) : Character.toString(point))
-                .collect(Collectors.joining());
+        StringBuilder shown = new StringBuilder();
+        text.codePoints()
+                .forEach(point -> shown.append(
+                        isEscaped.test(point) ? "\\x" + hex.toHexDigits((byte) point) : Character.toString(point)));
+        return shown.toString();
+    }
+
+    private static boolean isControl(int codePoint) {
+        return codePoint == 0x7F || (codePoint < ' ' && "\t\r\n".indexOf(codePoint) < 0);
     }
 
     private static boolean isByte(int codePoint) {

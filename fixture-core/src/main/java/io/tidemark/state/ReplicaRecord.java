@@ -56,7 +56,7 @@ public final class ReplicaRecord {
 
         @Override
         public final String toString() {
-            return name + "=" + RecordText.shown(value);
+            return name + "=" + RecordText.printed(value);
         }
     }
 
@@ -232,9 +232,9 @@ public final class ReplicaRecord {
     /** Returns for example {@code 5 (epoch 1) order-3=30}. */
     @Override
     public String toString() {
-        return offset + " (epoch " + leaderEpoch + ") " + (decodedKey == null ? RecordText.shown(key) : decodedKey)
+        return offset + " (epoch " + leaderEpoch + ") " + (decodedKey == null ? RecordText.printed(key) : decodedKey)
                 + "="
-                + (decodedValue == null ? RecordText.shown(value) : decodedValue)
+                + (decodedValue == null ? RecordText.printed(value) : decodedValue)
                 + (decodingProblem == null ? "" : " (" + decodingProblem + ")");
     }
 }

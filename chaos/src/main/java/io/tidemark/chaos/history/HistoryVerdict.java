@@ -4,6 +4,7 @@ import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.history.Anomaly.Kind;
 import io.tidemark.secrets.Secrets;
+import io.tidemark.state.RecordText;
 import java.util.List;
 
 /**
@@ -84,7 +85,7 @@ public record HistoryVerdict(List<Anomaly> anomalies, List<String> unknown, Stri
         append(text, "faults", faults());
         append(text, "allowed", allowed());
         append(text, "unknown", unknown);
-        return Secrets.UNKNOWN.hide(text.toString());
+        return RecordText.legible(Secrets.UNKNOWN.hide(text.toString()));
     }
 
     private static void append(StringBuilder text, String title, List<?> lines) {

@@ -109,9 +109,9 @@ final class Rejection implements AutoCloseable {
         String message = "Before any fault, it "
                 + what + ".\n"
                 + error.map(text -> "  Its error: " + text).orElse("  Its log may say why.") + "\n"
-                + "  The first record has the key [" + Html.shortened(RecordText.shown(first.key()), LONGEST_QUOTE)
+                + "  The first record has the key [" + Html.shortened(RecordText.printed(first.key()), LONGEST_QUOTE)
                 + "] and the value ["
-                + Html.shortened(RecordText.shown(first.value()), LONGEST_QUOTE) + "].\n  "
+                + Html.shortened(RecordText.printed(first.value()), LONGEST_QUOTE) + "].\n  "
                 + (harness.test().inputRecords() == null
                         ? "Send records in the application's format, with inputRecord(...) or inputExample(...)."
                         : "Check the records of inputRecord(...), and their headers.")
