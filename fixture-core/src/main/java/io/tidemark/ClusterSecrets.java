@@ -1,6 +1,7 @@
 package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.secrets.KnownSecrets;
 import io.tidemark.secrets.SecretRule;
 import io.tidemark.secrets.Secrets;
 import io.tidemark.secrets.StoredSecrets;
@@ -34,8 +35,17 @@ public final class ClusterSecrets {
         cluster.faultLog().secrets().addAll(SecretRule.secretsInPassword(name, value));
     }
 
-    /** Returns the secrets until now. Of the files of a closed cluster, it has what an earlier call has found. */
+    /** Returns the secrets of the cluster until now, and all that are or become known in this JVM. */
     public static Secrets of(Cluster cluster) {
+        Secrets own = ofConfigs(cluster);
+        KnownSecrets.noteAll(cluster.faultLog().secrets());
+        KnownSecrets.noteSystemProperties();
+        read(() -> ClusterWork.localClients(cluster).forEachSetting(KnownSecrets::noteSetting));
+        return own.andKnown();
+    }
+
+    /** Returns only those of the cluster's configs. Of the files of a closed cluster, it has what an earlier call has found. */
+    static Secrets ofConfigs(Cluster cluster) {
         BiConsumer<String, String> note = (name, value) -> note(cluster, name, value);
         cluster.running().spec().config().forEach(note);
         cluster.faultLog()

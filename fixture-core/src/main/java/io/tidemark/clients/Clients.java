@@ -240,6 +240,7 @@ public final class Clients implements AutoCloseable {
         all.putAll(cluster.clientConfig());
         all.put("client.id", FIXTURE + kind + "-" + UUID.randomUUID().toString().substring(0, ID_LENGTH));
         all.putAll(settings);
+        local.noteSettings(settings);
         if ("OAUTHBEARER".equals(all.get("sasl.mechanism"))) {
             UnsecuredTokens.addTo(all);
         }

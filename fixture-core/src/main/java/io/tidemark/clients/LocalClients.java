@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,8 @@ public final class LocalClients {
     private final Set<Supplier<SendBuffer>> producers = ConcurrentHashMap.newKeySet();
     private final Map<String, Polled> consumers = new ConcurrentHashMap<>();
     private final List<Application> applications = new CopyOnWriteArrayList<>();
+
+    private final Set<Map.Entry<String, String>> settings = ConcurrentHashMap.newKeySet();
 
     /** An application that a test framework runs in this JVM. */
     public interface Application {
@@ -67,6 +70,19 @@ public final class LocalClients {
 
     public List<Application> applications() {
         return List.copyOf(applications);
+    }
+
+    void noteSettings(Map<String, ?> ofClient) {
+        ofClient.forEach((name, value) -> {
+            if (value instanceof String text) {
+                settings.add(Map.entry(name, text));
+            }
+        });
+    }
+
+    /** Passes on what tests have given the clients of the fixture, which may have secrets. */
+    public void forEachSetting(BiConsumer<String, String> take) {
+        settings.forEach(setting -> take.accept(setting.getKey(), setting.getValue()));
     }
 
     void addProducer(Supplier<SendBuffer> producer) {

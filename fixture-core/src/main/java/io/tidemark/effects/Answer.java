@@ -91,14 +91,15 @@ record Answer(String topic, List<Map<String, List<String>>> records) {
         }
         String first = original.iterator().next();
         boolean isShown = original.size() == 1
-                && !SecretRule.hidesField(topic + "." + path)
+                && !SecretRule.hidesField(topic)
+                && !SecretRule.hidesFieldOfRecord(path)
                 && SHOWN.matcher(value).matches()
                 && SHOWN.matcher(first).matches();
         return shown(path) + (isShown ? " is [" + value + "] instead of [" + first + "]" : " differs");
     }
 
     private static String shown(String path) {
-        return Html.shortened(Secrets.UNKNOWN.hide(path), LONGEST_PATH);
+        return Html.shortened(Secrets.KNOWN.hide(path), LONGEST_PATH);
     }
 
     private Set<String> paths() {

@@ -2,6 +2,7 @@ package io.tidemark.effects;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tidemark.secrets.KnownSecrets;
 import io.tidemark.state.RecordText;
 import java.net.URLDecoder;
 import java.security.MessageDigest;
@@ -50,6 +51,8 @@ public final class Fields {
      * <p>JSON and forms are split, and an empty object or array is the value <code>{}</code> or {@code []}. Other content is one
      * field with the path {@code prefix}, and so is what has more than 1 MB, 10,000 values or 32 levels. A value of more than 200
      * characters is cut, and has a digest of the whole. If it is a list of ids, the ids that were cut off follow the digest.
+     *
+     * <p>All that reports quote passes here, so this also notes the secrets in it.
      */
     public static SortedMap<String, List<String>> of(String prefix, byte @Nullable [] content) {
         SortedMap<String, List<String>> fields = new TreeMap<>();
@@ -61,6 +64,7 @@ public final class Fields {
             return fields;
         }
         String text = RecordText.shown(content);
+        KnownSecrets.noteContent(prefix, text);
         for (Map.Entry<String, String> field : JsonFields.of(prefix, text)
                 .or(() -> parametersOf(prefix, text))
                 .orElseGet(() -> List.of(Map.entry(prefix, text)))) {

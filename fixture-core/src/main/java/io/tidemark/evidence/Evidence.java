@@ -3,8 +3,10 @@ package io.tidemark.evidence;
 import io.tidemark.Cluster;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.html.Html;
+import io.tidemark.secrets.KnownSecrets;
 import io.tidemark.secrets.Secrets;
 import io.tidemark.state.PartitionState;
+import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaHistory;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TimelineEvent;
@@ -101,6 +103,7 @@ public record Evidence(
     /** Returns this evidence with another failure, for example one that occurred when the cluster was closed. */
     public Evidence withFailure(@Nullable Throwable thrown) {
         String trace = thrown == null ? "" : FailureTrace.of(thrown).text();
+        KnownSecrets.noteText(trace);
         return new Evidence(title, description, events, partitions, records, lags, histories, clients, trace);
     }
 
@@ -118,8 +121,10 @@ public record Evidence(
     public Path writeTo(Path folder, String name) {
         try {
             Files.createDirectories(folder);
-            write(folder.resolve(name + ".txt"), text());
-            return write(folder.resolve(name + ".html"), EvidencePage.of(this));
+            // A value may have become known as a secret since the evidence was collected.
+            Evidence shown = EvidenceSecrets.hide(this, Secrets.KNOWN);
+            write(folder.resolve(name + ".txt"), shown.text());
+            return write(folder.resolve(name + ".html"), EvidencePage.of(shown));
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot write the evidence into [" + folder + "]; is it writable?", e);
         }
@@ -127,7 +132,7 @@ public record Evidence(
 
     /** Unlike {@code Files.writeString}, this accepts half of a surrogate pair. */
     private static Path write(Path file, String text) throws IOException {
-        return Files.write(file, text.getBytes(StandardCharsets.UTF_8));
+        return Files.write(file, RecordText.legible(text).getBytes(StandardCharsets.UTF_8));
     }
 
     /**
@@ -197,7 +202,8 @@ public record Evidence(
 
     /** Returns an event, a record or a finding as the texts and the page show it. */
     static String shortened(Object line) {
-        return Html.shortened(Secrets.UNKNOWN.hide(Html.shortened(line.toString(), LONGEST_LINE)), LONGEST_LINE);
+        return Html.shortened(
+                RecordText.legible(Secrets.KNOWN.hide(Html.shortened(line.toString(), LONGEST_LINE))), LONGEST_LINE);
     }
 
     /** Returns the events after the last reset. Those before it belong to other tests. */

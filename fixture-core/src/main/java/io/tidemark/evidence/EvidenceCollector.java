@@ -17,6 +17,7 @@ import io.tidemark.diagnosis.ServiceErrors;
 import io.tidemark.diagnosis.Symptom;
 import io.tidemark.inspection.SubscribedGroup;
 import io.tidemark.logged.LoggedError;
+import io.tidemark.secrets.KnownSecrets;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TimelineEvent;
@@ -86,6 +87,13 @@ final class EvidenceCollector {
         readRecords(partitions, CommitEvent.latest(events));
         long endMs = events.isEmpty() ? 0 : events.get(events.size() - 1).timestampMs();
         String trace = failure == null ? "" : FailureTrace.of(failure).text();
+        read(
+                "the secrets in records",
+                () -> {
+                    EvidenceSecrets.note(events, records, trace);
+                    return true;
+                },
+                false);
         Optional<Failed> assertion = failure == null
                 ? Optional.empty()
                 : read("the failed assertion", () -> FailedAssertions.behind(cluster, failure), Optional.empty());
@@ -193,6 +201,7 @@ final class EvidenceCollector {
         Facts facts = new Facts(account, moment.partitions(), logs, () -> events);
         Failure failure = new Failure(symptom, testStart, moment, facts, () -> ClusterAccount.of(cluster));
         List<LoggedError> errors = ClusterAccount.errors(cluster).since(testStart.nanos());
+        errors.forEach(error -> KnownSecrets.noteText(error.quote() + "\n" + error.context()));
         List<ServiceErrors.Report> ofServices =
                 read("the errors of services", ServiceErrors.of(cluster)::now, List.of());
         return isKept

@@ -3,6 +3,7 @@ package io.tidemark.evidence;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterSecrets;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.secrets.KnownSecrets;
 import io.tidemark.secrets.Secrets;
 import io.tidemark.secrets.StoredSecrets;
 import io.tidemark.state.ReplicaRecord;
@@ -27,9 +28,12 @@ import java.util.TreeMap;
 public final class EvidenceSecrets {
     private EvidenceSecrets() {}
 
-    /** Also hides the secrets of a cluster's configs where a text repeats them without their names. */
+    /** Also hides the known secrets where a text repeats them without their names. */
     public static Evidence hide(Evidence evidence, Cluster cluster) {
-        Secrets secrets = ClusterSecrets.of(cluster);
+        return hide(evidence, ClusterSecrets.of(cluster));
+    }
+
+    static Evidence hide(Evidence evidence, Secrets secrets) {
         return new Evidence(
                 secrets.hide(evidence.title()),
                 secrets.hide(evidence.description()),
@@ -40,6 +44,15 @@ public final class EvidenceSecrets {
                 evidence.histories(),
                 evidence.clients(),
                 secrets.hide(evidence.failure()));
+    }
+
+    /** Notes the secrets in what was collected. That must come first, because an evidence hides them by their form. */
+    static void note(List<TimelineEvent> events, SortedMap<String, List<ReplicaRecord>> records, String trace) {
+        records.values().forEach(all -> all.forEach(KnownSecrets::noteRecord));
+        events.stream()
+                .filter(event -> !hasOnlyNames(event.kind()))
+                .forEach(event -> KnownSecrets.noteText(event.text()));
+        KnownSecrets.noteText(trace);
     }
 
     static List<TimelineEvent> inEvents(List<TimelineEvent> events, Secrets secrets) {

@@ -135,6 +135,6 @@ final class RecordsView {
     }
 
     private static String shown(@Nullable String text, int length) {
-        return text == null ? "(null)" : Secrets.UNKNOWN.hide(Html.shortened(RecordText.shown(text), length));
+        return text == null ? "(null)" : Secrets.KNOWN.hide(Html.shortened(RecordText.printed(text), length));
     }
 }

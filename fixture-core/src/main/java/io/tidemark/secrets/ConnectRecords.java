@@ -54,7 +54,7 @@ final class ConnectRecords {
         } else if (key.equals("session-key") && text(value).contains("\"creation-timestamp\"")) {
             value = replace(value, (name, text) -> name.equals("key") ? SecretRule.HIDDEN : text);
         } else if (key.startsWith("status-") && text(value).contains("\"worker_id\"")) {
-            value = replace(value, (name, text) -> secrets.hide(text));
+            value = replace(value, (name, text) -> secrets.andKnown().hide(text));
         }
         return new LogRecord(
                 record.offset(),
@@ -74,7 +74,8 @@ final class ConnectRecords {
         byte[] value = header.value();
         return value != null && header.key().startsWith("__connect.errors.exception.")
                 ? new LogRecord.Header(
-                        header.key(), secrets.hide(new String(value, UTF_8)).getBytes(UTF_8))
+                        header.key(),
+                        secrets.andKnown().hide(new String(value, UTF_8)).getBytes(UTF_8))
                 : header;
     }
 

@@ -77,6 +77,14 @@ final class NamedValues {
         return found;
     }
 
+    /** Returns true if a placeholder or a sentence begins at an index. */
+    static boolean isNoValue(String text, int start) {
+        NamedValues values = new NamedValues(text, false);
+        return values.at(NO_VALUE, start).lookingAt()
+                || (text.startsWith(": ", start - 2)
+                        && values.at(SURELY_SENTENCE, start).lookingAt());
+    }
+
     private Span valueAfter(int start, int end) {
         Matcher separator = at(SEPARATOR, end);
         boolean isAssigned = separator.lookingAt();
@@ -86,7 +94,7 @@ final class NamedValues {
             return NONE;
         }
         CharSequence lastWords = text.subSequence(Math.max(start, end - LONGEST_NAME), end);
-        SecretName name = new SecretName(lastWords);
+        SecretName name = SecretName.of(lastWords.toString());
         if (NUMBERED.matcher(lastWords).find() || !(isSetting ? name.isCredential() : name.isConfidential())) {
             return NONE;
         }

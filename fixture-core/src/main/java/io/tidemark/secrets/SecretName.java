@@ -1,6 +1,8 @@
 package io.tidemark.secrets;
 
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
@@ -20,12 +22,15 @@ final class SecretName {
     private static final String CONFIDENTIAL =
             CREDENTIAL + "|\\.(auth|cookie|jsessionid|jwt|hmac|signature|salt|otp|cv[cv]|ssn|pan|card\\.number)";
 
+    private static final String KEY =
+            "\\.(access|account|admin|api|app|application|auth|cipher|client|consumer|crypto|customer|data|(de|en)cryption"
+                    + "|integration|keystore|master|private|sas|service|session|shared|signing|ssl|subscription|tls|write)"
+                    + "\\.?keys?\\.((id|json|pem|base|value|content|data)\\.)?$";
+
     /** In the setting of a plugin, these count wherever they stand. */
     private static final String OF_SETTING = "pass(word|wd|phrase|code)|secret|credential"
             + "|\\.(pass|pw|pwd|pin|sig|signature|salt|hmac|token|cookie|authorization|jaas|license|webhook|user\\.?info)\\."
-            + "|\\.(access|account|admin|api|app|application|auth|cipher|client|consumer|crypto|customer|data|(de|en)cryption"
-            + "|integration|keystore|master|private|sas|service|session|shared|signing|ssl|subscription|tls|write)"
-            + "\\.?keys?\\.((id|json|pem|base|value|content|data)\\.)?$";
+            + "|" + KEY;
 
     private static final Pattern ENDS_AS_PASSWORD = Pattern.compile("(" + PASSWORD + ")\\.$");
     private static final Pattern ENDS_AS_CREDENTIAL = Pattern.compile("(" + CREDENTIAL + ")\\.$");
@@ -35,10 +40,35 @@ final class SecretName {
     private static final Pattern SETTING = Pattern.compile(OF_SETTING);
     private static final Pattern DOUBTFUL = Pattern.compile("passw|token|apikey|\\.(key|hash|code|card)\\.");
 
+    /** A bar code, a country code or a status code is no secret, unlike the codes that this names. */
+    private static final Pattern ORDINARY_CODE =
+            Pattern.compile("(?<=[a-z])(?<!\\.(?:access|activation|auth|authorization|backup"
+                    + "|challenge|confirm|confirmation|device|door|fa|factor|gift|invitation|invite|login|mfa|otp|pairing|pass|recovery|reset"
+                    + "|secure|security|sms|time|totp|unlock|verification|verify|voucher))\\.code\\.");
+
+    private static final Pattern ENDS_AS_PASSWORDS = Pattern.compile("(" + PASSWORD + ")s?\\.$");
+    private static final Pattern ENDS_AS_KEY = Pattern.compile(KEY);
+    private static final Pattern OF_WEBHOOK = Pattern.compile("\\.web\\.?hooks?\\.");
+
+    /** Records and requests repeat a few names. */
+    private static final Map<String, SecretName> RECENT = new ConcurrentHashMap<>();
+
+    private static final int MOST_RECENT = 1_000;
+    private static final int LONGEST_RECENT = 200;
+
     private final String words;
+    private final boolean isConfidential;
+
+    static SecretName of(String name) {
+        if (RECENT.size() > MOST_RECENT) {
+            RECENT.clear();
+        }
+        return name.length() > LONGEST_RECENT ? new SecretName(name) : RECENT.computeIfAbsent(name, SecretName::new);
+    }
 
     SecretName(CharSequence name) {
         words = wordsOf(name);
+        isConfidential = ENDS_AS_CONFIDENTIAL.matcher(words).find();
     }
 
     static String wordsOf(CharSequence name) {
@@ -54,7 +84,30 @@ final class SecretName {
     }
 
     boolean isConfidential() {
-        return ENDS_AS_CONFIDENTIAL.matcher(words).find();
+        return isConfidential;
+    }
+
+    boolean isOfPasswords() {
+        return isConfidential && ENDS_AS_PASSWORDS.matcher(words).find();
+    }
+
+    /** A token for idempotence is the id of a record. */
+    boolean isOfSecretData() {
+        return isConfidential && !words.contains("idempoten") && !words.endsWith(".client.token.");
+    }
+
+    /** Unlike {@link #isOfSetting}, it goes by the last words: {@code topics.password-resets} names a topic. */
+    boolean isOfApplicationSetting() {
+        return isConfidential || ENDS_AS_KEY.matcher(words).find();
+    }
+
+    boolean isOfWebhook() {
+        return OF_WEBHOOK.matcher(words).find();
+    }
+
+    /** Returns the name without the word "code", where the word before it says that it is an ordinary one. */
+    SecretName withoutOrdinaryCode() {
+        return new SecretName(ORDINARY_CODE.matcher(words).replaceAll("."));
     }
 
     boolean hasConfidentialPart() {

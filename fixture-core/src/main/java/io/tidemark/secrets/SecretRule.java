@@ -6,8 +6,10 @@ import io.tidemark.broker.metadata.ConfigResource;
 import io.tidemark.broker.protocol.metadata.ConfigRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Decides what a secret is. As in Kafka's DescribeConfigs, the value of a node is hidden if its config is a password or is
@@ -28,6 +30,17 @@ public final class SecretRule {
             + "|(key|value|header)\\.converter|(transforms|predicates)(\\.[^.]+\\.(type|predicate))?"
             + "|errors\\.(tolerance|deadletterqueue\\.topic\\.name)|exactly\\.once\\.support|transaction\\.boundary"
             + "|offsets\\.storage\\.topic");
+
+    /** The fields of a header or a variable that is written as an object. */
+    static final List<String> NAMES_OF_PAIRS = List.of("name", "key", "Name", "Key");
+
+    static final List<String> VALUES_OF_PAIRS = List.of("value", "values", "Value", "Values");
+
+    /** The key of a record, also as that of a further record of an input. */
+    private static final Pattern OF_RECORD_KEY = Pattern.compile("^(?:\\d++\\.)?key(?=$|[.\\[])");
+
+    private static final Pattern LONG_RUN = Pattern.compile("\\p{Alnum}{8,}+");
+    private static final Pattern WORDS_AND_COUNT = Pattern.compile("[a-z]*+(?:[A-Z][a-z]{2,}+)*+\\d*+");
 
     private SecretRule() {}
 
@@ -72,7 +85,54 @@ public final class SecretRule {
 
     /** Returns true if a report says only that a field, a header or a column differs. A doubt is enough for that. */
     public static boolean hidesField(String path) {
-        return new SecretName(path).mayBeSecret();
+        int start = path.lastIndexOf('.') + 1;
+        // The fields around it do not say what kind of code a field has.
+        return SecretName.of(path.substring(0, start)).mayBeSecret()
+                || (SecretName.of(path).mayBeSecret() && !isOrdinaryCode(path, start));
+    }
+
+    /** Returns the same for a part of a record, whose key is no secret. A column with that name may be one. */
+    public static boolean hidesFieldOfRecord(String path) {
+        return hidesField(OF_RECORD_KEY.matcher(path).replaceFirst(""));
+    }
+
+    private static boolean isOrdinaryCode(String path, int start) {
+        SecretName field = SecretName.of(path.substring(start));
+        return field.mayBeSecret() && !field.withoutOrdinaryCode().mayBeSecret();
+    }
+
+    /** Returns true if the name of a difference leaves out the value of a field. Tests contain these names, so this may never change. */
+    public static boolean hidesInDifference(String path) {
+        return SecretName.of(path).mayBeSecret();
+    }
+
+    /**
+     * Returns true if a value is that of a pair with the name of a secret, as in <code>{"name": "X-Api-Key", "value": "x"}</code>.
+     *
+     * @param fields the values of a record or a request, by their paths
+     * @param index which of the values at the path
+     */
+    public static boolean hidesInPair(Map<String, List<String>> fields, String path, int index) {
+        int start = path.lastIndexOf('.') + 1;
+        return start > 0
+                && VALUES_OF_PAIRS.contains(path.substring(start).replace("[]", ""))
+                && NAMES_OF_PAIRS.stream()
+                        .map(name -> fields.getOrDefault(path.substring(0, start) + name, List.of()))
+                        // Without a name for each value, it is unknown which belong together.
+                        .flatMap(names -> names.size()
+                                                == fields.getOrDefault(path, List.of())
+                                                        .size()
+                                        && !path.endsWith("[]")
+                                ? Stream.of(names.get(index))
+                                : names.stream())
+                        .anyMatch(name -> SecretName.of(name).isConfidential());
+    }
+
+    /** Returns true if a text has a long run of letters and digits that is no word, number or counted name. */
+    static boolean looksRandom(String text) {
+        return LONG_RUN.matcher(text)
+                .results()
+                .anyMatch(run -> !WORDS_AND_COUNT.matcher(run.group()).matches());
     }
 
     /** Returns true if what is stored under a key or a path must not be shown, as under {@code user:7:password}. */

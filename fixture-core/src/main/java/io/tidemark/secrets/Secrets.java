@@ -1,47 +1,42 @@
 package io.tidemark.secrets;
 
+import java.util.BitSet;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Hides secrets in free text, such as a log line: known values, and everything that has the form of a secret. */
 public final class Secrets {
-    /** Knows no value. */
+    /** Knows no value, so its result depends on the text alone. That is for messages, which tests compare. */
     public static final Secrets UNKNOWN = new Secrets(List.of());
 
-    /** Shorter passwords, such as {@code test} or {@code admin}, are also ordinary words and names. */
-    private static final int SHORTEST = 8;
-
-    private static final String NAME = "password=";
+    /** Knows the values of {@link KnownSecrets}, also those that come later. That is for files. */
+    public static final Secrets KNOWN = UNKNOWN.andKnown();
 
     /** Separates a name from its value, and is part of no password. */
     private static final String OF_SETTING = "\0";
 
-    private static final Pattern CUT = Pattern.compile(SecretForms.CUT);
-
-    /** No quote of a single value is longer. */
-    private static final int LONGEST_CUT = 400;
-
     private final Set<String> all;
-    private final List<Pattern> known;
+    private final SecretValues given;
+    private final boolean hasKnown;
 
     public Secrets(Collection<String> values) {
-        all = Set.copyOf(values);
-        known = all.stream()
-                .filter(value -> !value.contains(OF_SETTING))
-                // The fixture's own key stores have the second one.
-                .filter(value -> value.length() >= SHORTEST && !value.equals("password") && !value.equals("tidemark"))
-                // A text may have been hidden by form before, which ends a value at its first space or comma.
-                .flatMap(value ->
-                        Stream.of(value, SecretForms.IN_TEXT.hide(NAME + value).substring(NAME.length())))
-                .distinct()
-                .sorted(Comparator.comparingInt(String::length).reversed())
-                .map(value -> Pattern.compile("(?<!\\p{Alnum})" + Pattern.quote(value) + "(?!\\p{Alnum})"))
-                .toList();
+        this(Set.copyOf(values), new SecretValues(), false);
+        all.stream()
+                // The fixture's own key stores have the last one.
+                .filter(value -> !isOfSetting(value) && !value.equals("password") && !value.equals("tidemark"))
+                .forEach(given::add);
+    }
+
+    private Secrets(Set<String> all, SecretValues given, boolean hasKnown) {
+        this.all = all;
+        this.given = given;
+        this.hasKnown = hasKnown;
+    }
+
+    /** Returns these secrets together with those of {@link #KNOWN}. */
+    public Secrets andKnown() {
+        return new Secrets(all, given, true);
     }
 
     /** Returns an entry for the constructor that makes a value secret under one name, however short it is. */
@@ -49,49 +44,53 @@ public final class Secrets {
         return name + OF_SETTING + value;
     }
 
+    static boolean isOfSetting(String entry) {
+        return entry.contains(OF_SETTING);
+    }
+
+    /** Asks only the given values: a setting that an opened recording needs must not depend on other tests. */
     boolean isRepeatedIn(String name, String value) {
-        return all.contains(setting(name, value))
-                || known.stream().anyMatch(secret -> secret.matcher(value).find());
+        return all.contains(setting(name, value)) || !placesIn(value, false).isEmpty();
     }
 
     public String hide(String text) {
-        return SecretForms.IN_TEXT.hide(withoutBeginnings(withoutKnown(text)));
+        return SecretForms.IN_TEXT.hide(hideValues(text));
+    }
+
+    /** Hides nothing by its form, for a text that has been through that. */
+    public String hideValues(String text) {
+        return without(placesIn(text, hasKnown), text);
+    }
+
+    /** Hides more, for the log of an application, in which the end of a value is often unknown. */
+    public String hideInLog(String text) {
+        BitSet secret = placesIn(text, hasKnown);
+        LogValues.mark(text, secret);
+        SecretForms.IN_TEXT.find(text).forEach(span -> secret.set(span.start(), span.end()));
+        return without(secret, text);
     }
 
     /** Hides less, for a value that an opened recording needs. */
     String hideInSetting(String value) {
-        return SecretForms.IN_SETTING.hide(withoutKnown(value));
+        return SecretForms.IN_SETTING.hide(without(placesIn(value, false), value));
     }
 
-    private String withoutKnown(String text) {
-        String shown = text;
-        for (Pattern value : known) {
-            shown = value.matcher(shown).replaceAll(SecretRule.HIDDEN);
+    private BitSet placesIn(String text, boolean withKnown) {
+        BitSet secret = new BitSet();
+        given.mark(text, secret);
+        if (withKnown) {
+            KnownSecrets.mark(text, secret);
         }
-        return shown;
+        return secret;
     }
 
-    /** Hides what a shortened quote has left of a known value. */
-    private String withoutBeginnings(String text) {
+    private static String without(BitSet secret, String text) {
         StringBuilder shown = new StringBuilder();
         int end = 0;
-        Matcher cut = CUT.matcher(text);
-        while (!known.isEmpty() && cut.find()) {
-            int start = startOfKnown(text, Math.max(end, cut.start() - LONGEST_CUT), cut.start());
-            shown.append(text, end, start).append(start < cut.start() ? SecretRule.HIDDEN : "");
-            end = cut.start();
+        for (int start = secret.nextSetBit(0); start >= 0; start = secret.nextSetBit(end)) {
+            shown.append(text, end, start).append(SecretRule.HIDDEN);
+            end = secret.nextClearBit(start);
         }
-        return shown.append(text, end, text.length()).toString();
-    }
-
-    private int startOfKnown(String text, int from, int end) {
-        for (int start = from; start <= end - SHORTEST; start++) {
-            for (String value : all) {
-                if (text.regionMatches(start, value, 0, end - start) && !value.contains(OF_SETTING)) {
-                    return start;
-                }
-            }
-        }
-        return end;
+        return end == 0 ? text : shown.append(text, end, text.length()).toString();
     }
 }

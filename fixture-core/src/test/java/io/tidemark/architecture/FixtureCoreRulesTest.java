@@ -50,7 +50,11 @@ class FixtureCoreRulesTest {
                 MODULE,
                 Map.of(
                         GeneralRules.NO_STATIC_STATE,
-                        Map.of("ErrorBook", "only its thread connects a logged error with a cluster"),
+                        Map.of(
+                                "ErrorBook",
+                                "only its thread connects a logged error with a cluster",
+                                "KnownSecrets",
+                                "one report covers all clusters of a JVM"),
                         GeneralRules.NO_REFLECTION,
                         Map.ofEntries(
                                 Map.entry("LogHook", "listens to the logging library of the application"),

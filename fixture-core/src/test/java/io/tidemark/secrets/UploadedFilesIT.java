@@ -84,6 +84,30 @@ class UploadedFilesIT {
     }
 
     @Test
+    void aSecretOfARecordOrOfAClientIsHiddenWhereItHasNoName() throws Exception {
+        try (Cluster cluster = Cluster.builder().topic("orders").start()) {
+            Producer<String, String> producer = cluster.clients()
+                    .producer(String.class, String.class, Map.of("ssl.key.password", "canary-of-client"));
+            ProducerRecord<String, String> order =
+                    new ProducerRecord<>("orders", "customer-17", "got canary-of-header");
+            order.headers().add("X-Api-Key", "canary-of-header".getBytes(ISO_8859_1));
+            producer.send(order).get();
+
+            Evidence.of(cluster, "test", new AssertionError("tried canary-of-header and canary-of-client"))
+                    .writeTo(folder);
+        }
+
+        assertThat(folder.resolve("cluster.html"))
+                .content()
+                .contains("tried hidden and hidden")
+                .doesNotContain("canary");
+        assertThat(folder.resolve("cluster.txt"))
+                .content()
+                .contains("customer-17=got hidden")
+                .doesNotContain("canary");
+    }
+
+    @Test
     void aSecretOfANodeIsNamedUntilItIsGivenAgain() {
         ClusterRecording recording;
         try (Cluster cluster =

@@ -2,6 +2,7 @@ package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.backend.process.JvmCommand;
 import io.tidemark.backend.process.RunningProgram;
+import io.tidemark.secrets.KnownSecrets;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -68,6 +69,8 @@ final class ProcessPipeline implements Pipeline {
         File directory =
                 Objects.requireNonNullElse(builder.directory(), new File("")).getAbsoluteFile();
         Map<String, String> environment = Map.copyOf(builder.environment());
+        environment.forEach(KnownSecrets::noteSetting);
+        KnownSecrets.noteText(String.join(" ", command));
         // Messages leave out the arguments, which may contain a password.
         return new ProcessPipeline(command.get(0), () -> RunningProgram.start(command, directory, environment, LOG));
     }

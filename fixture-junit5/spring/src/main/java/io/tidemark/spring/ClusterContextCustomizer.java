@@ -45,6 +45,7 @@ record ClusterContextCustomizer(DeclaredClusters declared) implements ContextCus
             own(context.getBeanFactory(), clusters);
         }
         addProperties(context.getEnvironment().getPropertySources(), clusters);
+        context.addBeanFactoryPostProcessor(beans -> SecretProperties.note(context.getEnvironment()));
         clusters.byName().values().forEach(cluster -> RetriedRecords.reportTo(cluster, context));
         clusters.byName().values().forEach(cluster -> ContextClients.announceTo(cluster, context));
     }

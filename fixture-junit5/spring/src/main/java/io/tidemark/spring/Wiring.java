@@ -44,6 +44,7 @@ final class Wiring implements BeanPostProcessor, PriorityOrdered {
         }
         context.addBeanFactoryPostProcessor(beans -> {
             ConfigurableEnvironment environment = context.getEnvironment();
+            SecretProperties.note(environment);
             Set<String> direct = directAddresses(environment);
             String databaseName = environment.getProperty("spring.datasource.name", "database");
             KafkaRoutes kafka = new KafkaRoutes(instance, testProperties, direct);

@@ -3,6 +3,7 @@ package io.tidemark.junit5.manners;
 import io.tidemark.effects.Judgement;
 import io.tidemark.effects.Judgement.Kind;
 import io.tidemark.secrets.Secrets;
+import io.tidemark.state.RecordText;
 import java.util.function.BiConsumer;
 
 /**
@@ -60,11 +61,11 @@ public record Observation(Section section, String sentence, Kind kind, String su
 
     /** Passes it on as report entries, from which {@link TestFindings} builds it again. */
     public void publish(BiConsumer<String, String> entries) {
-        entries.accept(section.key(), Secrets.UNKNOWN.hide(sentence));
+        entries.accept(section.key(), RecordText.legible(Secrets.KNOWN.hide(sentence)));
         // JUnit refuses an empty value.
         BiConsumer<String, String> unlessEmpty = (key, text) -> {
             if (!text.isBlank()) {
-                entries.accept(key, text);
+                entries.accept(key, Secrets.KNOWN.hideValues(text));
             }
         };
         unlessEmpty.accept(KIND, section == Section.HARM ? kind.name() : "");
@@ -75,7 +76,7 @@ public record Observation(Section section, String sentence, Kind kind, String su
 
     /** Returns all that the message of a failure says of it. */
     public String inOneLine() {
-        return Secrets.UNKNOWN
+        return Secrets.KNOWN
                 .hide((subject.isEmpty() ? "" : subject + ": ") + sentence + " " + cure)
                 .strip();
     }

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.gateway.service;
 
+import io.tidemark.secrets.KnownSecrets;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -48,6 +49,15 @@ record HttpHead(List<String> lines) {
                 .map(line -> line.substring(line.indexOf(':') + 1).strip())
                 .findFirst()
                 .orElse("");
+    }
+
+    /** No report has the headers, but a log of the application may repeat their values. */
+    void noteSecrets() {
+        lines.stream()
+                .skip(1)
+                .map(line -> line.split(":", 2))
+                .filter(parts -> parts.length == 2)
+                .forEach(parts -> KnownSecrets.noteContent(parts[0], parts[1].strip()));
     }
 
     String without(String name) {

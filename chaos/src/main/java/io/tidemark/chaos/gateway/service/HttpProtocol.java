@@ -45,6 +45,7 @@ final class HttpProtocol implements Protocol {
         Matcher line = firstLine(requests, REQUEST);
         String method = line.group("method");
         HttpHead head = HttpHead.peek(requests);
+        head.noteSecrets();
         Call call = conversation.announce(describe(method, line.group("path")));
         if (call.isFailed()) {
             fail(head, line.group("minor").equals("0") || head.get("connection").contains("close"));

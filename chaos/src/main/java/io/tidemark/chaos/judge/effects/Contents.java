@@ -252,20 +252,22 @@ final class Contents {
                 .findFirst();
     }
 
-    private boolean isSecret(String path) {
-        return SecretRule.hidesField(path) || (SecretRule.hidesUnder(place.name()) && UNNAMED.contains(path));
+    boolean isSecret(String path) {
+        return (place.kind() == Place.Kind.TOPIC ? SecretRule.hidesFieldOfRecord(path) : SecretRule.hidesField(path))
+                || (SecretRule.hidesUnder(place.name()) && UNNAMED.contains(path));
     }
 
     /** Returns a value without the ids of its input, as the name of a difference may have it; nothing if it is a secret. */
     Optional<String> quoted(String path, Effect effect, long number) {
-        return isSecret(path) || effect.isSecret()
+        return SecretRule.hidesInDifference(path) || isSecret(path) || effect.isSecret()
                 ? Optional.empty()
                 : Optional.of(Html.shortened(valueAt(path, effect, number).replaceAll("\\p{Cc}+", " "), LONGEST_VALUE));
     }
 
     /** Returns for example {@code value.state is [already used] instead of [used]}. */
     String describe(String path, Effect one, long number, Effect usual, long ofUsual) {
-        return isSecret(path) || one.isSecret() || usual.isSecret()
+        return isSecret(path)
+                        || Stream.of(one, usual).anyMatch(effect -> effect.isSecret() || effect.hasSecretPairAt(path))
                 ? path + " differs"
                 : path + " is " + shown(path, one, number, number) + " instead of "
                         + shown(path, usual, ofUsual, number);

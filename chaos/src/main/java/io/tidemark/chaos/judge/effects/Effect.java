@@ -4,6 +4,7 @@ import io.tidemark.effects.Times;
 import io.tidemark.secrets.SecretRule;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * A record, a row or a request.
@@ -16,6 +17,11 @@ public record Effect(String key, Map<String, List<String>> fields, String where)
     /** Returns true if its key is the name of a secret, as the field {@code password} of a hash in Redis is. */
     boolean isSecret() {
         return SecretRule.hidesUnder(key);
+    }
+
+    /** Returns true if a value at a path is that of a pair with the name of a secret. */
+    boolean hasSecretPairAt(String path) {
+        return IntStream.range(0, valuesAt(path).size()).anyMatch(index -> SecretRule.hidesInPair(fields, path, index));
     }
 
     /** Returns true if it differs from another effect only in times that have followed the clock. */

@@ -24,7 +24,7 @@ public final class SideBySide {
         return effects.stream()
                 .map(effect -> Exhibit.textOf(
                         effect.fields(),
-                        path -> rule.contents().quoted(path, effect, 0).isEmpty()))
+                        path -> rule.contents().isSecret(path) || (effect.isSecret() && !path.equals("key"))))
                 .toList();
     }
 }

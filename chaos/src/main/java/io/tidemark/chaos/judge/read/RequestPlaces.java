@@ -10,6 +10,7 @@ import io.tidemark.chaos.judge.effects.Write;
 import io.tidemark.chaos.judge.observe.Services;
 import io.tidemark.effects.Fields;
 import io.tidemark.json.JsonValue;
+import io.tidemark.secrets.KnownSecrets;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -29,6 +30,9 @@ final class RequestPlaces {
     private static final Set<Integer> TO_THE_RESULT =
             Set.of(HttpURLConnection.HTTP_MOVED_TEMP, HttpURLConnection.HTTP_SEE_OTHER);
 
+    /** An id belongs to one input, whose request comes a few times at most. */
+    private static final int USES_OF_A_TOKEN = 8;
+
     private final Services services;
     private final Map<String, Requests> kinds = new HashMap<>();
     private final Map<String, Place> places = new TreeMap<>();
@@ -40,6 +44,7 @@ final class RequestPlaces {
         final List<Effect> effects = new ArrayList<>();
         final Set<String> idempotencyKeys = new HashSet<>();
         final Repeats repeats = new Repeats();
+        final Map<String, Integer> usesOfSegments = new HashMap<>();
         boolean areAll200 = true;
         boolean areAllSentOn = true;
         String gap = "";
@@ -94,6 +99,7 @@ final class RequestPlaces {
 
     private void add(Requests kind, String name, HttpCall http, Map<String, List<String>> fields) {
         kind.count++;
+        noteTokens(kind, http);
         String where = "request " + kind.count + " of " + name + ", answered with " + http.status();
         List<JsonValue> items = bulk.filter(any -> !IDEMPOTENT.contains(http.method()))
                 .map(all -> all.of(new String(http.body(), UTF_8)))
@@ -111,6 +117,16 @@ final class RequestPlaces {
                     false,
                     http.status());
             kind.effects.add(new Effect("", fieldsOf(alone), "item " + (index + 1) + " of " + where));
+        }
+    }
+
+    /** Whoever knows the path of a webhook may call it. It has a random segment that the requests for many inputs share. */
+    private static void noteTokens(Requests kind, HttpCall http) {
+        for (String segment :
+                Set.copyOf(List.of(http.target().split("\\?", 2)[0].split("/")))) {
+            if (kind.usesOfSegments.merge(segment, 1, Integer::sum) == USES_OF_A_TOKEN) {
+                KnownSecrets.noteIfRandom(segment);
+            }
         }
     }
 

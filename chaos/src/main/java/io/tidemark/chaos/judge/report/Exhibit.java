@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * An input record with its expected and its actual effects. Each record, row or request is one text, with a line for each field.
@@ -22,16 +23,18 @@ public record Exhibit(List<String> input, String basis, List<String> expected, L
         return new Exhibit(records, basis, expected, actual);
     }
 
-    /** Returns a line for each field. The key of an input is no secret, because each finding names it. */
+    /** Returns a line for each field. The key of a record is no secret, because each finding names it. */
     public static String textOf(Map<String, List<String>> fields, Predicate<String> isSecret) {
         return new TreeMap<>(fields)
                 .entrySet().stream()
                         .map(field -> field.getKey() + " = "
-                                + ((!field.getKey().equals("key") && SecretRule.hidesField(field.getKey()))
-                                                || isSecret.test(field.getKey())
+                                + (SecretRule.hidesFieldOfRecord(field.getKey()) || isSecret.test(field.getKey())
                                         ? SecretRule.HIDDEN
-                                        : field.getValue().stream()
-                                                .map(value -> Html.shortened(value, LONGEST_VALUE))
+                                        : IntStream.range(0, field.getValue().size())
+                                                .mapToObj(index -> SecretRule.hidesInPair(fields, field.getKey(), index)
+                                                        ? SecretRule.HIDDEN
+                                                        : Html.shortened(
+                                                                field.getValue().get(index), LONGEST_VALUE))
                                                 .collect(Collectors.joining(", "))))
                         .collect(Collectors.joining("\n"));
     }

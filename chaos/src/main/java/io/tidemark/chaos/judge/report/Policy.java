@@ -16,8 +16,12 @@ public record Policy(boolean isStrict, Set<String> allowed) {
         allowed = Set.copyOf(allowed);
     }
 
-    /** A report prints a difference without what looks like a secret, and that is what a test has. */
+    /** A test has a difference as a message has printed it, or as a page has, which also hides the known secrets. */
     public boolean allows(String difference) {
-        return !allowed.isEmpty() && allowed.contains(Secrets.UNKNOWN.hide(difference));
+        if (allowed.isEmpty()) {
+            return false;
+        }
+        String named = Secrets.UNKNOWN.hide(difference);
+        return allowed.contains(named) || allowed.contains(Secrets.KNOWN.hide(named));
     }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.chaos.judge.report;
 
 import io.tidemark.secrets.Secrets;
+import io.tidemark.state.RecordText;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -17,18 +18,20 @@ public record Redaction(UnaryOperator<String> hide) {
         Matcher call = REPEAT.matcher(text);
         int end = 0;
         while (call.find()) {
-            shown.append(Secrets.UNKNOWN.hide(text.substring(end, call.start())))
+            shown.append(RecordText.legible(Secrets.UNKNOWN.hide(text.substring(end, call.start()))))
                     .append(call.group());
             end = call.end();
         }
-        return shown + Secrets.UNKNOWN.hide(text.substring(end));
+        return shown + RecordText.legible(Secrets.UNKNOWN.hide(text.substring(end)));
     }
 
     static boolean hasCall(String line) {
         return REPEAT.matcher(line).find();
     }
 
-    static Report of(Report report, UnaryOperator<String> hide) {
+    /** Returns a report as files show it: without secrets, and with an escape for each byte that is no text. */
+    static Report of(Report report, Secrets secrets) {
+        UnaryOperator<String> hide = text -> RecordText.legible(secrets.hide(text));
         Redaction all = new Redaction(hide);
         return new Report(
                 hide.apply(report.title()),
@@ -44,7 +47,7 @@ public record Redaction(UnaryOperator<String> hide) {
                 all.in(report.suspicions()),
                 report.questions().stream()
                         .map(one -> new Question(
-                                hide.apply(one.difference()), hide.apply(one.seen()), hide.apply(one.text())))
+                                secrets.hide(one.difference()), hide.apply(one.seen()), hide.apply(one.text())))
                         .toList(),
                 report.page());
     }

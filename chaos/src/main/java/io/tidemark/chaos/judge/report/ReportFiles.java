@@ -58,7 +58,7 @@ public final class ReportFiles {
             Map<String, String> logs,
             Consumer<String> console) {
         String title = test.replaceFirst("^([a-z_][^.]*\\.)+(?=.*\\.)", "");
-        Report shown = Redaction.of(report, secrets::hide);
+        Report shown = Redaction.of(report, secrets);
         String page = "";
         String problem = "";
         try {

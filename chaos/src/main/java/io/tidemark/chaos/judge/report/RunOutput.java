@@ -91,12 +91,14 @@ public final class RunOutput implements AutoCloseable {
 
     /** See {@link ReportFiles#publish(String, Report, Secrets)}. */
     public Report publish(String test, Report report) {
+        // The rest of the log may have a secret that the report quotes.
+        diverted.ifPresent(own -> own.logs().save());
         Secrets known = secrets.get();
         isPublished = true;
         if (diverted.isPresent()) {
             try {
                 failedLastTime()
-                        .after(Redaction.of(report, known::hide))
+                        .after(Redaction.of(report, known))
                         .write(diverted.get().failedTrials());
             } catch (IOException e) {
                 print("ExactlyOnce cannot note the failed trials for its next run: " + e);

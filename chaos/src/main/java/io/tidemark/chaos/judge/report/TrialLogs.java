@@ -2,6 +2,7 @@ package io.tidemark.chaos.judge.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tidemark.secrets.KnownSecrets;
 import io.tidemark.secrets.Secrets;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -70,7 +71,9 @@ final class TrialLogs extends OutputStream {
             return;
         }
         Secrets known = secrets.get();
-        String shown = known.hide(COLOUR.matcher(text).replaceAll(""));
+        String plain = COLOUR.matcher(text).replaceAll("");
+        KnownSecrets.noteText(plain);
+        String shown = known.hideInLog(plain);
         exception = exception.or(() -> STACK_TRACE
                 .matcher(shown)
                 .results()
@@ -78,13 +81,13 @@ final class TrialLogs extends OutputStream {
                 .findFirst());
         try {
             Files.write(
-                    folder.resolve(files.computeIfAbsent(known.hide(trial), this::fileOf)),
+                    folder.resolve(files.computeIfAbsent(trial, name -> fileOf(known.hide(name)))),
                     shown.getBytes(UTF_8),
                     StandardOpenOption.CREATE,
                     StandardOpenOption.APPEND);
         } catch (IOException e) {
             // A full disk fails no test, and the page links no log that is incomplete.
-            files.remove(known.hide(trial));
+            files.remove(trial);
         }
     }
 
@@ -103,15 +106,31 @@ final class TrialLogs extends OutputStream {
     /** Returns the address of each file from the page, by the name of its trial. */
     synchronized Map<String, String> links() {
         save();
-        Map<String, String> links = new LinkedHashMap<>(files);
-        links.replaceAll((name, file) -> folder.getFileName() + "/" + file);
+        Secrets known = secrets.get();
+        Map<String, String> links = new LinkedHashMap<>();
+        files.forEach((name, file) -> links.put(known.hide(name), folder.getFileName() + "/" + file));
         return links;
     }
 
+    /** Goes over all files again, because a value may have become known as a secret after a line with it was written. */
     @Override
-    public void close() {
+    public synchronized void close() {
         write('\n');
         save();
+        Secrets known = secrets.get();
+        for (String name : files.values()) {
+            Path file = folder.resolve(name);
+            try {
+                String written = new String(Files.readAllBytes(file), UTF_8);
+                String shown = known.hideValues(written);
+                if (!shown.equals(written)) {
+                    Files.write(file, shown.getBytes(UTF_8));
+                }
+            } catch (IOException e) {
+                // Better no log than one with a secret.
+                boolean unused = file.toFile().delete();
+            }
+        }
     }
 
     private static final class Buffer {

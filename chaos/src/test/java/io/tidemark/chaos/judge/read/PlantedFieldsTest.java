@@ -51,8 +51,8 @@ class PlantedFieldsTest {
     void aSecretIsComparedLikeAnyValueButNotShown(Source source) {
         Random random = new Random(1);
         Deviation plain = deviation(source, "state", "paid", "open");
-        // The word "key" in a path is doubt enough.
-        assertThat(plain.what()).contains(source == Source.KEY ? "differs" : "[open] instead of [paid]");
+
+        assertThat(plain.what()).contains("[open] instead of [paid]");
 
         for (String name : NAMES) {
             String secret = "madeUp" + Long.toString(random.nextLong(), 36);
@@ -65,6 +65,12 @@ class PlantedFieldsTest {
             assertThat(hidden.damage()).isEqualTo(plain.damage());
             assertThat(hidden.input()).isEqualTo(plain.input());
         }
+    }
+
+    @Test
+    void aBarCodeIsShownButNotAColumnNamedKey() {
+        assertThat(deviation(Source.VALUE, "barCode", "paid", "open").what()).contains("[open] instead of [paid]");
+        assertThat(deviation(Source.COLUMN, "key", "paid", "open").what()).contains("differs");
     }
 
     @Test
@@ -95,7 +101,8 @@ class PlantedFieldsTest {
                     new Input(number, "", InputFate.THERE, "orders-0", count, false), Map.of("value", List.of(id))));
             effects.add(effect(source, id, name, count == 5 * Rounds.SIZE ? last : usual));
             if (count % Rounds.SIZE == 0) {
-                Place place = new Place("bills", "", Place.Kind.TABLE, List.copyOf(effects), Set.of());
+                Place.Kind kind = source == Source.KEY ? Place.Kind.TOPIC : Place.Kind.TABLE;
+                Place place = new Place("bills", "", kind, List.copyOf(effects), Set.of());
                 snapshots.add(new Snapshot(0, List.copyOf(samples), Map.of("bills", place), Map.of(), false));
             }
         }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ReportViewsTest {
     private static final String TEXT = "<script>alert(1)</script> [x](http://a) \u001b[2J password=hunter2hunter2";
 
-    private final Report report = Redaction.of(reportWith(TEXT), Secrets.UNKNOWN::hide);
+    private final Report report = Redaction.of(reportWith(TEXT), Secrets.UNKNOWN);
 
     @Test
     void textOfTheUserStaysTextInThePage() {

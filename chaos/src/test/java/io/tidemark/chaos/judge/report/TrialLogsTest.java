@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +25,7 @@ class TrialLogsTest {
     @BeforeEach
     void open() throws IOException {
         Files.writeString(folder.resolve("07-of-an-earlier-run.log"), "old");
-        logs = new TrialLogs(folder, () -> new Secrets(List.of("madeUpSecret")));
+        logs = new TrialLogs(folder, () -> new Secrets(List.of("madeUpSecret")).andKnown());
         out = new PrintStream(logs, false, UTF_8);
     }
 
@@ -42,6 +43,19 @@ class TrialLogsTest {
         assertThat(folder.toFile().list()).hasSize(2);
         assertThat(log("before the trials")).content().startsWith("password=hidden");
         assertThat(log("an error of POST ../../a")).hasParentRaw(folder).hasContent("login with hidden");
+    }
+
+    @Test
+    void aValueIsAlsoHiddenWhereItWasWrittenBeforeItWasKnown() {
+        String value = "madeUp-" + UUID.randomUUID();
+        out.println("trying " + value);
+        logs.begin("next");
+        assertThat(log("before the trials")).content().contains(value);
+
+        out.println("refused apiKey=" + value);
+        logs.close();
+
+        assertThat(log("before the trials")).hasContent("trying hidden");
     }
 
     @Test
