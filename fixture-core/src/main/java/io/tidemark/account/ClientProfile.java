@@ -30,6 +30,7 @@ public final class ClientProfile {
     boolean isReadCommitted;
     boolean asksForAllTopics;
     boolean awaitsFetch;
+    boolean beganWithState;
     int fetchMinBytes;
     int fetchMaxWaitMs;
     int pollIntervalMs;
@@ -81,6 +82,7 @@ public final class ClientProfile {
         copy.transactionTimeoutMs = transactionTimeoutMs;
         copy.asksForAllTopics = asksForAllTopics;
         copy.awaitsFetch = awaitsFetch;
+        copy.beganWithState = beganWithState;
         return copy;
     }
 
@@ -152,6 +154,11 @@ public final class ClientProfile {
     /** Returns true if it is a member of a group and asks for the metadata of all topics, as for a pattern. */
     public boolean hasPattern() {
         return asksForAllTopics && pollIntervalMs > 0;
+    }
+
+    /** Returns true if it belongs to Kafka Streams, and had the state of a task on its disk when it first asked to join. */
+    public boolean beganWithState() {
+        return beganWithState;
     }
 
     public int fetchMinBytes() {

@@ -95,6 +95,9 @@ final class CoordinatorBook {
 
     private Milestone.@Nullable Type aimOf(Call call, ApiMessage request, String owner) {
         if (call.api() == ApiKey.JOIN_GROUP && request instanceof JoinGroupRequest join) {
+            if (call.client().pollIntervalMs == 0) {
+                call.client().beganWithState = StreamsSubscription.hasLocalState(join);
+            }
             return onMemberEpoch(call, owner, 0, join.rebalanceTimeoutMs());
         } else if (call.api() == ApiKey.CONSUMER_GROUP_HEARTBEAT
                 && request instanceof ConsumerGroupHeartbeatRequest beat) {

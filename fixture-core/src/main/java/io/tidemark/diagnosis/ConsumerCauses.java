@@ -49,6 +49,7 @@ final class ConsumerCauses {
         return account.seeks().stream()
                 .skip(Math.max(0, account.seeks().size() - MOST_SEEKS))
                 .filter(seek -> seek.offset() > 0
+                        && failure.mayComeFromReadersOf(seek.partition().topic())
                         && Facts.isOfApplication(account.client(seek.clientId()))
                         && seek.when().timeMs()
                                 > facts.deletedMs(seek.partition().topic()))
@@ -140,13 +141,13 @@ final class ConsumerCauses {
     private Optional<Cause> behind(ClientProfile client, TopicPartition partition, long fetched) {
         LeaderLog log = facts.logs.get(partition);
         if (log == null
+                || !failure.mayComeFromReadersOf(partition.topic())
                 || !Facts.isOfApplication(client)
                 || client.lastSeen().timeMs() <= facts.deletedMs(partition.topic())) {
             return Optional.empty();
         }
         long position = account.commits().stream()
-                .filter(commit -> commit.clientId().equals(client.id())
-                        && commit.partition().equals(partition))
+                .filter(commit -> commit.partition().equals(partition) && isFor(client, commit))
                 .mapToLong(Commit::offset)
                 .reduce(fetched, Math::max);
         List<ReplicaRecord> waiting = facts.valid(
@@ -173,6 +174,15 @@ final class ConsumerCauses {
         }
         return Optional.of(
                 Cause.unusual(client.lastSeen(), Words.of(client) + " has not got " + records + delayOf(client)));
+    }
+
+    /** The producer of a transaction commits for a consumer, and so does the member that has taken over its partition. */
+    private static boolean isFor(ClientProfile client, Commit commit) {
+        return commit.clientId().equals(client.id())
+                || (commit.groupId().equals(client.groupId())
+                        && client.last(ApiKey.FETCH)
+                                .filter(fetch -> fetch.isBefore(commit.when()))
+                                .isPresent());
     }
 
     private String whyItStopped(ClientProfile client) {
@@ -204,7 +214,10 @@ final class ConsumerCauses {
         Set<TopicPartition> fetched =
                 account.positions().keySet().stream().map(Reader::partition).collect(Collectors.toSet());
         return facts.applicationLogs()
-                .filter(log -> account.hasAllReads() && !log.records().isEmpty() && !fetched.contains(log.partition()))
+                .filter(log -> account.hasAllReads()
+                        && !log.records().isEmpty()
+                        && !fetched.contains(log.partition())
+                        && failure.mayComeFromReadersOf(log.state().topic()))
                 .flatMap(
                         log -> account.positions().keySet().stream()
                                 .filter(reader -> reader.partition()
@@ -231,7 +244,7 @@ final class ConsumerCauses {
                         && (client.pollIntervalMs() > 0 || !client.hasSent(ApiKey.OFFSET_COMMIT)))
                 .flatMap(client -> {
                     List<String> waiting = client.topics().stream()
-                            .filter(topic -> hasRecordsFor(client, topic))
+                            .filter(topic -> hasRecordsFor(client, topic) && failure.mayComeFromReadersOf(topic))
                             .toList();
                     return waiting.isEmpty()
                             ? Stream.empty()

@@ -4,6 +4,7 @@ import io.tidemark.account.When;
 import io.tidemark.diagnosis.Symptom.Kind;
 import io.tidemark.inspection.SubscribedGroup;
 import io.tidemark.logged.LoggedError;
+import io.tidemark.state.RecordText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -78,9 +79,11 @@ public final class Diagnosis {
         all.add(Kind.EXCESS, () -> producers.duplicates(failure.symptom));
         all.add(Kind.OTHER, producers::overtakenRetries);
         all.add(Kind.OTHER, () -> topics.deadLetters(new Progress(facts, failure)));
+        all.add(Kind.OTHER, outputs::staleState);
         all.add(Kind.OTHER, () -> producers.spreadRecords(failure.symptom));
         // After a harm, these would only describe its results.
         if (!all.hasHarm()) {
+            all.add(Kind.LACK, () -> topics.neverStarted(logged));
             all.add(Kind.LACK, () -> producers.failedInClient(failure));
             all.add(Kind.LACK, () -> producers.neverSent(failure));
             all.add(Kind.LACK, () -> groups.idleMembers(logged));
@@ -168,7 +171,7 @@ public final class Diagnosis {
             return new Cause(
                     cause.weight(),
                     cause.when(),
-                    cause.text().replaceAll("\\p{Cntrl}", "?")
+                    RecordText.legible(cause.text()).replaceAll("[\\t\\r\\n]+", " ")
                             + (more == 0 ? "" : " (and " + more + " more of this kind)"));
         });
     }

@@ -4,6 +4,7 @@ import io.tidemark.account.Account;
 import io.tidemark.account.ClientProfile;
 import io.tidemark.account.Delivery;
 import io.tidemark.account.When;
+import io.tidemark.account.Write;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.names.FixtureClients;
 import io.tidemark.waiting.Wait;
@@ -45,6 +46,7 @@ public final class Failure {
     private final Facts facts;
     private final Supplier<Account> later;
     private final List<Delivery> deliveries;
+    private final boolean dependsOnReaders;
 
     /** @param later returns the account as it is now */
     public Failure(Symptom symptom, When testStart, Moment moment, Facts facts, Supplier<Account> later) {
@@ -54,6 +56,7 @@ public final class Failure {
         this.failedSends = moment.failedSends();
         this.facts = facts;
         this.later = later;
+        this.dependsOnReaders = dependsOnReadersOf(symptom.topic());
         this.deliveries = facts.account.deliveries().stream()
                 .filter(sent -> testStart.isBefore(sent.when())
                         && !facts.valid(sent.partition(), sent.fromOffset(), sent.endOffset())
@@ -64,6 +67,38 @@ public final class Failure {
     /** Returns the deliveries of this test that have records of an application. */
     Stream<Delivery> deliveries() {
         return deliveries.stream();
+    }
+
+    /**
+     * Returns false if an assertion has counted the very records that are in this topic, which its consumers cannot change. With a second
+     * producer, an application may write to the topic that it reads.
+     */
+    boolean mayComeFromReadersOf(String topic) {
+        return !symptom.topic().equals(topic) || dependsOnReaders;
+    }
+
+    private boolean dependsOnReadersOf(String topic) {
+        if (symptom.counts().isEmpty()) {
+            return true;
+        }
+        List<LeaderLog> logs = facts.logs.values().stream()
+                .filter(log -> log.state().topic().equals(topic))
+                .toList();
+        long records = logs.stream().mapToLong(log -> log.records().size()).sum();
+        // Otherwise the number may be a committed offset, which also counts the markers of transactions.
+        boolean isOfRecords = !symptom.message().isEmpty()
+                || records
+                        == logs.stream()
+                                .mapToLong(log -> log.state().highWatermark().orElse(-1))
+                                .sum();
+        return !isOfRecords
+                || symptom.counts().orElseThrow().actual() != records
+                || logs.stream()
+                                .flatMap(log -> facts.writes(log.partition()))
+                                .map(Write::clientId)
+                                .distinct()
+                                .count()
+                        > 1;
     }
 
     /** Returns true if the fixture has made this consumer for the test, or if its polls have ended with the test. */

@@ -54,6 +54,10 @@ final class GroupCauses {
                                 .filter(member -> !member.clientId().isEmpty()
                                         && account.clients().containsKey(member.clientId())
                                         && !connected.contains(member.clientId())
+                                        // Without partitions, it holds up only a rebalance.
+                                        && !(member.assigned().isEmpty()
+                                                && member.target().isEmpty()
+                                                && group.state().equals(GroupState.STABLE))
                                         && group.members().stream()
                                                 .anyMatch(other -> connected.contains(other.clientId())))
                                 .map(

@@ -22,6 +22,7 @@ final class LoggedCauses {
     private final Facts facts;
     private final Failure failure;
     private final List<LoggedError> errors;
+    private final List<LoggedError> warnings;
 
     /** The errors after which the application and the test have gone on. */
     private final List<LoggedError> passed;
@@ -29,8 +30,10 @@ final class LoggedCauses {
     LoggedCauses(Facts facts, Failure failure, List<LoggedError> errors) {
         this.facts = facts;
         this.failure = failure;
+        this.warnings = errors.stream().filter(line -> !line.isError()).toList();
         // A record that this cluster lacks belongs to the application of another one.
         this.errors = errors.stream()
+                .filter(LoggedError::isError)
                 .filter(error -> whenOf(error).isBefore(facts.account.now()))
                 .filter(error -> error.place() == null
                         || facts.logs.containsKey(error.place().partition()))
@@ -113,6 +116,18 @@ final class LoggedCauses {
     Stream<Cause> afterRecords() {
         return of(LoggedError.Kind.OTHER)
                 .map(error -> Cause.unusual(facts.account.now(), "The application has logged an error" + tell(error)));
+    }
+
+    /** Returns the warnings of frameworks. A client that has tried another address shows that they have kept nothing from starting. */
+    Stream<String> warningsWithoutAnAttemptToConnect() {
+        return warnings.stream()
+                        .anyMatch(line -> line.kind() == LoggedError.Kind.NETWORK
+                                && facts.account.clients().keySet().stream()
+                                        .noneMatch(id -> Symptom.timesIn(line.quote(), id) > 0))
+                ? Stream.empty()
+                : warnings.stream()
+                        .filter(line -> line.kind() == LoggedError.Kind.WARNING)
+                        .map(line -> withoutPeriod(line.quote().strip()));
     }
 
     /** Returns true if a consumer has logged that its deserializer has thrown. */

@@ -3,10 +3,14 @@ package io.tidemark.diagnosis;
 import io.tidemark.account.Account;
 import io.tidemark.account.ClientProfile;
 import io.tidemark.account.Delivery;
+import io.tidemark.account.Milestone;
+import io.tidemark.account.When;
 import io.tidemark.account.Write;
+import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.names.FixtureClients;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -84,6 +88,35 @@ final class OutputCauses {
                         .stream());
     }
 
+    /** Finds a Streams application that came to this cluster with state which none of its changelogs had. */
+    Stream<Cause> staleState() {
+        Set<String> groups = new HashSet<>();
+        return account.milestones(Milestone.Type.ASKED_TO_JOIN)
+                .filter(join -> groups.add(join.owner())
+                        && account.hasAllWrites()
+                        && account.client(join.clientId()).beganWithState()
+                        && delivered.stream().anyMatch(sent -> sent.groupId().equals(join.owner()))
+                        && changelogsOf(join.owner()).allMatch(changelog -> wasEmptyAt(changelog, join.when())))
+                .map(
+                        join -> Cause.unusual(
+                                join.when(),
+                                "The Streams application " + join.owner()
+                                        + " began with state in its state.dir, although its changelogs were empty."
+                                        + " That state is from an earlier test or run. Give each test its own state.dir, or call cleanUp() before start()"));
+    }
+
+    private Stream<PartitionState> changelogsOf(String groupId) {
+        return facts.partitions.stream()
+                .filter(state ->
+                        state.topic().startsWith(groupId + "-") && state.topic().endsWith("-changelog"));
+    }
+
+    private boolean wasEmptyAt(PartitionState state, When moment) {
+        return state.highWatermark().orElse(1) == 0
+                || facts.writes(new TopicPartition(state.topic(), state.partition()))
+                        .anyMatch(write -> write.covers(0) && moment.isBefore(write.when()));
+    }
+
     private long countOf(String topic) {
         return written.stream()
                 .filter(write -> write.partition().topic().equals(topic))
@@ -99,6 +132,7 @@ final class OutputCauses {
                         && failure.symptom
                                 .counts()
                                 .filter(both -> both.actual() == count
+                                        && both.expected() > count
                                         && both.expected()
                                                 == countOf(input.partition().topic()))
                                 .isPresent();
@@ -155,10 +189,16 @@ final class OutputCauses {
     }
 
     private String ofStreams(Delivery input, List<ReplicaRecord> records, long count) {
-        List<String> stores = facts.partitions.stream()
-                .map(PartitionState::topic)
-                .filter(topic -> topic.startsWith(input.groupId() + "-") && topic.endsWith("-changelog"))
-                .toList();
+        List<String> stores =
+                changelogsOf(input.groupId()).map(PartitionState::topic).toList();
+        // A store that has logged an update for each input has neither dropped nor held back any.
+        boolean lacksUpdates = stores.stream()
+                .distinct()
+                .anyMatch(store -> facts.logs.values().stream()
+                                .filter(log -> log.state().topic().equals(store))
+                                .mapToLong(log -> log.records().size())
+                                .sum()
+                        < records.size());
         boolean hasCommitted = account.commits().stream()
                 .anyMatch(commit ->
                         commit.groupId().equals(input.groupId()) && input.when().isBefore(commit.when()));
@@ -174,12 +214,12 @@ final class OutputCauses {
         } else if (stores.stream().anyMatch(store -> store.contains("SUPPRESS"))) {
             return "It uses suppress(), which holds a result back until its window closes. Only a record with a later timestamp"
                     + " closes a window, so send one";
-        } else if (!stores.isEmpty() && records.stream().anyMatch(record -> record.key() == null)) {
+        } else if (lacksUpdates && records.stream().anyMatch(record -> record.key() == null)) {
             return "The input has records without a key, which aggregations and joins drop";
         } else if (hasSeveralInputs) {
             return "If it joins its inputs: both records need the same key, in the same bytes and in partitions with the same"
                     + " number. They must also be within the window, or the record of the table must come first";
-        } else if (!stores.isEmpty() && (!hasCommitted || count > 0)) {
+        } else if (lacksUpdates && (!hasCommitted || count > 0)) {
             return "The cache of a state store passes on only the last update of a key, at the next commit, by default after 30 s."
                     + " Set statestore.cache.max.bytes=0, or lower commit.interval.ms";
         }

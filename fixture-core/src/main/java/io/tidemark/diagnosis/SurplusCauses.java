@@ -44,8 +44,13 @@ final class SurplusCauses {
         return facts.valid(delivery.partition(), delivery.fromOffset(), delivery.endOffset());
     }
 
-    Stream<Cause> redelivered(LoggedCauses logged) {
+    private Stream<LeaderLog> logsWhoseReadersMatter() {
         return facts.applicationLogs()
+                .filter(log -> failure.mayComeFromReadersOf(log.state().topic()));
+    }
+
+    Stream<Cause> redelivered(LoggedCauses logged) {
+        return logsWhoseReadersMatter()
                 .flatMap(log -> byReader(log).stream())
                 .flatMap(sent -> lastRepetition(sent, logged).stream());
     }
@@ -138,7 +143,7 @@ final class SurplusCauses {
     }
 
     Stream<Cause> uncommitted() {
-        return facts.applicationLogs().flatMap(log -> facts.deliveries(log.partition())
+        return logsWhoseReadersMatter().flatMap(log -> facts.deliveries(log.partition())
                 .filter(delivery -> !account.client(delivery.clientId()).isReadCommitted())
                 .flatMap(delivery -> log.between(delivery.fromOffset(), delivery.endOffset()).stream()
                         .filter(record -> !Facts.isValid(record))
@@ -194,7 +199,7 @@ final class SurplusCauses {
 
     /** Finds a failure that has counted each record once for each group. */
     Stream<Cause> severalGroups() {
-        return facts.applicationLogs().flatMap(log -> {
+        return logsWhoseReadersMatter().flatMap(log -> {
             List<Delivery> firsts = byReader(log).stream()
                     .map(sent -> sent.get(0))
                     .filter(first -> !recordsOf(first).isEmpty())

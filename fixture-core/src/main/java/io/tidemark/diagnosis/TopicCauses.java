@@ -4,15 +4,16 @@ import io.tidemark.account.Account;
 import io.tidemark.account.ClientProfile;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ErrorCode;
-import io.tidemark.html.Html;
+import io.tidemark.names.FixtureClients;
 import io.tidemark.names.KnownNames;
 import io.tidemark.state.PartitionState;
-import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TimelineEvent;
+import io.tidemark.state.TransactionOutcome;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,8 +22,6 @@ import java.util.stream.Stream;
 /** Finds producers and consumers that do not meet in the same topic. */
 final class TopicCauses {
     private static final Pattern DEAD_LETTERS = Pattern.compile("(?i)(.*[._-])?(dlt|dlq|dead[._-]?letters?)([._-].*)?");
-    private static final Pattern REASON = Pattern.compile("(?i).*(exception[._-]message|dead-letter-reason)");
-    private static final int LONGEST_REASON = 200;
 
     private final Facts facts;
     private final Account account;
@@ -118,6 +117,23 @@ final class TopicCauses {
                                 + " was created. Create the topic first, or lower metadata.max.age.ms")));
     }
 
+    /** Finds input that waits for an application which has not begun to consume, and whose framework has said why. */
+    Stream<Cause> neverStarted(LoggedCauses logged) {
+        List<String> waiting = unread().stream()
+                .filter(topic -> !failure.symptom.topic().equals(topic))
+                .toList();
+        boolean hasConsumer = facts.clients()
+                .anyMatch(client -> !FixtureClients.includes(client.id())
+                        && (!client.groupId().isEmpty() || client.hasSent(ApiKey.FETCH, ApiKey.SHARE_FETCH)));
+        return waiting.isEmpty() || hasConsumer
+                ? Stream.empty()
+                : logged.warningsWithoutAnAttemptToConnect()
+                        .map(warning -> Cause.harm(
+                                account.now(),
+                                "No consumer has asked for the records in " + Words.listed(waiting.stream())
+                                        + ", and the application has warned: " + warning));
+    }
+
     /** A test that names a topic in its failure has read it with an assertion, and needs no consumer. */
     Stream<Cause> withoutConsumer() {
         boolean hasListeners = fetched.stream().anyMatch(facts::isOfApplication);
@@ -160,23 +176,28 @@ final class TopicCauses {
         return DEAD_LETTERS.matcher(topic).matches();
     }
 
+    /** An aborted record was not set aside, and one that no client has written here comes from saved data. */
+    private Optional<ReplicaRecord> lastLetterIn(LeaderLog log) {
+        return log.records().stream()
+                .filter(record -> record.transactionOutcome() != TransactionOutcome.ABORTED)
+                .reduce((earlier, later) -> later)
+                .filter(last -> !account.hasAllWrites()
+                        || facts.writes(log.partition()).findAny().isPresent());
+    }
+
     Stream<Cause> deadLetters(Progress progress) {
         return facts.applicationLogs()
-                .filter(log -> !log.records().isEmpty()
-                        && DEAD_LETTERS.matcher(log.state().topic()).matches())
+                .filter(log -> isForDeadLetters(log.state().topic())
+                        && lastLetterIn(log).isPresent())
                 .map(log -> {
-                    ReplicaRecord last = log.records().get(log.records().size() - 1);
+                    ReplicaRecord last = lastLetterIn(log).orElseThrow();
                     return new Cause(
                             progress.hasPassedSourceOf(last) ? Cause.Weight.PASSED : Cause.Weight.HARM,
                             facts.writtenAt(log.partition(), last),
                             Words.of(last) + " was set aside in the dead letter topic "
                                     + log.state().topic()
-                                    + last.headers().stream()
-                                            .filter(header -> REASON.matcher(header.name())
-                                                    .matches())
-                                            .map(header -> ": "
-                                                    + Html.shortened(RecordText.shown(header.value()), LONGEST_REASON))
-                                            .findFirst()
+                                    + DeadLetterReason.in(last.headers())
+                                            .map(reason -> ": " + reason)
                                             .orElse("")
                                     + fetched.stream()
                                             .filter(other -> isForDeadLetters(other)

@@ -35,7 +35,7 @@ final class EvidencePage {
         FailureTrace trace = new FailureTrace(evidence.failure());
         out.append(Html.element("h1", evidence.title()));
         if (!evidence.failure().isEmpty()) {
-            out.append(Html.element("pre", "failure", trace.message()));
+            out.append(Html.element("pre", "failure", trace.messageWithRoot()));
         }
         out.append(Html.list("findings", Findings.of(evidence)));
         List<PartitionState> unfolded = partitions();

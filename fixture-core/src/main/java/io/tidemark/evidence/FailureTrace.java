@@ -2,6 +2,7 @@ package io.tidemark.evidence;
 
 import io.tidemark.diagnosis.Symptom;
 import io.tidemark.html.Html;
+import io.tidemark.logged.RootCause;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -39,7 +40,30 @@ record FailureTrace(String text) {
             trace.write(failure.getClass().getName() + " cannot be printed: "
                     + e.getClass().getName());
         }
-        return new FailureTrace(Html.shortened(trace.toString(), LONGEST_TRACE));
+        String text = Html.shortened(trace.toString(), LONGEST_TRACE);
+        return new FailureTrace(trace.getBuffer().length() > LONGEST_TRACE ? text + lineOfRoot(failure) : text);
+    }
+
+    private static String lineOfRoot(Throwable failure) {
+        try {
+            List<Throwable> chain = RootCause.chainOf(failure);
+            return chain.size() == 1
+                    ? ""
+                    : "\nCaused by: "
+                            + Html.shortened(chain.get(chain.size() - 1).toString(), LONGEST_MESSAGE);
+        } catch (RuntimeException | VirtualMachineError e) {
+            return "";
+        }
+    }
+
+    /** Returns the first lines of the message, and the root cause unless they have it. */
+    String messageWithRoot() {
+        String message = message();
+        return message
+                + RootCause.inTrace(text)
+                        .filter(root -> !message.contains(root))
+                        .map(root -> "\nCaused by: " + root)
+                        .orElse("");
     }
 
     /** Returns the first lines of the message. */

@@ -114,7 +114,10 @@ final class Findings {
         causes(Weight.HARM, symptom);
         refusals();
         addFirstOf(partitions.sentences(/* withHarmful= */ true, /* withHarmless= */ false));
-        if (symptom.mayBeLack()) {
+        // What is known to have gone wrong leaves no room for a guess at the address.
+        if (symptom.mayBeLack()
+                && eventsOf(Kind.WARNING).stream()
+                        .noneMatch(event -> event.subject().equals(Weight.HARM.subject()))) {
             clients();
         }
         causes(Weight.UNUSUAL, symptom);

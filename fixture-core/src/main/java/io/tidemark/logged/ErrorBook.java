@@ -150,7 +150,7 @@ public final class ErrorBook {
                 newest = i;
             }
         }
-        if (ofThisKind >= MOST_OF_A_KIND && tests > 0) {
+        if (ofThisKind >= MOST_OF_A_KIND && (tests > 0 || !error.isError())) {
             // The first ones may all be provoked.
             entries.remove(newest);
         }

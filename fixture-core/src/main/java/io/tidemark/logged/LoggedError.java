@@ -25,9 +25,12 @@ public record LoggedError(
         String quote,
         String context,
         @Nullable Place place) {
-    private static final int MOST_CAUSES = 20;
+
     private static final int LONGEST_QUOTE = 400;
     private static final int LONGEST_SEARCHED = 2_000;
+
+    /** A longer line is data and no chain of causes. The thread that logs it must not pay for reading it. */
+    private static final int LONGEST_LINE = 5_000;
 
     /** The ways in which Kafka's clients, Kafka Streams and Spring name a record. */
     private static final List<Pattern> PLACES = List.of(
@@ -39,6 +42,7 @@ public record LoggedError(
             "org.apache.kafka.",
             "org.springframework.kafka.",
             "org.springframework.cloud.stream.",
+            "org.springframework.cloud.function.",
             "io.smallrye.reactive.messaging.",
             "io.micronaut.configuration.kafka.",
             "reactor.kafka.");
@@ -64,6 +68,10 @@ public record LoggedError(
         UNREADABLE,
         /** A client has got an error from a broker or has timed out. The cause of that is elsewhere. */
         OF_KAFKA,
+        /** A framework around the clients has warned without an exception. It counts only if the application consumes nothing. */
+        WARNING,
+        /** A client has warned about a connection or an answer, so it runs. */
+        NETWORK,
         /** Nothing in it refers to Kafka, or to this cluster. It counts only at a record, or right after one. */
         OTHER
     }
@@ -73,7 +81,7 @@ public record LoggedError(
 
     /** Returns nothing for a line that explains no failure. Call it in the thread that logs. */
     static Optional<LoggedError> of(LogLine line) {
-        List<Throwable> chain = chainOf(line.thrown());
+        List<Throwable> chain = RootCause.chainOf(line.thrown());
         return kindOf(line, chain)
                 .map(kind -> new LoggedError(
                         System.nanoTime(),
@@ -99,7 +107,17 @@ public record LoggedError(
             // Clients also throw what they log like this, and the brokers know more about it.
             boolean isOfApplication = !line.logger().startsWith("org.apache.kafka.")
                     && !line.logger().startsWith("io.tidemark.");
-            return line.isError() && isOfApplication ? Optional.of(Kind.OTHER) : Optional.empty();
+            if (!isOfApplication) {
+                return line.logger().equals("org.apache.kafka.clients.NetworkClient")
+                        ? Optional.of(Kind.NETWORK)
+                        : Optional.empty();
+            }
+            if (line.isError()) {
+                return Optional.of(Kind.OTHER);
+            }
+            return FRAMEWORKS.stream().anyMatch(line.logger()::startsWith)
+                    ? Optional.of(Kind.WARNING)
+                    : Optional.empty();
         }
         if (chain.stream().anyMatch(error -> ROUTINE.contains(error.getClass().getSimpleName()))) {
             return Optional.empty();
@@ -130,15 +148,9 @@ public record LoggedError(
                 .anyMatch(each -> each.getName().equals(type));
     }
 
-    private static List<Throwable> chainOf(@Nullable Throwable error) {
-        return Stream.iterate(error, Objects::nonNull, Throwable::getCause)
-                .limit(MOST_CAUSES)
-                .toList();
-    }
-
     /** Returns the root cause of an error, and the line of the application that has met it. */
     public static String quote(Throwable error) {
-        List<Throwable> chain = chainOf(error);
+        List<Throwable> chain = RootCause.chainOf(error);
         Throwable root = chain.get(chain.size() - 1);
         return firstLine(root.toString())
                 + CodeLine.ofApplication(
@@ -169,11 +181,13 @@ public record LoggedError(
     }
 
     private static String firstLine(String text) {
-        String line = text.substring(0, Math.min(text.length(), LONGEST_QUOTE + 1))
+        String line = text.substring(0, Math.min(text.length(), LONGEST_LINE + 1))
                 .lines()
                 .findFirst()
                 .orElse("");
-        return line.length() > LONGEST_QUOTE ? line.substring(0, LONGEST_QUOTE) + "..." : line;
+        return line.length() > LONGEST_LINE
+                ? line.substring(0, LONGEST_QUOTE) + "..."
+                : RootCause.shortened(line, LONGEST_QUOTE);
     }
 
     private static Stream<Place> placesIn(String text) {
@@ -185,8 +199,16 @@ public record LoggedError(
                         Long.parseLong(found.group(3))));
     }
 
+    /** Returns false for a line that only tells how the application has started. */
+    public boolean isError() {
+        return kind != Kind.WARNING && kind != Kind.NETWORK;
+    }
+
     /** Returns what this error means for a cluster for which its thread may or may not work. */
     Optional<LoggedError> ofUnknownThread() {
+        if (!isError()) {
+            return Optional.empty();
+        }
         if (place != null || kind == Kind.UNREADABLE) {
             return Optional.of(this);
         }

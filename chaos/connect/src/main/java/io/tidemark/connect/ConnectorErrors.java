@@ -4,7 +4,7 @@ import io.tidemark.connect.ConnectorState.State;
 import io.tidemark.connect.ConnectorState.Status;
 import io.tidemark.diagnosis.Cause.Weight;
 import io.tidemark.diagnosis.ServiceErrors.Report;
-import io.tidemark.html.Html;
+import io.tidemark.logged.RootCause;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -40,17 +40,17 @@ final class ConnectorErrors {
                 .map(line -> new Report(
                         Weight.UNUSUAL,
                         "A task of " + connector + " runs, but has logged: "
-                                + Html.shortened(line.substring(line.indexOf("] ") + 2), LONGEST_QUOTE)));
+                                + RootCause.shortened(line.substring(line.indexOf("] ") + 2), LONGEST_QUOTE)));
     }
 
     /** Returns the root cause in a stack trace, and the first cause, which says what the task was doing. */
     private static String quote(String trace) {
         List<String> causes = trace.lines()
                 .filter(line -> line.startsWith(CAUSED_BY))
-                .map(line -> Html.shortened(line.substring(CAUSED_BY.length()), LONGEST_QUOTE))
+                .map(line -> RootCause.shortened(line.substring(CAUSED_BY.length()), LONGEST_QUOTE))
                 .toList();
         if (causes.isEmpty()) {
-            return Html.shortened(trace.lines().findFirst().orElse("it has reported no exception"), LONGEST_QUOTE);
+            return RootCause.shortened(trace.lines().findFirst().orElse("it has reported no exception"), LONGEST_QUOTE);
         }
         return causes.get(causes.size() - 1) + (causes.size() == 1 ? "" : ". It was reported as " + causes.get(0));
     }

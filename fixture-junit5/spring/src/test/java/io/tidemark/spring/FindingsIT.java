@@ -10,6 +10,7 @@ import io.tidemark.evidence.Evidence;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -158,11 +160,68 @@ class FindingsIT {
         assertThat(findingsOf(failure)).singleElement().asString().contains("statestore.cache.max.bytes=0");
     }
 
+    @Test
+    void stateFromAnotherClusterIsNamedButNotTheOwnAfterARestart() throws Exception {
+        for (int count = 1; count <= 2; count++) {
+            countOnDisk(cluster, count);
+        }
+        assertThat(findingsOf(missing("1", "3")))
+                .noneMatch(line -> line.contains("state.dir") || line.contains("cache"));
+
+        try (Cluster next = Cluster.builder()
+                .topic("orders", topic -> topic.partitions(2))
+                .topic("counts")
+                .start()) {
+            countOnDisk(next, 1);
+            Throwable failure =
+                    catchThrowable(() -> assertThat(next.topic("counts")).hasValues("1"));
+
+            assertThat(Evidence.of(next, "test", failure).findings())
+                    .startsWith("  The Streams application counting began with state in its state.dir")
+                    .doesNotContain("cache");
+        }
+    }
+
+    private void countOnDisk(Cluster on, int outputs) throws Exception {
+        Map<String, String> settings =
+                Map.of("bootstrap.servers", on.bootstrapServers(), "default.dsl.store", "rocksDB");
+        try (KafkaStreams unused = streams(100, FindingsIT::counted, settings)) {
+            on.clients()
+                    .producer(String.class, String.class)
+                    .send(new ProducerRecord<>("orders", "alice", "30"))
+                    .get();
+            assertThat(on.topic("counts")).eventually(PATIENCE).hasRecords(outputs);
+        }
+        on.groups().expireDisconnectedMembers();
+    }
+
+    @Test
+    void aWarningOfAFrameworkExplainsOnlyAnApplicationThatHasNotTriedToConnect() throws Exception {
+        assertThat(cluster.bootstrapServers()).isNotEmpty();
+        send("30");
+        LoggerFactory.getLogger("org.hibernate.Dialect").warn("The dialect is deprecated");
+        assertThat(findingsOf(missing("1"))).singleElement().asString().contains("bootstrap.servers");
+
+        LoggerFactory.getLogger("org.springframework.cloud.function.Registry").warn("No function is defined.");
+        assertThat(findingsOf(missing("1")))
+                .containsExactly(
+                        "  No consumer has asked for the records in orders, and the application has warned: No function is defined");
+
+        LoggerFactory.getLogger("org.apache.kafka.clients.NetworkClient")
+                .warn("[Consumer clientId=billing-1] No connection");
+        assertThat(findingsOf(missing("1"))).singleElement().asString().contains("bootstrap.servers");
+    }
+
     private static KStream<String, String> counted(KStream<String, String> orders) {
         return orders.groupByKey().count().toStream().mapValues(count -> count.toString());
     }
 
     private KafkaStreams streams(int commitIntervalMs, UnaryOperator<KStream<String, String>> topology) {
+        return streams(commitIntervalMs, topology, Map.of());
+    }
+
+    private KafkaStreams streams(
+            int commitIntervalMs, UnaryOperator<KStream<String, String>> topology, Map<String, String> overrides) {
         StreamsBuilder builder = new StreamsBuilder();
         topology.apply(builder.stream("orders")).to("counts");
         Properties settings = new Properties();
@@ -173,6 +232,7 @@ class FindingsIT {
         settings.put("commit.interval.ms", commitIntervalMs);
         settings.put("default.key.serde", Serdes.StringSerde.class);
         settings.put("default.value.serde", Serdes.StringSerde.class);
+        settings.putAll(overrides);
         KafkaStreams streams = new KafkaStreams(builder.build(), settings);
         streams.start();
         return streams;

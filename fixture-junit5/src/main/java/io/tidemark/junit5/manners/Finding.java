@@ -1,6 +1,7 @@
 package io.tidemark.junit5.manners;
 
 import io.tidemark.html.Html;
+import io.tidemark.logged.RootCause;
 import io.tidemark.secrets.Secrets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -62,7 +63,7 @@ final class Finding {
                         (example.section() == Section.UNEXPLAINED ? "What to try: " : "Usual cure: ") + example.cure());
             }
         }
-        return lines.stream().map(Secrets.UNKNOWN::hide).toList();
+        return lines.stream().map(Secrets.KNOWN::hide).toList();
     }
 
     private static String withSubject(Observation seen) {
@@ -78,7 +79,7 @@ final class Finding {
 
     /** A value of a record must not move the cursor of a terminal, or look like a line of the build. */
     private static String oneLine(String text) {
-        return Html.shortened(text, MAX_LINE).replaceAll("\\p{Cc}+", " ");
+        return RootCause.shortened(text, MAX_LINE).replaceAll("\\p{Cc}+", " ");
     }
 
     private String tests() {
@@ -92,7 +93,7 @@ final class Finding {
     }
 
     private static String shown(String test) {
-        return Html.shortened(Secrets.UNKNOWN.hide(test), MAX_NAME);
+        return Html.shortened(Secrets.KNOWN.hide(test), MAX_NAME);
     }
 
     private String evidence() {
@@ -121,7 +122,7 @@ final class Finding {
         byTest.forEach((test, all) -> all.forEach(seen -> {
             String detail = isAlike ? "" : ": " + (hasHeading() ? seen.sentence() : withSubject(seen));
             boolean hasOwnPage = !seen.evidence().isEmpty() && !seen.evidence().equals(evidence());
-            html.append("<li>" + Html.escaped(shown(test) + Secrets.UNKNOWN.hide(detail))
+            html.append("<li>" + Html.escaped(shown(test) + Secrets.KNOWN.hide(detail))
                     + (hasOwnPage ? " " + link(seen.evidence()) : "") + "</li>");
         }));
         return html + "</ul>";

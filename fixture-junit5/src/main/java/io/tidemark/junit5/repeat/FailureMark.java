@@ -1,6 +1,7 @@
 package io.tidemark.junit5.repeat;
 
 import io.tidemark.html.Html;
+import io.tidemark.logged.RootCause;
 import io.tidemark.secrets.Secrets;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +25,18 @@ record FailureMark(String place, String message) {
                 .toList();
         return new FailureMark(
                 failure.getClass().getName() + lines,
-                beginningOf(failure).replaceAll("\\b(?=\\w*\\d)\\w{4,}|(?<=Lambda\\$)\\d+", "#"));
+                firstWordsOf(failure).replaceAll("\\b(?=\\w*\\d)\\w{4,}|(?<=Lambda\\$)\\d+", "#"));
     }
 
-    /** Returns the type and the first words of a failure, in one line. */
+    /** Returns the type and the first words of a failure, and its root cause unless they have it, in one line. */
     static String beginningOf(Throwable failure) {
+        List<Throwable> chain = RootCause.chainOf(failure);
+        String root = firstWordsOf(chain.get(chain.size() - 1));
+        String words = firstWordsOf(failure);
+        return words.contains(root) ? words : words + ", caused by " + root;
+    }
+
+    private static String firstWordsOf(Throwable failure) {
         return Html.shortened(
                 Secrets.UNKNOWN.hide(failure.toString()).replaceAll("\\s+", " ").strip(), 200);
     }

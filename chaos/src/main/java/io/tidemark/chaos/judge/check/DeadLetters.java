@@ -3,7 +3,8 @@ package io.tidemark.chaos.judge.check;
 import io.tidemark.Cluster;
 import io.tidemark.chaos.judge.check.Observation.Content;
 import io.tidemark.chaos.judge.observe.TopicTraffic;
-import io.tidemark.state.RecordText;
+import io.tidemark.diagnosis.DeadLetterReason;
+import io.tidemark.state.ReplicaRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
@@ -143,13 +144,10 @@ public final class DeadLetters implements AutoCloseable {
                 record -> List.of(new Content(read(record), topic, "", causeIn(record))));
     }
 
-    /** Spring, Connect and Quarkus put the error into a header. */
     private static String causeIn(ConsumerRecord<byte[], byte[]> letter) {
-        return Stream.of(letter.headers().toArray())
-                .filter(header ->
-                        header.value() != null && header.key().matches(".*(exception.message|dead-letter-reason)"))
-                .map(header -> RecordText.shown(header.value()))
-                .findFirst()
+        return DeadLetterReason.in(Stream.of(letter.headers().toArray())
+                        .map(header -> new ReplicaRecord.Header(header.key(), header.value()))
+                        .toList())
                 .orElse("");
     }
 
