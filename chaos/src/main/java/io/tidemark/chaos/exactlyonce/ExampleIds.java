@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -29,8 +30,12 @@ record ExampleIds(String topic, List<ExampleField> fields) {
     private static final int LONGEST_ID = 200;
     private static final int SHORTEST_UNIQUE = 6;
 
-    /** Returns the forms for the outermost ids of the value. Tests that call {@code verdict()} rely on exactly these. */
-    Map<ExampleField, String> outermost() {
+    /**
+     * Returns the forms for the outermost ids of the value. Tests that call {@code verdict()} rely on exactly these.
+     *
+     * @param isKept true for an id that stays as the test has written it
+     */
+    Map<ExampleField, String> outermost(Predicate<ExampleField> isKept) {
         Map<ExampleField, String> forms = new HashMap<>();
         for (ExampleField field : fields) {
             String name = letters(field.name());
@@ -42,6 +47,7 @@ record ExampleIds(String topic, List<ExampleField> fields) {
                     : isNamedAfter(letters(topic), name);
             if (isOwn
                     && field.isIn("value")
+                    && !isKept.test(field)
                     && field.name().matches("[\\w-]+")
                     && field.text().length() <= LONGEST_ID
                     && !field.path().contains(ExampleField.EMBEDDED)) {

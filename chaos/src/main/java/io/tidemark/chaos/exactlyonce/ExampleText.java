@@ -85,6 +85,15 @@ record ExampleText(List<String> root, String text) {
         }
     }
 
+    /** Returns true if a field is a number that begins with a placeholder, as in <code>"id": ${n % 5}</code>. */
+    boolean hasAsNumber(ExampleField field) {
+        return Placeholders.ANY.matcher(field.text()).lookingAt()
+                && Pattern.compile(
+                                Pattern.quote('"' + field.name() + '"') + "\\s*+:\\s*+" + Pattern.quote(field.text()))
+                        .matcher(text)
+                        .find();
+    }
+
     /** Returns why a text that begins like JSON is none; empty if it is, or does not begin so. */
     String flaw() {
         try {

@@ -46,7 +46,7 @@ final class InputExample implements LongFunction<ProducerRecord<?, ?>> {
                         .flatMap(part -> part.fields().stream())
                         .filter(field -> !field.text().equals(ExampleField.FIXED))
                         .toList());
-        Map<ExampleField, String> outermost = hasNumber(value) ? Map.of() : ids.outermost();
+        Map<ExampleField, String> outermost = hasNumber(value) ? Map.of() : outermostOf(ids, key, value);
         boolean isEnough = !variesAllIds && (!outermost.isEmpty() || hasNumber(key) || hasNumber(value));
         Map<ExampleField, String> forms = isEnough ? outermost : ids.all(hasNumber(value));
         this.parts = new ArrayList<>();
@@ -58,6 +58,13 @@ final class InputExample implements LongFunction<ProducerRecord<?, ?>> {
         if (isKeyedByNumber) {
             parts.set(0, number -> new ExamplePart(key.root(), Long.toString(number)));
         }
+    }
+
+    /** A number that the test has written as a remainder stays one, unless nothing else would tell the inputs apart. */
+    private static Map<ExampleField, String> outermostOf(ExampleIds ids, ExamplePart key, ExamplePart value) {
+        Map<ExampleField, String> others = ids.outermost(
+                id -> value.text().filter(text -> text.hasAsNumber(id)).isPresent());
+        return others.isEmpty() && !hasNumber(key) ? ids.outermost(id -> false) : others;
     }
 
     private static Stream<String> textsOf(ExamplePart part) {
