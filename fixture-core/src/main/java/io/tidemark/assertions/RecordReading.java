@@ -126,10 +126,7 @@ final class RecordReading<K, V> implements AutoCloseable {
                         .toList());
         return (topic, record, bytes) -> {
             JsonValue forms = formsOf(cluster, topic, record, isKey);
-            ObjectReading.Result result = objects.read(
-                    forms == null
-                            ? textOf(record, isKey)
-                            : JsonForms.forClass(forms, type).toString());
+            ObjectReading.Result result = forms == null ? objects.read(textOf(record, isKey)) : objects.read(forms);
             lost.addAll(result.lostFields());
             return result.value();
         };
@@ -142,15 +139,17 @@ final class RecordReading<K, V> implements AutoCloseable {
 
     /** Returns null unless the data has a schema by which it means something else than its text. */
     private static @Nullable JsonValue formsOf(Cluster cluster, String topic, ReplicaRecord record, boolean isKey)
-            throws IOException, ParseException {
+            throws IOException {
         String stored = textOf(record, isKey);
-        String meant = textOf(
-                RegistryAccess.of(cluster)
-                        .registry()
-                        .map(registry -> registry.interpret(topic, record))
-                        .orElse(record),
-                isKey);
-        return stored.equals(meant) ? null : JsonForms.both(JsonReader.read(stored), JsonReader.read(meant));
+        String meant = RegistryAccess.of(cluster)
+                .registry()
+                .flatMap(registry -> registry.interpret(topic, record, isKey))
+                .orElse(stored);
+        try {
+            return stored.equals(meant) ? null : JsonForms.both(JsonReader.read(stored), JsonReader.read(meant));
+        } catch (ParseException isNestedTooDeeply) {
+            return null;
+        }
     }
 
     private static String loss(Set<String> fields) {

@@ -1,23 +1,33 @@
 package io.tidemark.json;
 
+import io.tidemark.json.ClassShape.Kind;
+import io.tidemark.json.JacksonObject.Refusal;
 import io.tidemark.json.JsonValue.JsonArray;
 import io.tidemark.json.JsonValue.JsonEither;
 import io.tidemark.json.JsonValue.JsonLiteral;
 import io.tidemark.json.JsonValue.JsonObject;
 import io.tidemark.json.JsonValue.JsonString;
-import java.math.BigInteger;
 import java.nio.ByteBuffer;
-import java.util.Collection;
-import java.util.Date;
-import java.util.HashMap;
 import java.util.Map;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Data with a schema has two forms as JSON: the values as they are stored, and what their logical types mean. */
 public final class JsonForms {
+    /**
+     * In the meaning, a map or a {@code Struct} of Protobuf is the only field of an object, and has this name. No message has such a
+     * field, so the keys of a map cannot be taken for the fields of the message that stores it.
+     */
+    public static final String MAP = "";
+
+    /** Decides where a class could take both forms. A class that refuses one choice gets the next. */
+    enum Choice {
+        USUAL,
+        MEANT,
+        STORED
+    }
+
     private JsonForms() {}
 
     /** Returns a value that has a {@link JsonEither} wherever the forms differ. */
@@ -31,79 +41,132 @@ public final class JsonForms {
                     .toList());
         }
         if (stored instanceof JsonObject one && meant instanceof JsonObject other) {
-            Map<String, JsonValue> merged = new HashMap<>();
-            other.fields().forEach(field -> merged.put(field.getKey(), field.getValue()));
-            if (one.fields().stream().allMatch(field -> merged.containsKey(field.getKey()))) {
-                one.fields()
-                        .forEach(field -> merged.computeIfPresent(
-                                field.getKey(), (name, value) -> both(field.getValue(), value)));
-                JsonObject all = changed(other, merged::getOrDefault);
-                return one.fields().size() == merged.size()
+            Map<String, JsonValue> set = one.byName();
+            if (other.byName().keySet().containsAll(set.keySet()) && (!isMap(other) || !set.isEmpty())) {
+                JsonObject all = changed(other, (name, value) -> {
+                    JsonValue given = set.get(name);
+                    return given == null ? unwrapped(value) : both(given, value);
+                });
+                return set.size() == all.fields().size()
                         ? all
-                        : new JsonEither(changed(one, merged::getOrDefault), all);
+                        : new JsonEither(changed(one, all.byName()::getOrDefault), all);
             }
         }
-        return stored.equals(meant) ? stored : new JsonEither(stored, meant);
+        JsonValue plain = unwrapped(meant);
+        return stored.equals(plain) ? stored : new JsonEither(stored, plain);
     }
 
-    /** Chooses for each value the form that a class declares: a time is a number for {@code long}, and text for {@code Instant}. */
-    public static JsonValue forClass(JsonValue value, Class<?> type) {
-        return chosen(value, new ClassShape(type));
+    private static boolean isMap(JsonObject meant) {
+        return meant.fields().size() == 1 && meant.fields().get(0).getKey().equals(MAP);
     }
 
-    private static JsonValue chosen(JsonValue value, ClassShape shape) {
+    private static JsonValue unwrapped(JsonValue meant) {
+        if (meant instanceof JsonObject object) {
+            return changed(
+                    isMap(object) && object.fields().get(0).getValue() instanceof JsonObject map ? map : object,
+                    (name, value) -> unwrapped(value));
+        }
+        return meant instanceof JsonArray array
+                ? new JsonArray(
+                        array.elements().stream().map(JsonForms::unwrapped).toList())
+                : meant;
+    }
+
+    /** Chooses for each value the form that a class takes: a time is a number for {@code long}, and text for {@code Instant}. */
+    static JsonValue forClass(JsonValue value, ClassShape shape, Choice choice) {
+        return chosen(value, shape.forValue(value, null), choice);
+    }
+
+    private static JsonValue chosen(JsonValue value, ClassShape shape, Choice choice) {
         if (value instanceof JsonEither either) {
-            return chosen(takesStored(either, shape) ? either.stored() : meantFor(either, shape), shape);
+            if (either.stored() instanceof JsonObject set
+                    && either.meant() instanceof JsonObject all
+                    && all.byName().entrySet().containsAll(set.fields())) {
+                return chosen(withDefaults(set, all, shape, choice), shape, choice);
+            }
+            return takesStored(either, shape, choice) ? either.stored() : either.meant();
         }
         if (value instanceof JsonArray array) {
             return new JsonArray(array.elements().stream()
-                    .map(element -> chosen(element, shape.element()))
+                    .map(element -> forClass(element, shape.element(), choice))
                     .toList());
         }
-        return value instanceof JsonObject object
-                ? changed(object, (name, member) -> chosen(member, shape.member(name)))
-                : value;
+        if (value instanceof JsonObject object) {
+            return changed(object, (name, member) -> {
+                boolean isForAnySetter =
+                        shape.kind() == Kind.BEAN && shape.property(name).isEmpty();
+                return chosen(
+                        member,
+                        shape.member(name, member, object),
+                        isForAnySetter && choice == Choice.USUAL ? Choice.STORED : choice);
+            });
+        }
+        return value;
     }
 
-    /** Leaves out a default value that an enum of the class lacks, such as {@code STATE_UNSPECIFIED}. The field stays null. */
-    private static JsonValue meantFor(JsonEither either, ClassShape shape) {
-        if (either.stored() instanceof JsonObject stored && either.meant() instanceof JsonObject meant) {
-            return new JsonObject(meant.fields().stream()
-                    .filter(field -> JsonMatching.fieldOf(stored, field.getKey()) != null
-                            || !(field.getValue() instanceof JsonString name
-                                    && shape.member(field.getKey()).lacksConstant(name.text())))
-                    .toList());
+    /** Adds the default values of the fields of Protobuf that are not set. */
+    private static JsonObject withDefaults(JsonObject set, JsonObject all, ClassShape shape, Choice choice) {
+        if (choice == Choice.STORED || shape.kind() == Kind.UNTYPED || shape.kind() == Kind.MAP) {
+            return set;
         }
-        return either.meant();
+        Map<String, JsonValue> given = set.byName();
+        return new JsonObject(all.fields().stream()
+                .filter(field -> given.containsKey(field.getKey())
+                        || shape.property(field.getKey())
+                                .map(property -> !lacksConstant(property.shape().raw(), field.getValue()))
+                                .orElse(choice == Choice.MEANT))
+                .toList());
     }
 
-    private static boolean takesStored(JsonEither either, ClassShape shape) {
-        if (shape.isUntyped()) {
-            return true;
-        }
-        if (either.stored() instanceof JsonObject stored) {
-            if (either.meant() instanceof JsonObject meant) {
-                // The forms differ in the fields with default values, unless this is a Struct of Protobuf.
-                return shape.is(Map.class)
-                        && stored.fields().stream()
-                                .allMatch(field -> JsonMatching.fieldOf(meant, field.getKey()) != null);
+    /** An enum of the user seldom has a constant such as {@code STATE_UNSPECIFIED}. */
+    private static boolean lacksConstant(Class<?> type, JsonValue value) {
+        return type.isEnum()
+                && value instanceof JsonString name
+                && Stream.of(type.getEnumConstants())
+                        .noneMatch(constant -> ((Enum<?>) constant).name().equals(name.text()));
+    }
+
+    private static boolean takesStored(JsonEither either, ClassShape shape, Choice choice) {
+        JsonValue stored = either.stored();
+        // Bytes in Base64 and a negative unsigned number are seldom what a class wants, if it takes their meaning too.
+        boolean prefersMeant = stored instanceof JsonString
+                || (stored instanceof JsonLiteral && either.meant() instanceof JsonLiteral);
+        boolean isChosen = prefersMeant ? choice == Choice.STORED : choice != Choice.MEANT;
+        return switch (shape.kind()) {
+            case UNTYPED -> true;
+            case OPAQUE -> stored instanceof JsonString ? isChosen : choice != Choice.MEANT;
+            case BEAN ->
+                either.meant() instanceof JsonObject map && (!hasPropertyOf(stored, shape) || hasPropertyOf(map, shape))
+                        ? choice == Choice.STORED && stored instanceof JsonObject
+                        : isChosen;
+            case MAP ->
+                stored instanceof JsonObject && (choice == Choice.STORED || !(either.meant() instanceof JsonObject));
+            case LIST -> stored instanceof JsonArray || (stored instanceof JsonString && shape.raw() == byte[].class);
+            case PLAIN -> {
+                if (stored instanceof JsonObject || stored instanceof JsonArray) {
+                    yield false;
+                }
+                if (shape.raw() == String.class) {
+                    yield isChosen;
+                }
+                // Jackson would take the milliseconds of a timestamp for seconds, so a time gets the text if it can.
+                yield stored instanceof JsonString ? shape.raw() == ByteBuffer.class : !accepts(shape, either.meant());
             }
-            return shape.is(Map.class)
-                    || (shape.raw().getClassLoader() != null
-                            && !shape.is(Date.class, Enum.class)
-                            && !shape.raw().isArray());
+        };
+    }
+
+    private static boolean hasPropertyOf(JsonValue value, ClassShape shape) {
+        return value instanceof JsonObject object
+                && object.fields().stream()
+                        .anyMatch(field -> shape.property(field.getKey()).isPresent());
+    }
+
+    private static boolean accepts(ClassShape shape, JsonValue value) {
+        try {
+            return shape.read(value).isPresent();
+        } catch (Refusal e) {
+            return false;
         }
-        if (either.stored() instanceof JsonArray) {
-            return shape.is(Collection.class) || shape.raw().isArray();
-        }
-        if (either.stored() instanceof JsonString) {
-            return shape.is(byte[].class, ByteBuffer.class);
-        }
-        if (either.meant() instanceof JsonLiteral unsigned) {
-            return shape.is(int.class, Integer.class)
-                    || (shape.is(long.class, Long.class) && new BigInteger(unsigned.text()).bitLength() >= Long.SIZE);
-        }
-        return shape.raw().isPrimitive() || shape.is(Number.class, String.class, OptionalLong.class, OptionalInt.class);
     }
 
     private static JsonObject changed(JsonObject object, BiFunction<String, JsonValue, JsonValue> change) {

@@ -1,5 +1,6 @@
 package io.tidemark.json;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -8,6 +9,13 @@ import java.util.stream.Collectors;
 public sealed interface JsonValue {
     /** An object, with its fields in the order of the text. */
     record JsonObject(List<Map.Entry<String, JsonValue>> fields) implements JsonValue {
+        /** Returns a new map of the fields, in their order. */
+        Map<String, JsonValue> byName() {
+            Map<String, JsonValue> byName = new LinkedHashMap<>();
+            fields.forEach(field -> byName.put(field.getKey(), field.getValue()));
+            return byName;
+        }
+
         @Override
         public String toString() {
             return fields.stream()

@@ -9,13 +9,17 @@ import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -28,16 +32,28 @@ import java.util.stream.Stream;
  * </ul>
  */
 public final class UserJackson {
-    private static final String JACKSON_2 = "com.fasterxml.jackson.";
-    private static final String JACKSON_3 = "tools.jackson.";
+    static final String JACKSON_2 = "com.fasterxml.jackson.";
+    static final String JACKSON_3 = "tools.jackson.";
     private static final String MAPPER = "databind.json.JsonMapper";
     private static final String ANY_MAPPER = "databind.ObjectMapper";
 
     /** Modules that only add types. Others change existing ones: that for Scala, which Kafka's server brings, changes maps. */
     private static final List<String> MODULES = List.of("datatype.", "module.kotlin.", "module.paramnames.");
 
-    private final Object mapper;
+    /** The features of deserialization that are turned off. */
+    private static final List<String> OFF =
+            List.of("FAIL_ON_UNKNOWN_PROPERTIES", "FAIL_ON_NULL_FOR_PRIMITIVES", "ACCEPT_FLOAT_AS_INT");
+
+    private static final String ADJUSTS_DATES = "ADJUST_DATES_TO_CONTEXT_TIME_ZONE";
+
+    private static final Pattern START_OF_WORD = Pattern.compile("^[A-Z]|[_.-]([a-z])");
+
     private final Object reader;
+    private final Object writer;
+    private final JacksonObject parsers;
+    private final JacksonObject context;
+    private final boolean isJackson3;
+    private final Map<Class<?>, Object> readersOfJdkTypes = new HashMap<>();
     private final Method readValue;
     private final Method writeValue;
 
@@ -51,20 +67,27 @@ public final class UserJackson {
                 .invoke(
                         mappers.getMethod("readerFor", Class.class).invoke(mapper, type),
                         feature.getField("FAIL_ON_TRAILING_TOKENS").get(null));
-        for (String name :
-                List.of("FAIL_ON_UNKNOWN_PROPERTIES", "FAIL_ON_NULL_FOR_PRIMITIVES", "ACCEPT_FLOAT_AS_INT")) {
+        for (String name : OFF) {
             configured = without.invoke(configured, feature.getField(name).get(null));
         }
-        if (jackson.equals(JACKSON_3)) {
+        this.isJackson3 = jackson.equals(JACKSON_3);
+        if (isJackson3) {
             feature = loader.loadClass(jackson + "databind.cfg.DateTimeFeature");
             without = readers.getMethod("without", loader.loadClass(jackson + "databind.cfg.DatatypeFeature"));
         }
-        this.mapper = mapper;
-        this.reader = without.invoke(
-                configured,
-                feature.getField("ADJUST_DATES_TO_CONTEXT_TIME_ZONE").get(null));
+        this.writer = mappers.getMethod("writer").invoke(mapper);
+        this.reader = without.invoke(configured, feature.getField(ADJUSTS_DATES).get(null));
         this.readValue = readers.getMethod("readValue", String.class);
-        this.writeValue = mappers.getMethod("writeValueAsString", Object.class);
+        this.writeValue =
+                loader.loadClass(jackson + "databind.ObjectWriter").getMethod("writeValueAsString", Object.class);
+        JacksonObject reading = new JacksonObject(reader);
+        this.parsers = isJackson3 ? reading : reading.call("getFactory");
+        JacksonObject parser = parsers.call("createParser", "");
+        this.context = isJackson3
+                ? parser.call("objectReadContext")
+                : new JacksonObject(mapper)
+                        .call("getDeserializationContext")
+                        .call("createInstance", reading.call("getConfig"), parser, null);
     }
 
     private static ClassLoader loaderOf(Class<?> type) {
@@ -95,7 +118,7 @@ public final class UserJackson {
                         found.add(new UserJackson(type, mapper, jackson));
                     }
                 } catch (ReflectiveOperationException | RuntimeException e) {
-                    // It is a mock, or refuses the class. The application cannot have written the class with it.
+                    // It refuses the class. The application cannot have written the class with it.
                 }
             }
         }
@@ -147,7 +170,64 @@ public final class UserJackson {
 
     /** @throws Exception what Jackson throws if it cannot write the object */
     public String write(Object value) throws Exception {
-        return (String) call(writeValue, mapper, value);
+        return (String) call(writeValue, writer, value);
+    }
+
+    /** Returns a {@code DeserializationContext}, which finds the deserializers. */
+    JacksonObject context() {
+        return context;
+    }
+
+    Optional<JacksonObject> typeDeserializerOf(JacksonObject type) {
+        return (isJackson3 ? context : context.call("getConfig")).find("findTypeDeserializer", type);
+    }
+
+    /** Returns true if the naming strategy of the mapper makes this name from a name of Java, such as {@code order_id}. */
+    boolean renamesTo(String name) {
+        String inJava = START_OF_WORD
+                .matcher(name)
+                .replaceAll(start -> start.group(1) == null
+                        ? start.group().toLowerCase(Locale.ROOT)
+                        : start.group(1).toUpperCase(Locale.ROOT));
+        JacksonObject config = context.call("getConfig");
+        try {
+            return !inJava.equals(name)
+                    && config.find("getPropertyNamingStrategy")
+                            .flatMap(naming -> naming.find("nameForField", config, null, inJava))
+                            .filter(renamed -> renamed.value().equals(name))
+                            .isPresent();
+        } catch (JacksonObject.Refusal needsARealField) {
+            return false;
+        }
+    }
+
+    boolean unwrapsRoot() {
+        return context.call("getConfig").test("useRootWrapping");
+    }
+
+    /** Reads one number or text with a deserializer of this mapper. Returns empty for null. */
+    Optional<JacksonObject> readWith(JacksonObject deserializer, String json) {
+        JacksonObject parser = parsers.call("createParser", json);
+        try {
+            parser.call("nextToken");
+            return deserializer.find("deserialize", parser, context);
+        } finally {
+            parser.find("close");
+        }
+    }
+
+    /** Returns true if the mapper reads JSON as a type of the JDK, and writes the same for the result. */
+    boolean writesBack(Class<?> type, String json) {
+        try {
+            Object ofType = readersOfJdkTypes.computeIfAbsent(
+                    type,
+                    first -> new JacksonObject(reader).call("forType", type).value());
+            return JsonReader.read(write(call(readValue, ofType, json)))
+                    .toString()
+                    .equals(json);
+        } catch (Exception e) {
+            return false;
+        }
     }
 
     private static Object call(Method method, Object target, Object argument) throws Exception {
@@ -169,16 +249,22 @@ public final class UserJackson {
             }
         }
         if (!isJackson3) {
+            // A deserializer of the user may read with the codec of its parser, which is the mapper and not its reader.
+            Class<?> reading = loader.loadClass(jackson + "databind.DeserializationFeature");
+            for (String name : OFF) {
+                turnOff(builder, reading, name);
+            }
+            turnOff(builder, reading, ADJUSTS_DATES);
             // Jackson 3 does this by default. A number would lose the offset of a time.
-            Class<?> feature = loader.loadClass(jackson + "databind.SerializationFeature");
-            builder.getClass()
-                    .getMethod("configure", feature, boolean.class)
-                    .invoke(
-                            builder,
-                            feature.getField("WRITE_DATES_AS_TIMESTAMPS").get(null),
-                            false);
+            turnOff(builder, loader.loadClass(jackson + "databind.SerializationFeature"), "WRITE_DATES_AS_TIMESTAMPS");
         }
         return builder.getClass().getMethod("build").invoke(builder);
+    }
+
+    private static void turnOff(Object builder, Class<?> features, String name) throws ReflectiveOperationException {
+        builder.getClass()
+                .getMethod("configure", features, boolean.class)
+                .invoke(builder, features.getField(name).get(null), false);
     }
 
     /**

@@ -71,7 +71,8 @@ class FixtureCoreRulesTest {
                                 Map.entry(
                                         "UserJackson",
                                         "uses the user's Jackson, whose two major versions have different packages"),
-                                Map.entry("ClassShape", "compares JSON with the fields of a class of the user"))));
+                                Map.entry("JacksonObject", "the same"),
+                                Map.entry("ClassShape", "finds @JsonUnwrapped in a class of the user"))));
     }
 
     @Test

@@ -2,14 +2,19 @@ package io.tidemark.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.io.File;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +29,13 @@ class BothJacksonsIT {
     }
 
     public record Visit(OffsetDateTime at) {}
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+    @JsonSubTypes(@JsonSubTypes.Type(value = Paid.class, name = "paid"))
+    public interface Event {}
+
+    public record Paid(
+            Optional<Instant> at, @JsonAlias("ms") long millis, String orderId) implements Event {}
 
     @Test
     void eachClassIsReadWithTheVersionThatUnderstandsIt() throws Exception {
@@ -43,6 +55,13 @@ class BothJacksonsIT {
                     .isEqualTo(List.of("tea"));
             assertThat(read(loader, Visit.class, "{\"at\":\"2026-03-01T10:00:00+02:00\"}"))
                     .hasToString("Visit[at=2026-03-01T10:00+02:00]");
+            String paid = "{'type':'paid','at':%1$s,'ms':%1$s,'order_id':'a'}";
+            JsonValue forms = JsonForms.both(
+                    JsonReader.read(paid.formatted(7_123).replace('\'', '"')),
+                    JsonReader.read(paid.formatted("'1970-01-01T00:00:07.123Z'").replace('\'', '"')));
+            assertThat(new ObjectReading(loader.loadClass(Event.class.getName()), List.of()).read(forms))
+                    .hasToString("Result[value=Paid[at=Optional[1970-01-01T00:00:07.123Z], millis=7123, orderId=null],"
+                            + " lostFields=[$.order_id]]");
         }
     }
 

@@ -77,7 +77,8 @@ class ObjectReadingTest {
         JsonValue forms =
                 JsonForms.both(JsonReader.read("{}"), JsonReader.read("{\"state\":\"UNSPECIFIED\",\"note\":\"\"}"));
 
-        assertThat(JsonForms.forClass(forms, Payment.class)).hasToString("{\"note\":\"\"}");
+        assertThat(new ObjectReading(Payment.class, List.of()).read(forms).value())
+                .isEqualTo(new Payment(null, ""));
     }
 
     @Test

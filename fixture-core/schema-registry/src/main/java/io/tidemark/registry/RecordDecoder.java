@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -33,14 +34,16 @@ record RecordDecoder(
 
     ReplicaRecord decode() {
         List<String> problems = new ArrayList<>();
-        DecodedData key = decode("key", record.key(), problems);
-        DecodedData value = decode("value", record.value(), problems);
-        if (interprets && key == null && value == null) {
-            // Another service may have decoded it.
-            return record;
-        }
-        ReplicaRecord decoded = record.decoded(key, value);
+        ReplicaRecord decoded =
+                record.decoded(decode("key", record.key(), problems), decode("value", record.value(), problems));
         return problems.isEmpty() ? decoded : decoded.withDecodingProblem(String.join("; ", problems));
+    }
+
+    /** Returns the JSON of the key or the value; empty if it has no schema or cannot be decoded. */
+    Optional<String> jsonOf(boolean isKey) {
+        return Optional.ofNullable(
+                        decode(isKey ? "key" : "value", isKey ? record.key() : record.value(), new ArrayList<>()))
+                .map(DecodedData::text);
     }
 
     private @Nullable DecodedData decode(String part, byte @Nullable [] data, List<String> problems) {

@@ -17,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -56,8 +57,8 @@ public final class SchemaRegistry implements FaultyService<RegistryFaults> {
 
     private record ForAssertions(SchemaStore store, RegistryServer server) implements RegistryAccess.Registry {
         @Override
-        public ReplicaRecord interpret(String topic, ReplicaRecord record) {
-            return new RecordDecoder(store, topic, record, server.hasApicurioClients(), true).decode();
+        public Optional<String> interpret(String topic, ReplicaRecord record, boolean isKey) {
+            return new RecordDecoder(store, topic, record, server.hasApicurioClients(), true).jsonOf(isKey);
         }
 
         @Override

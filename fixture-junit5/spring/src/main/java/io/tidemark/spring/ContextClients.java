@@ -7,8 +7,10 @@ import io.tidemark.clients.LocalClients.SendBuffer;
 import io.tidemark.clients.ProducerBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.producer.Producer;
@@ -39,15 +41,42 @@ record ContextClients(ConfigurableApplicationContext context) implements LocalCl
     public List<Object> jsonMappers(boolean isKey) {
         Set<Object> mappers = new LinkedHashSet<>();
         try {
-            FactorySerde.ofProducers(context, isKey).forEach(serde -> addMapper(serde, mappers));
-            FactorySerde.ofConsumers(context, isKey).forEach(serde -> addMapper(serde, mappers));
+            FactorySerde.ofProducers(context, isKey, this::unwatched).forEach(serde -> addMapper(serde, mappers));
+            FactorySerde.ofConsumers(context, isKey, this::unwatched).forEach(serde -> addMapper(serde, mappers));
         } catch (RuntimeException e) {
             // The context is closed, or a factory does not show its serializer. A field that is lost without it is
             // reported.
         }
         mappers.addAll(beansOf("tools.jackson.databind.ObjectMapper"));
         mappers.addAll(beansOf("com.fasterxml.jackson.databind.ObjectMapper"));
-        return List.copyOf(mappers);
+        return mappers.stream()
+                .flatMap(mapper -> originalOf(mapper).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the beans of a type as objects whose calls no test counts. */
+    private Map<String, Object> unwatched(Class<?> type) {
+        Map<String, Object> beans = new LinkedHashMap<>();
+        created(type).forEach((name, bean) -> originalOf(bean).ifPresent(original -> beans.put(name, original)));
+        return beans;
+    }
+
+    /** Returns the object behind proxies and spies; empty for a mock. */
+    private static Optional<Object> originalOf(Object bean) {
+        Object target = ByName.targetOf(bean);
+        return ByName.isPresent("org.mockito.Mockito") ? MockBeans.originalOf(target) : Optional.of(target);
+    }
+
+    /** An assertion must not create a lazy bean or a prototype. */
+    private Map<String, Object> created(Class<?> type) {
+        Map<String, Object> beans = new LinkedHashMap<>();
+        for (String name : context.getBeanNamesForType(type, false, false)) {
+            if (context.getBeanFactory().containsSingleton(name)) {
+                beans.put(name, context.getBean(name));
+            }
+        }
+        return beans;
     }
 
     private void addMapper(FactorySerde serde, Set<Object> mappers) {
@@ -65,8 +94,7 @@ record ContextClients(ConfigurableApplicationContext context) implements LocalCl
 
     private Collection<?> beansOf(String className) {
         return context.isActive() && ByName.isPresent(className)
-                ? context.getBeansOfType(
-                                ClassUtils.resolveClassName(className, ByName.class.getClassLoader()), false, false)
+                ? created(ClassUtils.resolveClassName(className, ByName.class.getClassLoader()))
                         .values()
                 : List.of();
     }

@@ -22,7 +22,11 @@ record FactorySerde(Object setting, Map<String, Object> config, Class<?> declare
 
     /** Returns the serializer of each producer factory. */
     static List<FactorySerde> ofProducers(ConfigurableApplicationContext context, boolean isKey) {
-        return of(context, "ProducerFactory", isKey, (factory, config) -> {
+        return ofProducers(context, isKey, context::getBeansOfType);
+    }
+
+    static List<FactorySerde> ofProducers(ConfigurableApplicationContext context, boolean isKey, Beans beans) {
+        return of(context, beans, "ProducerFactory", isKey, (factory, config) -> {
             Object own = ByName.read(factory, isKey ? "getKeySerializer" : "getValueSerializer");
             return Stream.of(own != null ? own : config.get(isKey ? "key.serializer" : "value.serializer"));
         });
@@ -30,8 +34,12 @@ record FactorySerde(Object setting, Map<String, Object> config, Class<?> declare
 
     /** Returns the deserializers of each consumer factory, also those inside an {@code ErrorHandlingDeserializer}. */
     static List<FactorySerde> ofConsumers(ConfigurableApplicationContext context, boolean isKey) {
+        return ofConsumers(context, isKey, context::getBeansOfType);
+    }
+
+    static List<FactorySerde> ofConsumers(ConfigurableApplicationContext context, boolean isKey, Beans beans) {
         String part = isKey ? "key" : "value";
-        return of(context, "ConsumerFactory", isKey, (factory, config) -> Stream.of(
+        return of(context, beans, "ConsumerFactory", isKey, (factory, config) -> Stream.of(
                         ByName.read(factory, isKey ? "getKeyDeserializer" : "getValueDeserializer"),
                         config.get("spring.deserializer." + part + ".delegate.class"),
                         config.get(part + ".deserializer"))
@@ -41,17 +49,22 @@ record FactorySerde(Object setting, Map<String, Object> config, Class<?> declare
                         : one));
     }
 
+    /** Finds the factories by the names of their beans. */
+    interface Beans {
+        Map<String, ?> ofType(Class<?> type);
+    }
+
     private interface Settings {
         Stream<@Nullable Object> of(Object factory, Map<String, Object> config);
     }
 
     @SuppressWarnings("unchecked") // Both kinds of factories declare this type for their settings.
     private static List<FactorySerde> of(
-            ConfigurableApplicationContext context, String kind, boolean isKey, Settings settings) {
+            ConfigurableApplicationContext context, Beans beans, String kind, boolean isKey, Settings settings) {
         List<FactorySerde> all = new ArrayList<>();
         if (ByName.isPresent(FACTORIES + kind)) {
             Class<?> type = ClassUtils.resolveClassName(FACTORIES + kind, ByName.class.getClassLoader());
-            context.getBeansOfType(type).forEach((name, factory) -> {
+            beans.ofType(type).forEach((name, factory) -> {
                 Map<String, Object> config = (Map<String, Object>)
                         Objects.requireNonNullElse(ByName.read(factory, "getConfigurationProperties"), Map.of());
                 ResolvableType bean = context.containsBeanDefinition(name)

@@ -3,6 +3,7 @@ package io.tidemark.spring;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -46,6 +47,13 @@ final class MockBeans {
                         .forEach(stubbing -> copy(stubbing, mock));
             }
         });
+    }
+
+    /** Returns what a spy was made from, and any other object itself; empty for a mock. */
+    static Optional<Object> originalOf(Object object) {
+        MockingDetails details = Mockito.mockingDetails(object);
+        return Optional.ofNullable(
+                details.isMock() ? details.getMockCreationSettings().getSpiedInstance() : object);
     }
 
     /** Spring's spy of a proxy is a mock that delegates. */

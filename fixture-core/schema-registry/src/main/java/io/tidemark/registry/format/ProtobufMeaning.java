@@ -3,6 +3,7 @@ package io.tidemark.registry.format;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.tidemark.json.JsonForms;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.DateTimeException;
@@ -98,6 +99,6 @@ final class ProtobufMeaning {
                     String.valueOf(of(key, ((Message) entry).getField(key))),
                     of(value, ((Message) entry).getField(value)));
         }
-        return map;
+        return Map.of(JsonForms.MAP, map);
     }
 }

@@ -1,0 +1,125 @@
+package io.tidemark.json;
+
+import io.tidemark.json.ClassShape.Kind;
+import io.tidemark.json.ClassShape.Property;
+import io.tidemark.json.JacksonObject.Refusal;
+import io.tidemark.json.JsonValue.JsonArray;
+import io.tidemark.json.JsonValue.JsonLiteral;
+import io.tidemark.json.JsonValue.JsonObject;
+import io.tidemark.json.JsonValue.JsonString;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/** Finds out how well JSON fits a mapper. It neither writes an object of the user nor looks into one, so it calls no getter. */
+final class MapperFit {
+    static final Comparator<MapperFit> BEST_FIRST = Comparator.<MapperFit>comparingInt(fit -> fit.skippedCount)
+            .thenComparingInt(fit -> fit.changedCount)
+            .thenComparingInt(fit -> -fit.customCount);
+
+    private static final Pattern ZERO = Pattern.compile("false|-?0(\\.0*)?([eE].*)?");
+    private static final JsonValue NULL = new JsonLiteral("null");
+
+    private final Set<String> lostFields = new TreeSet<>();
+    private final boolean hasRivals;
+
+    /** The fields for which the mapper has no property. */
+    private int skippedCount;
+
+    /** The numbers, texts and times that the mapper would have written in another way. */
+    private int changedCount;
+
+    /** What only a deserializer of the user can read, and the mapper would have written in this way or under this name. */
+    private int customCount;
+
+    /** @param hasRivals false if only {@link #lostFields} is needed */
+    MapperFit(JsonValue json, ClassShape shape, boolean hasRivals) {
+        this.hasRivals = hasRivals;
+        add("$", json, shape.forValue(json, null));
+    }
+
+    /** Returns the paths of the fields that the class has in some spelling, and whose values do not reach the object. */
+    Set<String> lostFields() {
+        return lostFields;
+    }
+
+    private void add(String path, JsonValue value, ClassShape shape) {
+        if (value instanceof JsonObject object) {
+            List<Property> unfilled = unfilled(shape, object);
+            for (Map.Entry<String, JsonValue> field : object.fields()) {
+                String name = field.getKey();
+                if (hasRivals && shape.kind() == Kind.OPAQUE && shape.mapper().renamesTo(name)) {
+                    customCount++;
+                }
+                if (shape.kind() == Kind.BEAN && shape.property(name).isEmpty()) {
+                    skippedCount++;
+                    if (unfilled.stream().anyMatch(property -> isLost(field, property))) {
+                        lostFields.add(path + "." + name);
+                    }
+                } else {
+                    add(path + "." + name, field.getValue(), shape.member(name, field.getValue(), object));
+                }
+            }
+        } else if (value instanceof JsonArray array) {
+            array.elements()
+                    .forEach(element ->
+                            add(path + "[*]", element, shape.element().forValue(element, null)));
+        } else if (!isAbsent(value)) {
+            addSingle(path, value, shape);
+        }
+    }
+
+    private void addSingle(String path, JsonValue value, ClassShape shape) {
+        if (shape.raw().isEnum()) {
+            try {
+                if (shape.kind() == Kind.PLAIN && shape.read(value).isEmpty()) {
+                    lostFields.add(path);
+                    changedCount++;
+                }
+            } catch (Refusal isReportedByReading) {
+                changedCount++;
+            }
+        } else if (hasRivals && isOfJdk(shape.raw())) {
+            if (!shape.mapper().writesBack(shape.raw(), value.toString())) {
+                changedCount++;
+            } else if (shape.kind() == Kind.OPAQUE) {
+                customCount++;
+            }
+        }
+    }
+
+    private static boolean isOfJdk(Class<?> type) {
+        return type != Void.class && type.getPackageName().startsWith("java.");
+    }
+
+    private static List<Property> unfilled(ClassShape shape, JsonObject object) {
+        List<Property> unfilled = new ArrayList<>(shape.properties());
+        object.fields().forEach(field -> shape.property(field.getKey()).ifPresent(unfilled::remove));
+        return unfilled;
+    }
+
+    private static boolean isLost(Map.Entry<String, JsonValue> field, Property property) {
+        JsonValue value = field.getValue();
+        boolean isEmpty = (value instanceof JsonLiteral literal
+                        && ZERO.matcher(literal.text()).matches())
+                || (value instanceof JsonArray array && array.elements().isEmpty());
+        // A primitive or a field with an initial value may be empty already.
+        return stemOf(field.getKey()).equals(stemOf(property.names().get(0)))
+                && !isAbsent(value)
+                && (!isEmpty || (property.isCreated() && !property.shape().raw().isPrimitive()));
+    }
+
+    private static boolean isAbsent(JsonValue value) {
+        return value.equals(NULL) || value.equals(new JsonString(""));
+    }
+
+    /** Returns what the spellings of a name have in common, such as {@code orderId} and {@code order_id}. */
+    private static String stemOf(String name) {
+        return name.replace("_", "").replace("-", "").toLowerCase(Locale.ROOT);
+    }
+}
