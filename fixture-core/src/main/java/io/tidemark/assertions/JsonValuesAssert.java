@@ -76,12 +76,10 @@ public final class JsonValuesAssert {
      */
     public JsonValuesAssert contains(@Nullable String @Nullable ... json) {
         List<JsonValue> expected = atLeastOne(json);
+        JsonIndex index = new JsonIndex(expected, matching);
         return verify("with each of " + Difference.shown(expected), false, records -> {
-            JsonIndex index = indexOf(records);
-            List<JsonValue> missing = expected.stream()
-                    .filter(value ->
-                            index.candidatesOf(value).stream().noneMatch(at -> matches(value, records.get(at))))
-                    .toList();
+            List<JsonValue> missing = index.missingIn(
+                    records.stream().map(JsonValuesAssert::valueOf).toList());
             return missOf(records, missing, List.of(), () -> explained(missing, records));
         });
     }
@@ -92,9 +90,10 @@ public final class JsonValuesAssert {
      */
     public JsonValuesAssert containsExactlyInAnyOrder(@Nullable String @Nullable ... json) {
         List<JsonValue> expected = parsed(json);
+        JsonIndex index = new JsonIndex(expected, matching);
         return verify("exactly " + Difference.shown(expected), true, records -> {
             Pairing<JsonValue, TypedRecord<byte[], JsonValue>> rest =
-                    Pairing.of(expected, records, this::matches, indexOf(records)::candidatesOf);
+                    index.pairedWith(records, JsonValuesAssert::valueOf);
             return missOf(
                     records, rest.missing(), rest.unexpected(), () -> (explained(rest.missing(), rest.unexpected())
                                     + listed(rest.unexpected()))
@@ -109,13 +108,10 @@ public final class JsonValuesAssert {
      */
     public JsonValuesAssert doesNotContain(@Nullable String @Nullable ... json) {
         List<JsonValue> unwanted = atLeastOne(json);
+        JsonIndex index = new JsonIndex(unwanted, matching);
         return verify("without any of " + Difference.shown(unwanted), true, records -> {
-            JsonIndex index = indexOf(records);
-            List<TypedRecord<byte[], JsonValue>> found = unwanted.stream()
-                    .flatMap(value -> index.candidatesOf(value).stream().filter(at -> matches(value, records.get(at))))
-                    .distinct()
-                    .sorted()
-                    .map(records::get)
+            List<TypedRecord<byte[], JsonValue>> found = records.stream()
+                    .filter(record -> index.hasMatchFor(valueOf(record)))
                     .toList();
             return missOf(records, List.of(), found, () -> listed(found).strip());
         });
@@ -140,14 +136,6 @@ public final class JsonValuesAssert {
                         isAboutAll,
                         check));
         return this;
-    }
-
-    private JsonIndex indexOf(List<TypedRecord<byte[], JsonValue>> records) {
-        return new JsonIndex(records.stream().map(JsonValuesAssert::valueOf).toList(), matching);
-    }
-
-    private boolean matches(JsonValue expected, TypedRecord<byte[], JsonValue> record) {
-        return matching.matches(expected, valueOf(record));
     }
 
     private static JsonValue valueOf(TypedRecord<byte[], JsonValue> record) {

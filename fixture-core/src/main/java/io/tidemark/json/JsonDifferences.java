@@ -82,18 +82,17 @@ public final class JsonDifferences {
     }
 
     private void compareFields(String path, JsonObject expected, JsonObject actual) {
+        Map<String, JsonValue> rest = actual.byName();
         for (Map.Entry<String, JsonValue> field : expected.fields()) {
-            JsonValue value = JsonMatching.fieldOf(actual, field.getKey());
+            JsonValue value = rest.remove(field.getKey());
             if (value == null) {
                 missing(child(path, field.getKey()), field.getValue());
             } else {
                 compare(child(path, field.getKey()), field.getValue(), value);
             }
         }
-        for (Map.Entry<String, JsonValue> field : actual.fields()) {
-            if (!matching.ignoresExtraFields() && JsonMatching.fieldOf(expected, field.getKey()) == null) {
-                unexpected(child(path, field.getKey()), field.getValue());
-            }
+        if (!matching.ignoresExtraFields()) {
+            rest.forEach((name, value) -> unexpected(child(path, name), value));
         }
     }
 
@@ -101,7 +100,7 @@ public final class JsonDifferences {
         List<JsonValue> wanted = expected;
         List<JsonValue> found = actual;
         if (matching.ignoresArrayOrder()) {
-            Pairing<JsonValue, JsonValue> rest = Pairing.of(expected, actual, matching::matches);
+            Pairing<JsonValue, JsonValue> rest = new JsonIndex(expected, matching).pairedWith(actual, value -> value);
             wanted = rest.missing();
             found = rest.unexpected();
             matchCount += expected.size() - wanted.size();

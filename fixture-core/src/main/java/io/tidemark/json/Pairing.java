@@ -1,14 +1,15 @@
 package io.tidemark.json;
 
 import java.util.ArrayDeque;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
-import java.util.IdentityHashMap;
-import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.BiPredicate;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives as many expected values as possible an actual value of their own. Taking the first match is not enough: if
@@ -18,94 +19,99 @@ import java.util.stream.IntStream;
  * @param unexpected the actual values that have no partner
  */
 public record Pairing<E, A>(List<E> missing, List<A> unexpected) {
-    private static final int NONE = -1;
+    /** Equal expected values. They search together, so that no candidate is tried for each of them. */
+    private static final class Group {
+        final List<Candidate> candidates = new ArrayList<>();
+        int size;
+        int partnerCount;
 
-    public static <E, A> Pairing<E, A> of(List<E> expected, List<A> actual, BiPredicate<E, A> matches) {
-        List<Integer> all = IntStream.range(0, actual.size()).boxed().toList();
-        return of(expected, actual, matches, any -> all);
+        /** The number of the candidates that this round has tried. */
+        int triedCount;
+
+        boolean isSearching;
     }
 
-    /** @param candidatesOf returns the indexes of the actual values that may match; the same list for equal values */
-    public static <E, A> Pairing<E, A> of(
-            List<E> expected, List<A> actual, BiPredicate<E, A> matches, Function<E, List<Integer>> candidatesOf) {
-        List<List<Integer>> candidates = expected.stream().map(candidatesOf).toList();
-        IdentityHashMap<List<Integer>, Deque<Integer>> untaken = new IdentityHashMap<>();
-        int[] actualOf = filled(expected.size());
-        int[] expectedOf = filled(actual.size());
-        BiPredicate<Integer, Integer> fits = (left, right) -> matches.test(expected.get(left), actual.get(right));
-        for (int left = 0; left < actualOf.length; left++) {
-            Iterator<Integer> rights = untaken.computeIfAbsent(candidates.get(left), all -> new ArrayDeque<>(all))
-                    .iterator();
-            while (rights.hasNext() && actualOf[left] == NONE) {
-                int right = rights.next();
-                if (expectedOf[right] == NONE && fits.test(left, right)) {
-                    actualOf[left] = right;
-                    expectedOf[right] = left;
-                }
-                if (expectedOf[right] != NONE) {
-                    rights.remove();
-                }
-            }
-        }
-        long free = Arrays.stream(expectedOf).filter(left -> left == NONE).count();
-        // What a failed search has reached is of no use to the next one either.
-        int[] reachedFrom = filled(expectedOf.length);
-        for (int left = 0; left < actualOf.length && free > 0; left++) {
-            if (actualOf[left] == NONE && reassign(left, actualOf, expectedOf, fits, candidates, reachedFrom)) {
-                Arrays.fill(reachedFrom, NONE);
-                free--;
-            }
-        }
-        return new Pairing<>(single(expected, actualOf), single(actual, expectedOf));
+    private static final class Candidate {
+        @Nullable
+        Group partner;
     }
 
-    /** Searches for a chain of pairs that can each move on, so that one more value gets a partner (an augmenting path). */
-    private static boolean reassign(
-            int first,
-            int[] actualOf,
-            int[] expectedOf,
-            BiPredicate<Integer, Integer> fits,
-            List<List<Integer>> candidates,
-            int[] reachedFrom) {
+    /**
+     * @param keys has a key for each expected value; equal values have equal keys
+     * @param keysOf returns the keys of the expected values that an actual one matches
+     * @param onStep is called for each candidate that is tried
+     */
+    static <E, A, K> Pairing<E, A> of(
+            List<E> expected, List<K> keys, List<A> actual, Function<A, Collection<K>> keysOf, Runnable onStep) {
+        Map<K, Group> groups = new LinkedHashMap<>();
+        keys.forEach(key -> groups.computeIfAbsent(key, first -> new Group()).size++);
+        List<Candidate> candidates = new ArrayList<>();
+        for (A value : actual) {
+            Candidate candidate = new Candidate();
+            candidates.add(candidate);
+            keysOf.apply(value).stream()
+                    .map(groups::get)
+                    .filter(Objects::nonNull)
+                    .forEach(group -> group.candidates.add(candidate));
+        }
+        // The first round moves no pair, so that earlier values get the earlier partners.
+        round(groups.values(), false, onStep);
+        boolean hasGrown = true;
+        while (hasGrown) {
+            hasGrown = round(groups.values(), true, onStep);
+        }
+        List<E> missing = new ArrayList<>();
+        for (int index = 0; index < keys.size(); index++) {
+            if (Objects.requireNonNull(groups.get(keys.get(index))).partnerCount-- <= 0) {
+                missing.add(expected.get(index));
+            }
+        }
+        List<A> unexpected = new ArrayList<>();
+        for (int index = 0; index < candidates.size(); index++) {
+            if (candidates.get(index).partner == null) {
+                unexpected.add(actual.get(index));
+            }
+        }
+        return new Pairing<>(missing, unexpected);
+    }
 
-        Deque<Integer> open = new ArrayDeque<>(List.of(first));
-        while (!open.isEmpty()) {
-            int left = open.removeFirst();
-            for (int right : candidates.get(left)) {
-                if (reachedFrom[right] != NONE || !fits.test(left, right)) {
-                    continue;
+    /** Lets each group try each of its candidates at most once. Returns true if there are more pairs than before. */
+    private static boolean round(Collection<Group> groups, boolean movesPairs, Runnable onStep) {
+        groups.forEach(group -> group.triedCount = 0);
+        boolean hasGrown = false;
+        for (Group group : groups) {
+            while (group.partnerCount < group.size && findPartner(group, movesPairs, onStep)) {
+                group.partnerCount++;
+                hasGrown = true;
+            }
+        }
+        return hasGrown;
+    }
+
+    /** Searches for a chain of groups that can each take a partner from the next, and the last a free one (an augmenting path). */
+    private static boolean findPartner(Group first, boolean movesPairs, Runnable onStep) {
+        Deque<Group> chain = new ArrayDeque<>(List.of(first));
+        first.isSearching = true;
+        while (!chain.isEmpty()) {
+            Group last = chain.getLast();
+            if (last.triedCount == last.candidates.size()) {
+                chain.removeLast().isSearching = false;
+                continue;
+            }
+            onStep.run();
+            Group owner = last.candidates.get(last.triedCount++).partner;
+            if (owner == null) {
+                for (Group group : chain) {
+                    group.candidates.get(group.triedCount - 1).partner = group;
+                    group.isSearching = false;
                 }
-                reachedFrom[right] = left;
-                if (expectedOf[right] == NONE) {
-                    for (int taken = right; taken != NONE; ) {
-                        int taker = reachedFrom[taken];
-                        int released = actualOf[taker];
-                        actualOf[taker] = taken;
-                        expectedOf[taken] = taker;
-                        taken = released;
-                    }
-                    return true;
-                }
-                open.addLast(expectedOf[right]);
+                return true;
+            }
+            if (movesPairs && !owner.isSearching) {
+                owner.isSearching = true;
+                chain.addLast(owner);
             }
         }
         return false;
-    }
-
-    private static int[] filled(int length) {
-        int[] partners = new int[length];
-        Arrays.fill(partners, NONE);
-        return partners;
-    }
-
-    private static <T> List<T> single(List<T> values, int[] partners) {
-        return IntStream.range(0, partners.length)
-                .filter(index -> partners[index] == NONE)
-                .mapToObj(values::get)
-                .toList();
-    }
-
-    public boolean isComplete() {
-        return missing.isEmpty() && unexpected.isEmpty();
     }
 }
