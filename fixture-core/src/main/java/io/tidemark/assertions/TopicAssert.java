@@ -234,8 +234,8 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
      *       Confluent or Apicurio must be on the class path.
      *   <li>Any other class is read from JSON, with the Jackson 2 or 3 on the class path and its modules for types such as those
      *       of {@code java.time}. Fields that the class lacks are ignored. Data with a schema is first decoded to JSON.
-     *       In a Spring test, the mappers of the application are used too. If a field of the JSON stays empty in the object, the
-     *       assertion fails after {@link #whenProcessed}, and otherwise logs a warning.
+     *       In a Spring test, a mapper of the application is used if it fits the JSON better. If a field of the JSON stays
+     *       empty in the object, the assertion fails after {@link #whenProcessed}, and otherwise logs a warning.
      * </ul>
      *
      * <pre>{@code

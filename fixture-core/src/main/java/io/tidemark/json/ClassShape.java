@@ -264,7 +264,7 @@ final class ClassShape {
     }
 
     /**
-     * Reads a value of the kind {@link Kind#PLAIN}.
+     * Reads a single value with its deserializer.
      *
      * @return empty if it becomes null
      * @throws Refusal if Jackson does not accept it

@@ -8,6 +8,7 @@ import io.tidemark.json.JsonValue.JsonLiteral;
 import io.tidemark.json.JsonValue.JsonObject;
 import io.tidemark.json.JsonValue.JsonString;
 import java.nio.ByteBuffer;
+import java.time.temporal.Temporal;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
@@ -134,7 +135,10 @@ public final class JsonForms {
         boolean isChosen = prefersMeant ? choice == Choice.STORED : choice != Choice.MEANT;
         return switch (shape.kind()) {
             case UNTYPED -> true;
-            case OPAQUE -> stored instanceof JsonString ? isChosen : choice != Choice.MEANT;
+            case OPAQUE ->
+                stored instanceof JsonString
+                        ? isChosen
+                        : choice == Choice.STORED || (choice == Choice.USUAL && !readsTime(shape, either.meant()));
             case BEAN ->
                 either.meant() instanceof JsonObject map && (!hasPropertyOf(stored, shape) || hasPropertyOf(map, shape))
                         ? choice == Choice.STORED && stored instanceof JsonObject
@@ -159,6 +163,19 @@ public final class JsonForms {
         return value instanceof JsonObject object
                 && object.fields().stream()
                         .anyMatch(field -> shape.property(field.getKey()).isPresent());
+    }
+
+    /** Returns true if the user's deserializer turns the text of a time into that very time. */
+    private static boolean readsTime(ClassShape shape, JsonValue meant) {
+        try {
+            return Temporal.class.isAssignableFrom(shape.raw())
+                    && meant instanceof JsonString time
+                    && shape.read(meant)
+                            .filter(read -> read.value().toString().equals(time.text()))
+                            .isPresent();
+        } catch (Refusal e) {
+            return false;
+        }
     }
 
     private static boolean accepts(ClassShape shape, JsonValue value) {

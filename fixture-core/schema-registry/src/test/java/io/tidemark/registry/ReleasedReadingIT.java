@@ -77,6 +77,21 @@ class ReleasedReadingIT {
         }
     }
 
+    /** Jackson would take the stored milliseconds for seconds, without an error. */
+    public static class ByJackson extends JsonDeserializer<Instant> {
+        @Override
+        public Instant deserialize(JsonParser json, DeserializationContext context) throws IOException {
+            return context.readValue(json, Instant.class);
+        }
+    }
+
+    public static class ByCodec extends JsonDeserializer<Instant> {
+        @Override
+        public Instant deserialize(JsonParser json, DeserializationContext context) throws IOException {
+            return json.readValueAs(Instant.class);
+        }
+    }
+
     public static class OfSeconds extends JsonDeserializer<Instant> {
         @Override
         public Instant deserialize(JsonParser json, DeserializationContext context) throws IOException {
@@ -109,6 +124,12 @@ class ReleasedReadingIT {
             @JsonDeserialize(contentUsing = OfMillis.class) List<Instant> times) {}
 
     record OwnText(@JsonDeserialize(using = OfText.class) Instant at) {}
+
+    record Delegating(
+            @JsonDeserialize(using = ByJackson.class) Instant at) {}
+
+    record ThroughCodec(
+            @JsonDeserialize(using = ByCodec.class) Instant at) {}
 
     record OwnSeconds(
             @JsonDeserialize(using = OfSeconds.class) Instant at) {}
@@ -283,6 +304,7 @@ class ReleasedReadingIT {
         sendAvro();
 
         assertRead(new OwnText(AT), new Timed(new Moment(AT), Optional.of(DAY), List.of(AT)));
+        assertRead(new Delegating(AT), new ThroughCodec(AT));
         assertThat(read(TextSetter.class).at).isEqualTo(AT);
         assertThat(read(OfInstant.class).at).isEqualTo(AT);
         assertThat(read(TimedEvent.class)).isEqualTo(new PaidAt(AT));
