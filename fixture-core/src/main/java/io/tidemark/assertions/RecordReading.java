@@ -72,7 +72,7 @@ final class RecordReading<K, V> implements AutoCloseable {
     /** Chooses how to read a class, as {@link TopicAssert#records(Class, Class)} describes it. */
     static Part partOf(Cluster cluster, Class<?> type, boolean isKey, boolean isStrict) {
         Set<String> lost = new TreeSet<>();
-        PartReader reader = readerOf(cluster, type, isKey, lost);
+        PartReader reader = readerOf(cluster, type, isKey, isStrict, lost);
         return new Part(
                 "as " + type.getSimpleName(),
                 new PartReader() {
@@ -93,7 +93,8 @@ final class RecordReading<K, V> implements AutoCloseable {
                 lost);
     }
 
-    private static PartReader readerOf(Cluster cluster, Class<?> type, boolean isKey, Set<String> lost) {
+    private static PartReader readerOf(
+            Cluster cluster, Class<?> type, boolean isKey, boolean isStrict, Set<String> lost) {
         if (type.isPrimitive()) {
             throw new IllegalArgumentException("Cannot read records as the primitive type [" + type
                     + "]; use its wrapper class, such as Long.class");
@@ -127,7 +128,7 @@ final class RecordReading<K, V> implements AutoCloseable {
         return (topic, record, bytes) -> {
             JsonValue forms = formsOf(cluster, topic, record, isKey);
             ObjectReading.Result result = forms == null ? objects.read(textOf(record, isKey)) : objects.read(forms);
-            lost.addAll(result.lostFields());
+            lost.addAll(isStrict ? objects.emptyFields(result) : result.lostFields());
             return result.value();
         };
     }

@@ -105,13 +105,30 @@ final class MapperFit {
 
     private static boolean isLost(Map.Entry<String, JsonValue> field, Property property) {
         JsonValue value = field.getValue();
-        boolean isEmpty = (value instanceof JsonLiteral literal
-                        && ZERO.matcher(literal.text()).matches())
-                || (value instanceof JsonArray array && array.elements().isEmpty());
         // A primitive or a field with an initial value may be empty already.
         return stemOf(field.getKey()).equals(stemOf(property.names().get(0)))
                 && !isAbsent(value)
-                && (!isEmpty || (property.isCreated() && !property.shape().raw().isPrimitive()));
+                && (!isEmpty(value)
+                        || (property.isCreated() && !property.shape().raw().isPrimitive()));
+    }
+
+    /** Returns true if JSON has a value with content at a path, in any spelling. */
+    static boolean isFilled(String wanted, String path, JsonValue value) {
+        if (stemOf(wanted).equals(stemOf(path))) {
+            return !isAbsent(value) && !isEmpty(value);
+        }
+        if (value instanceof JsonArray array) {
+            return array.elements().stream().anyMatch(element -> isFilled(wanted, path + "[*]", element));
+        }
+        return value instanceof JsonObject object
+                && object.fields().stream()
+                        .anyMatch(field -> isFilled(wanted, path + "." + field.getKey(), field.getValue()));
+    }
+
+    private static boolean isEmpty(JsonValue value) {
+        return (value instanceof JsonLiteral literal
+                        && ZERO.matcher(literal.text()).matches())
+                || (value instanceof JsonArray array && array.elements().isEmpty());
     }
 
     private static boolean isAbsent(JsonValue value) {

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +62,24 @@ public final class ObjectReading {
     public Result read(JsonValue forms) throws Exception {
         return read(forms, (shape, choice) -> JsonForms.forClass(forms, shape, choice)
                 .toString());
+    }
+
+    /**
+     * Returns the lost fields that have no initial value in the object. If any is lost, this calls the object's getters, so only a
+     * caller that would fail for them asks.
+     */
+    public Set<String> emptyFields(Result result) {
+        Set<String> empty = new TreeSet<>(result.lostFields());
+        if (!empty.isEmpty() && result.value() != null) {
+            try {
+                JsonValue written = JsonReader.read(standard.mapper().write(result.value()));
+                empty.removeIf(path -> MapperFit.isFilled(path, "$", written));
+            } catch (Exception cannotBeWritten) {
+                // Nothing shows that the fields are empty.
+                empty.clear();
+            }
+        }
+        return empty;
     }
 
     private Result read(JsonValue forms, BiFunction<ClassShape, Choice, String> textOf) throws Exception {

@@ -66,6 +66,21 @@ class ObjectReadingTest {
                 .isEqualTo(new ObjectReading.Result(new Annotated("a", null), Set.of()));
     }
 
+    static class Versioned {
+        public String schemaVersion = "1";
+        public String orderId;
+    }
+
+    @Test
+    void lostFieldWithAnInitialValueIsNotEmpty() throws Exception {
+        ObjectReading objects = new ObjectReading(Versioned.class, List.of());
+
+        ObjectReading.Result read = objects.read("{\"schema_version\":\"1\",\"order_id\":\"a\"}");
+
+        assertThat(read.lostFields()).containsExactly("$.order_id", "$.schema_version");
+        assertThat(objects.emptyFields(read)).containsExactly("$.order_id");
+    }
+
     enum State {
         PAID
     }

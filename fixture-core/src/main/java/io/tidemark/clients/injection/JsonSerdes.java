@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serializer;
@@ -33,7 +34,7 @@ record JsonSerdes(Class<?> recordClass) implements ApplicationSerdes {
         ObjectReading objects = new ObjectReading(recordClass, List.of());
         return (topic, bytes) -> {
             try {
-                return bytes == null ? null : whole(objects.read(new String(bytes, StandardCharsets.UTF_8)));
+                return bytes == null ? null : whole(objects, objects.read(new String(bytes, StandardCharsets.UTF_8)));
             } catch (Exception e) {
                 throw new SerializationException(
                         "Cannot read JSON as " + recordClass.getName() + ": " + e.getMessage(), e);
@@ -41,9 +42,10 @@ record JsonSerdes(Class<?> recordClass) implements ApplicationSerdes {
         };
     }
 
-    private static @Nullable Object whole(ObjectReading.Result read) throws IOException {
-        if (!read.lostFields().isEmpty()) {
-            throw new IOException("the fields " + read.lostFields()
+    private static @Nullable Object whole(ObjectReading objects, ObjectReading.Result read) throws IOException {
+        Set<String> empty = objects.emptyFields(read);
+        if (!empty.isEmpty()) {
+            throw new IOException("the fields " + empty
                     + " would stay empty; give the record their names with @JsonNaming or @JsonProperty");
         }
         return read.value();
