@@ -34,7 +34,8 @@ public final class KnownSecrets {
     /** Parts a list, a login or cookies. */
     private static final Pattern BETWEEN_PARTS = Pattern.compile("[\\s\"'\\\\,;:=&\\[\\]{}]++");
 
-    private static final Pattern MAY_HAVE_A_FORM = Pattern.compile("[=<\" ]|://");
+    /** Most values need no search for forms, which is slow. */
+    private static final Pattern MAY_HAVE_A_FORM = Pattern.compile("[=<\"']|:[/ ]");
 
     private static final SecretValues OF_SETTINGS = new SecretValues();
 
@@ -122,7 +123,11 @@ public final class KnownSecrets {
 
     /** Notes what has the form of a secret in free text, such as a log. */
     public static void noteText(String text) {
-        noteForms(text, KnownSecrets::addOfData);
+        noteForms(text, SecretForms.IN_TEXT.find(text));
+    }
+
+    static void noteForms(String text, List<SecretForms.Span> found) {
+        noteForms(text, found, KnownSecrets::addOfData);
     }
 
     /** Notes a part of an address that entitles whoever knows it, if it is no word, number or counted name. */
@@ -141,12 +146,12 @@ public final class KnownSecrets {
         if (isSecret) {
             addWithParts(value, known);
         } else if (MAY_HAVE_A_FORM.matcher(value).find() || SecretRule.looksRandom(value)) {
-            noteForms(value, known);
+            noteForms(value, SecretForms.IN_TEXT.find(value), known);
         }
     }
 
-    private static void noteForms(String text, Consumer<String> known) {
-        for (SecretForms.Span span : SecretForms.IN_TEXT.find(text)) {
+    private static void noteForms(String text, List<SecretForms.Span> found, Consumer<String> known) {
+        for (SecretForms.Span span : found) {
             String value = text.substring(span.start(), span.end());
             // After a colon and a space, the rest of a sentence may follow.
             if (span.start() == 0 || text.charAt(span.start() - 1) != ' ' || hasLetterAndDigit(value)) {

@@ -102,7 +102,7 @@ final class SecretName {
     }
 
     boolean isOfWebhook() {
-        return OF_WEBHOOK.matcher(words).find();
+        return words.contains("hook") && OF_WEBHOOK.matcher(words).find();
     }
 
     /** Returns the name without the word "code", where the word before it says that it is an ordinary one. */

@@ -62,11 +62,13 @@ public final class Secrets {
         return without(placesIn(text, hasKnown), text);
     }
 
-    /** Hides more, for the log of an application, in which the end of a value is often unknown. */
+    /** Hides more, for the log of an application, in which the end of a value is often unknown. Its secrets become known. */
     public String hideInLog(String text) {
+        List<SecretForms.Span> found = SecretForms.IN_TEXT.find(text);
+        KnownSecrets.noteForms(text, found);
         BitSet secret = placesIn(text, hasKnown);
         LogValues.mark(text, secret);
-        SecretForms.IN_TEXT.find(text).forEach(span -> secret.set(span.start(), span.end()));
+        found.forEach(span -> secret.set(span.start(), span.end()));
         return without(secret, text);
     }
 

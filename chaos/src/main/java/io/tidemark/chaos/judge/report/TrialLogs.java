@@ -2,7 +2,6 @@ package io.tidemark.chaos.judge.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tidemark.secrets.KnownSecrets;
 import io.tidemark.secrets.Secrets;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -71,9 +70,7 @@ final class TrialLogs extends OutputStream {
             return;
         }
         Secrets known = secrets.get();
-        String plain = COLOUR.matcher(text).replaceAll("");
-        KnownSecrets.noteText(plain);
-        String shown = known.hideInLog(plain);
+        String shown = known.hideInLog(COLOUR.matcher(text).replaceAll(""));
         exception = exception.or(() -> STACK_TRACE
                 .matcher(shown)
                 .results()
