@@ -4,11 +4,11 @@ import io.tidemark.Cluster;
 import io.tidemark.ClusterWork;
 import io.tidemark.clients.KafkaReaders;
 import io.tidemark.clients.PartReader;
-import io.tidemark.html.Html;
 import io.tidemark.json.JsonForms;
 import io.tidemark.json.JsonReader;
 import io.tidemark.json.JsonValue;
 import io.tidemark.json.ObjectReading;
+import io.tidemark.logged.RootCause;
 import io.tidemark.schemas.RegistryAccess;
 import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
@@ -248,7 +248,7 @@ final class RecordReading<K, V> implements AutoCloseable {
     /** Deserializers tend to wrap the exception that names the field. */
     private static String reasonOf(Exception failure) {
         StringBuilder reason = new StringBuilder();
-        for (Throwable next = failure; next != null && reason.length() < MAX_REASON_CHARS; next = next.getCause()) {
+        for (Throwable next : RootCause.chainOf(failure)) {
             String message = Objects.requireNonNullElse(next.getMessage(), next.toString());
             if (reason.indexOf(message) >= 0 && next.getCause() == null) {
                 break;
@@ -256,7 +256,8 @@ final class RecordReading<K, V> implements AutoCloseable {
             reason.append(reason.isEmpty() ? "" : "\nbecause: ").append(message);
         }
         // Jackson explains at length why it does not quote the source, which the message shows anyway.
-        return Html.shortened(reason.toString().replaceAll("Source: REDACTED \\([^)]*\\); ", ""), MAX_REASON_CHARS);
+        return RootCause.shortened(
+                reason.toString().replaceAll("Source: REDACTED \\([^)]*\\); ", ""), MAX_REASON_CHARS);
     }
 
     /** Also escapes control characters, such as the magic byte of a schema registry, which are valid UTF-8. */
