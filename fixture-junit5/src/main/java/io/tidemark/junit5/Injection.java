@@ -14,6 +14,7 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Executable;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -97,6 +98,13 @@ record Injection(List<ParameterProvider> providers, List<ClusterOwner> owners) {
             }
         }
         return null;
+    }
+
+    /** Returns the annotations of this module that declare a cluster or request a value. */
+    static List<Annotation> annotationsOf(InjectionPoint point) {
+        List<Annotation> all = new ArrayList<>(point.annotationsOfType(KafkaCluster.class));
+        OURS.forEach(annotation -> all.addAll(point.annotationsOfType(annotation)));
+        return all;
     }
 
     static boolean belongsToOtherFramework(InjectionPoint point) {

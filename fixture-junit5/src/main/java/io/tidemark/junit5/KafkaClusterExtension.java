@@ -6,6 +6,7 @@ import io.tidemark.junit5.report.FailureEvidence;
 import io.tidemark.names.RunProperties;
 import io.tidemark.settings.BackendType;
 import io.tidemark.spi.InjectionPoint;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import org.jspecify.annotations.Nullable;
@@ -160,10 +161,14 @@ final class KafkaClusterExtension extends UnsupportedTestExtension
         TestScope scope = scopeOf(context);
         try {
             Injection.requireOneAnnotation(point);
-            return isDeclaration(point)
+            Object value = isDeclaration(point)
                     ? scope.declare(Declarations.ofParameter(parameterContext.getParameter())
                             .get(0))
                     : injection(context).valueOf(point, scope);
+            if (parameterContext.getDeclaringExecutable() instanceof Constructor) {
+                scope.constructorArguments().add(point, value);
+            }
+            return value;
         } catch (IllegalArgumentException | IllegalStateException e) {
             throw new ParameterResolutionException(String.valueOf(e.getMessage()), e);
         }

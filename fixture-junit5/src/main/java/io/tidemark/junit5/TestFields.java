@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.Cluster;
 import io.tidemark.spi.InjectionPoint;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -12,7 +13,8 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
  * Injects values into the fields of a test class.
  *
  * <ul>
- *   <li>Fields with an annotation of this module are always filled; if that is impossible, the test fails.
+ *   <li>Fields with an annotation of this module are filled, unless {@linkplain ConstructorArguments the constructor has done
+ *       so}; if that is impossible, the test fails.
  *   <li>Fields with an annotation of another framework are never filled.
  *   <li>Fields without an annotation are filled if they are null, their type can be injected, and the cluster is
  *       unambiguous.
@@ -38,7 +40,11 @@ final class TestFields {
         Declarations.ofExtensions(testClass, testInstance).forEach(scope::declare);
         for (Field field : Declarations.fields(testClass, testInstance == null)) {
             ClusterDeclaration declaration = Declarations.ofField(field);
-            if (declaration == null) {
+            if (testInstance != null && scope.isConstructorProperty(field, testInstance)) {
+                if (declaration != null && FieldAccess.read(field, testInstance) instanceof Cluster cluster) {
+                    scope.declareAgain(declaration, cluster);
+                }
+            } else if (declaration == null) {
                 rest.add(field);
             } else {
                 refuseSeveral(field);
@@ -60,7 +66,7 @@ final class TestFields {
         }
     }
 
-    private static InjectionPoint pointOf(Field field) {
+    static InjectionPoint pointOf(Field field) {
         return new InjectionPoint(field.getGenericType(), field.getType(), field, Declarations.placeOf(field));
     }
 

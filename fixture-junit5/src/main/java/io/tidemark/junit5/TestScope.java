@@ -15,6 +15,7 @@ import io.tidemark.logged.ErrorBook;
 import io.tidemark.settings.BackendType;
 import io.tidemark.settings.NearMisses;
 import io.tidemark.spi.InjectionScope;
+import java.lang.reflect.Field;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -50,6 +51,7 @@ final class TestScope implements InjectionScope, StoredResource {
     private final Supplier<Optional<ApplicationSerdes>> applicationSerdes;
     private final Map<String, Running> clusters = new LinkedHashMap<>();
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final ConstructorArguments constructorArguments = new ConstructorArguments();
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
     private final Map<SharedKey, AutoCloseable> shared = new LinkedHashMap<>();
     private final List<AutoCloseable> lastOfAll = new ArrayList<>();
@@ -131,7 +133,7 @@ final class TestScope implements InjectionScope, StoredResource {
 
     /** Returns the clusters of this scope itself. */
     List<Cluster> ownClusters() {
-        return running().stream().map(Running::cluster).toList();
+        return running().stream().map(Running::cluster).distinct().toList();
     }
 
     /** Sets what else a user can do if a cluster of this scope, or of one within it, needs a system property that is in use. */
@@ -220,6 +222,11 @@ final class TestScope implements InjectionScope, StoredResource {
         return running.cluster();
     }
 
+    /** Lets the cluster of a constructor's parameter also be that of a field, and so have the field's name. */
+    synchronized void declareAgain(ClusterDeclaration ofField, Cluster cluster) {
+        clusters.put(ofField.description(), new Running(ofField, cluster, () -> {}));
+    }
+
     private Lease start(ClusterDeclaration declaration) {
         try {
             Lease lease =
@@ -299,6 +306,16 @@ final class TestScope implements InjectionScope, StoredResource {
 
     private synchronized boolean hasSeen(Object object) {
         return seen.contains(object);
+    }
+
+    ConstructorArguments constructorArguments() {
+        return constructorArguments;
+    }
+
+    /** Returns true if a field has got its value from a constructor. Its parameters may have been resolved for the class. */
+    boolean isConstructorProperty(Field field, Object testInstance) {
+        return constructorArguments.areIn(field, testInstance)
+                || (parent != null && parent.isConstructorProperty(field, testInstance));
     }
 
     boolean isWithin(TestScope other) {

@@ -26,6 +26,93 @@ import org.junit.jupiter.api.TestInstance;
 
 /** Tests which fields of a test class are injected and which are left alone. */
 class InjectedFieldsIT {
+    /** A record has the annotations of its constructor on final fields, as a class of Kotlin has for each {@code val}. */
+    @Test
+    void fieldThatTheConstructorHasFilledKeepsItsValue() {
+        InnerRun.of(WithProperties.class, WithOwnCluster.class).passed(2);
+    }
+
+    @KafkaCluster
+    record WithProperties(
+            @Topic(name = "orders") String named,
+            @Topic TopicHandle random,
+            @BootstrapServers String address,
+            @FromCluster Admin admin,
+            @ClientConfig("group.id=billing") Consumer<String, String> consumer) {
+        @Test
+        void hasOneOfEach(Cluster cluster) throws Exception {
+            assertThat(address).isEqualTo(cluster.bootstrapServers());
+            assertThat(admin.listTopics().names().get()).containsExactlyInAnyOrder(named, random.name());
+            assertThat(consumer.groupMetadata().groupId()).isEqualTo("billing");
+        }
+    }
+
+    static class WithOwnCluster {
+        @KafkaCluster
+        private final Cluster europe;
+
+        WithOwnCluster(@KafkaCluster Cluster europe) {
+            this.europe = europe;
+        }
+
+        @Test
+        void hasTheNameOfItsField(@FromCluster("europe") Cluster byName, Cluster nearest) {
+            assertThat(europe).isSameAs(byName).isSameAs(nearest);
+        }
+    }
+
+    @Test
+    void annotationThatIsWrittenOnAFieldAsksForItsOwnValue() {
+        InnerRun.of(AskedTwice.class).passed(1);
+
+        assertThat(InnerRun.of(FinalWithOtherSettings.class).failure()).hasMessageContaining("it is [final]");
+        assertThat(InnerRun.of(FinalWithOtherValue.class).failure()).hasMessageContaining("it is [final]");
+    }
+
+    @KafkaCluster
+    static class AskedTwice {
+        private final String input;
+
+        @Topic
+        private String output;
+
+        AskedTwice(@Topic String input) {
+            this.input = input;
+            this.output = input;
+        }
+
+        @Test
+        void hasTwoTopics() {
+            assertThat(output).isNotEqualTo(input);
+        }
+    }
+
+    @KafkaCluster
+    static class FinalWithOtherSettings {
+        @Topic(partitions = 3)
+        final String topic;
+
+        FinalWithOtherSettings(@Topic String topic) {
+            this.topic = topic;
+        }
+
+        @Test
+        void isRefused() {}
+    }
+
+    @KafkaCluster
+    static class FinalWithOtherValue {
+        @Topic
+        final String retries;
+
+        FinalWithOtherValue(@Topic String topic) {
+            this.retries = topic + "-retries";
+        }
+
+        @Test
+        void isRefused() {}
+    }
+
     @Test
     void fieldsAreFilledByTheirTypes() {
         Filled.PRODUCERS.clear();
