@@ -2,7 +2,6 @@ package io.tidemark.names;
 
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.text.UserText;
-import java.io.PrintStream;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
@@ -48,7 +47,7 @@ public final class RunProperties {
 
     /** Warns of unknown system properties. It uses no logger, because a project may have no binding for it. */
     public static void warnOfUnknown() {
-        warnOfUnknown(System.getProperties().stringPropertyNames(), RunProperties::print);
+        warnOfUnknown(System.getProperties().stringPropertyNames(), ProcessConsole::println);
     }
 
     /** Passes one line for each unknown name to the console, once in a JVM. */
@@ -66,7 +65,7 @@ public final class RunProperties {
     /** Prints a line, unless this JVM has printed one about the same subject. */
     static void warnOnce(String subject, String line) {
         if (System.setProperty(WARNED + subject, "true") == null) {
-            print(line);
+            ProcessConsole.println(line);
         }
     }
 
@@ -79,12 +78,6 @@ public final class RunProperties {
                 .findFirst()
                 .orElse(KnownNames.nearest(NAMES, name));
         return nearest == null ? "The settings are " + NAMES + "." : "Did you mean [" + nearest + "]?";
-    }
-
-    private static void print(String line) {
-        PrintStream console =
-                System.getProperty("org.gradle.test.worker") == null ? System.err : ProcessConsole.stream();
-        console.println(line);
     }
 
     /** Reads a system property that is false by default, and refuses any value but true and false. */

@@ -2,6 +2,7 @@ package io.tidemark.page;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterPage;
+import io.tidemark.names.ProcessConsole;
 
 /** Starts the live page of a cluster. */
 public final class PageProvider implements ClusterPage.Provider {
@@ -9,7 +10,7 @@ public final class PageProvider implements ClusterPage.Provider {
     public ClusterPage start(Cluster cluster) {
         ClusterPage page = PageServer.start(new LivePage(cluster));
         // Not logged, because many tests have no logger or hide its output.
-        System.err.println("Tidemark's live page: " + page.address());
+        ProcessConsole.println("Tidemark's live page: " + page.address());
         return page;
     }
 

@@ -2,11 +2,12 @@ package io.tidemark.junit5.manners;
 
 import io.tidemark.Cluster;
 import io.tidemark.evidence.Evidence;
+import io.tidemark.forks.BuildRun;
+import io.tidemark.forks.FolderLock;
+import io.tidemark.forks.StartOfRun;
 import io.tidemark.html.Html;
 import io.tidemark.secrets.Secrets;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -35,15 +36,20 @@ public record EvidenceFiles(Cluster cluster, RunSettings settings, String test) 
 
     private String write(String label, String key, String title, @Nullable Throwable failure) {
         try {
-            Optional<Path> folder = settings.folder().map(all -> all.resolve(FOLDER));
-            if (folder.isEmpty()) {
+            Path all = settings.folder().orElse(null);
+            if (all == null) {
                 return "";
             }
             String name = Html.shortened(Secrets.UNKNOWN.hide(label), MAX_NAME).replaceAll("[^A-Za-z0-9.]+", "_") + "-"
                     + Integer.toHexString(key.hashCode());
-            Path page = folder.get().resolve(name + ".html");
-            if (failure != null || !isOfThisRun(page)) {
-                page = Evidence.of(cluster, title, failure).writeTo(folder.get(), name);
+            Path folder = all.resolve(FOLDER);
+            Path page = folder.resolve(name + ".html");
+            Optional<BuildRun> run = BuildRun.current();
+            StartOfRun start = FolderLock.hold(all, () -> StartOfRun.in(all, run));
+            if (failure != null || !start.hasWritten(page)) {
+                Evidence evidence = Evidence.of(cluster, title, failure);
+                // Another fork may show the same subject at the same time.
+                page = FolderLock.hold(all, () -> evidence.writeTo(folder, name));
             }
             return page.toUri().toString();
         } catch (IOException | RuntimeException e) {
@@ -51,11 +57,5 @@ public record EvidenceFiles(Cluster cluster, RunSettings settings, String test) 
             LoggerFactory.getLogger(EvidenceFiles.class).warn("Cannot write the evidence of {}", title, e);
             return "";
         }
-    }
-
-    private static boolean isOfThisRun(Path page) throws IOException {
-        return Files.exists(page)
-                && Files.getLastModifiedTime(page).toMillis()
-                        >= ManagementFactory.getRuntimeMXBean().getStartTime();
     }
 }

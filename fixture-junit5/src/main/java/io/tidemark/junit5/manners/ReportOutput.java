@@ -3,12 +3,11 @@ package io.tidemark.junit5.manners;
 import io.tidemark.names.ProcessConsole;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.Optional;
 
 /** Brings a report to the console and to a file. */
 public final class ReportOutput {
@@ -26,30 +25,25 @@ public final class ReportOutput {
         console().print(("\n" + text + "\n").replace("\n", System.lineSeparator()));
     }
 
-    /** Writes a page beside those of other JVMs and earlier runs. Returns a line with its address, or with why there is none. */
-    static String write(String page, RunSettings settings) {
-        try {
-            Optional<Path> folder = settings.folder();
-            if (folder.isEmpty()) {
-                return "No page was written: set tidemark.evidence.directory to a folder";
+    static Path page(Path folder, int number) {
+        return folder.resolve(number == 1 ? "report.html" : "report-" + number + ".html");
+    }
+
+    /** Creates a page beside those of other JVMs and earlier runs. */
+    static Path newPageIn(Path folder) throws IOException {
+        Files.createDirectories(folder);
+        for (int number = 1; ; number++) {
+            try {
+                return Files.createFile(page(folder, number));
+            } catch (FileAlreadyExistsException e) {
+                // The next number may be free.
             }
-            Path file = newFileIn(Files.createDirectories(folder.get()));
-            // Unlike writeString, this accepts half a surrogate pair.
-            return "The whole report: "
-                    + Files.write(file, page.getBytes(StandardCharsets.UTF_8)).toUri();
-        } catch (IOException | InvalidPathException e) {
-            return "No page was written, see tidemark.evidence.directory: " + e;
         }
     }
 
-    private static Path newFileIn(Path folder) throws IOException {
-        int number = 1;
-        while (true) {
-            try {
-                return Files.createFile(folder.resolve(number == 1 ? "report.html" : "report-" + number + ".html"));
-            } catch (FileAlreadyExistsException e) {
-                number++;
-            }
-        }
+    /** Returns the address of the file. */
+    static URI write(Path file, String page) throws IOException {
+        // Unlike writeString, this accepts half a surrogate pair.
+        return Files.write(file, page.getBytes(StandardCharsets.UTF_8)).toUri();
     }
 }

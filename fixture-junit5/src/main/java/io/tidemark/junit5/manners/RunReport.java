@@ -1,13 +1,23 @@
 package io.tidemark.junit5.manners;
 
+import io.tidemark.forks.BuildRun;
+import io.tidemark.forks.FolderLock;
 import io.tidemark.html.Html;
 import io.tidemark.settings.Habit;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The findings of all tests of a run. Each listener, producer or habit appears once in a section. */
@@ -19,7 +29,7 @@ final class RunReport {
     private final boolean hasHabits;
     private final Map<Section, Map<String, Finding>> sections = new EnumMap<>(Section.class);
     private final Map<String, Integer> testsByHabit = new TreeMap<>();
-    private int tests;
+    private final List<TestResult> results = new ArrayList<>();
     private int testsThatMetAHabit;
 
     RunReport(RunSettings settings) {
@@ -34,7 +44,7 @@ final class RunReport {
     }
 
     synchronized void add(String test, TestFindings findings) {
-        tests++;
+        results.add(new TestResult(test, findings));
         List<Observation> observations = findings.observations();
         observations.forEach(seen -> add(test, seen));
         findings.met().forEach(habit -> testsByHabit.merge(habit, 1, Integer::sum));
@@ -60,18 +70,32 @@ final class RunReport {
 
     private String headline() {
         return hasHabits
-                ? testsThatMetAHabit + " of " + tests + " tests met a habit of " + Habit.PROPERTY + "=" + manners
-                : "near misses in a run of " + tests + " tests";
+                ? testsThatMetAHabit + " of " + results.size() + " tests met a habit of " + Habit.PROPERTY + "="
+                        + manners
+                : "near misses in a run of " + results.size() + " tests";
     }
 
     synchronized String text() {
+        return textWithout(Set.of());
+    }
+
+    /** @param printed the texts of the findings that the console has already */
+    private String textWithout(Set<String> printed) {
         StringBuilder text = new StringBuilder("Tidemark: " + headline() + "\n");
         sections.forEach((section, findings) -> {
-            int shown = section.isNote() ? MAX_NOTES : findings.size();
+            List<String> news = worstFirst(findings)
+                    .map(Finding::text)
+                    .filter(finding -> !printed.contains(finding))
+                    .toList();
+            int shown = section.isNote() ? MAX_NOTES : news.size();
             text.append(section.title() + " (" + findings.size() + ")\n");
-            worstFirst(findings).limit(shown).forEachOrdered(finding -> text.append(finding.text()));
-            if (findings.size() > shown) {
-                text.append("  and " + (findings.size() - shown) + " more\n");
+            news.stream().limit(shown).forEachOrdered(text::append);
+            if (news.size() > shown) {
+                text.append("  and " + (news.size() - shown) + " more\n");
+            }
+            if (findings.size() > news.size()) {
+                text.append((news.isEmpty() ? "  " : "  and ") + (findings.size() - news.size())
+                        + " from earlier tests of this run\n");
             }
         });
         return text + (sections.isEmpty() ? "Nothing was found.\n" : "");
@@ -107,9 +131,50 @@ final class RunReport {
     }
 
     /** Prints the report and writes its page, unless there is nothing to tell. */
-    synchronized void publish() {
-        if (hasHabits ? tests > 0 : !sections.isEmpty()) {
-            ReportOutput.print(text() + ReportOutput.write(page(), settings));
+    void publish() {
+        publish(BuildRun.current(), ReportOutput::print);
+    }
+
+    /** @param run empty if it is not known which other JVMs belong to this one */
+    synchronized void publish(Optional<BuildRun> run, Consumer<String> console) {
+        if (results.isEmpty() || (run.isEmpty() && isSilent())) {
+            return;
         }
+        String text;
+        try {
+            Path folder = settings.folder().orElse(null);
+            if (folder == null) {
+                text = text() + "No page was written: set tidemark.evidence.directory to a folder";
+            } else if (run.isEmpty()) {
+                text = text() + "The report of this JVM: " + ReportOutput.write(ReportOutput.newPageIn(folder), page());
+            } else {
+                text = FolderLock.hold(folder, () -> join(SharedReport.of(folder, run.get(), manners)));
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            text = text() + "No page was written, see tidemark.evidence.directory: " + e;
+        }
+        if (!isSilent()) {
+            console.accept(text);
+        }
+    }
+
+    private boolean isSilent() {
+        return !hasHabits && sections.isEmpty();
+    }
+
+    /** No fork knows whether it is the last, so each writes the page of all so far, and returns what it adds for the console. */
+    private String join(SharedReport shared) throws IOException {
+        RunReport whole = new RunReport(settings);
+        shared.results().forEach(result -> whole.add(result.test(), result.findings()));
+        Set<String> printed = whole.sections.values().stream()
+                .flatMap(RunReport::worstFirst)
+                .map(Finding::text)
+                .collect(Collectors.toSet());
+        shared.add(results).forEach(result -> whole.add(result.test(), result.findings()));
+        if (whole.isSilent()) {
+            Files.deleteIfExists(shared.page());
+            return "";
+        }
+        return whole.textWithout(printed) + "The whole report: " + ReportOutput.write(shared.page(), whole.page());
     }
 }

@@ -16,6 +16,9 @@ public interface NestedInvocation extends BeforeTestExecutionCallback, Invocatio
     /** The configuration parameter that is set in every nested run. */
     String IS_NESTED = "tidemark.nested";
 
+    /** The configuration parameter that is set in a nested run whose result is not that of the test. */
+    String IS_REPETITION = "tidemark.repetition";
+
     /** Returns true if the test is run by {@link #runNested}, and false if it runs as usual. */
     boolean needsNestedRun(ExtensionContext context);
 

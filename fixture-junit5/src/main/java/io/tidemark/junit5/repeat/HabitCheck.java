@@ -11,6 +11,7 @@ import io.tidemark.junit5.manners.Observation;
 import io.tidemark.junit5.manners.Section;
 import io.tidemark.junit5.manners.TestFindings;
 import io.tidemark.junit5.repeat.HabitSearch.Outcome;
+import io.tidemark.names.ProcessConsole;
 import io.tidemark.secrets.Secrets;
 import io.tidemark.settings.Habit;
 import io.tidemark.settings.NearMisses;
@@ -169,7 +170,7 @@ final class HabitCheck {
             return Outcome.OUT_OF_TIME;
         }
         // Not logged: a build without a logger would seem to hang.
-        System.err.println("Tidemark repeats the failed test "
+        ProcessConsole.println("Tidemark repeats the failed test "
                 + Secrets.UNKNOWN.hide(repetitions.test().getDisplayName()) + " with " + HabitSearch.option(some)
                 + "; the search ends within " + left.toSeconds() + " s");
         long startNanos = System.nanoTime();

@@ -22,7 +22,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
  */
 public record Repetitions(ExtensionContext test, Supplier<ClassLoader> classes, Supplier<Optional<String>> obstacle) {
     /** The configuration parameter that is set in each repetition. */
-    public static final String IS_REPETITION = "tidemark.repetition";
+    public static final String IS_REPETITION = NestedInvocation.IS_REPETITION;
 
     private static final String TIMEOUT = "junit.jupiter.execution.timeout.default";
 

@@ -9,6 +9,8 @@ import io.tidemark.evidence.Evidence;
 import io.tidemark.evidence.EvidenceBrief;
 import io.tidemark.evidence.EvidenceSecrets;
 import io.tidemark.html.Html;
+import io.tidemark.junit5.nested.NestedInvocation;
+import io.tidemark.names.ProcessConsole;
 import io.tidemark.secrets.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -114,17 +116,30 @@ public final class FailureEvidence {
         // The interrupt of a timeout would end every wait for a node.
         boolean wasInterrupted = Thread.interrupted();
         for (int i = 0; i < clusters.size(); i++) {
+            String state;
             try {
-                failure.addSuppressed(ClusterEvidence.of(tell(clusters.get(i), i, failure)));
+                state = tell(clusters.get(i), i, failure);
             } catch (RuntimeException | Error e) {
-                failure.addSuppressed(ClusterEvidence.of("\nNo page was written. Its evidence cannot be collected: "
-                        + Secrets.UNKNOWN.hide(e.toString())));
+                state = "\nNo page was written. Its evidence cannot be collected: "
+                        + Secrets.UNKNOWN.hide(e.toString());
                 LOG.warn("Cannot collect the evidence of a failed test", e);
             }
+            failure.addSuppressed(ClusterEvidence.of(state));
+            showInGradle(state);
         }
         beforeEnd.clear();
         if (wasInterrupted) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Gradle's console leaves out suppressed exceptions, whatever its settings. Nobody sees the failure of a repetition. */
+    private void showInGradle(String state) {
+        if (ProcessConsole.isOfGradle()
+                && settings.apply(NestedInvocation.IS_REPETITION).isEmpty()) {
+            String text = "\nTidemark: the cluster when "
+                    + Secrets.UNKNOWN.hide(name.get().title()) + " failed:" + state + "\n";
+            ProcessConsole.stream().print(text.replace("\n", System.lineSeparator()));
         }
     }
 

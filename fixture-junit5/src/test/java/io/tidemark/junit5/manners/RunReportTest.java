@@ -9,14 +9,10 @@ import io.tidemark.settings.Habit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class RunReportTest {
     private static final String MARKUP = "<img src=x onerror=alert(1)>";
@@ -138,25 +134,6 @@ class RunReportTest {
 
         assertThat(report.page()).contains("&lt;img", "No habit applied").doesNotContain("<img");
         Files.writeString(Files.createDirectories(Path.of("target", "pages")).resolve("report.html"), report.page());
-    }
-
-    @Test
-    void pagesThatAreWrittenAtOnceAllStay(@TempDir Path folder) throws IOException {
-        RunSettings settings = settings("tidemark.evidence.directory", folder.toString());
-        IntStream.range(0, 8).parallel().forEach(fork -> ReportOutput.write("fork " + fork, settings));
-
-        try (Stream<Path> pages = Files.list(folder)) {
-            assertThat(pages).map(page -> Files.readString(page)).hasSize(8).doesNotHaveDuplicates();
-        }
-    }
-
-    @Test
-    void saysWhyThereIsNoPage(@TempDir Path folder) throws IOException {
-        for (String directory :
-                List.of("off", Files.createFile(folder.resolve("file")).toString())) {
-            assertThat(ReportOutput.write("", settings("tidemark.evidence.directory", directory)))
-                    .startsWith("No page was written");
-        }
     }
 
     private void add(String test, Section section, String finding) {

@@ -3,13 +3,15 @@ package io.tidemark.chaos.judge.report;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.broker.text.UserText;
+import io.tidemark.forks.BuildRun;
+import io.tidemark.forks.FolderLock;
+import io.tidemark.forks.StartOfRun;
+import io.tidemark.names.ProcessConsole;
 import io.tidemark.secrets.Secrets;
 import java.io.IOException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +45,7 @@ public final class ReportFiles {
      * @param test the full name of the test's class, and its method
      */
     public static Report publish(String test, Report report, Secrets secrets) {
-        return publish(test, report, secrets, Optional.empty(), Map.of(), System.err::println);
+        return publish(test, report, secrets, Optional.empty(), Map.of(), ProcessConsole::println);
     }
 
     /**
@@ -81,8 +83,13 @@ public final class ReportFiles {
 
     /** Returns the file for the page of a verdict; nothing if no pages are written. */
     static Optional<Path> claimPage(String test) throws IOException {
-        Optional<Path> folder = folder().map(all -> all.resolve(nameOfFolder(test)));
-        return folder.isEmpty() ? folder : Optional.of(claim(Files.createDirectories(folder.get())));
+        Path all = folder().orElse(null);
+        if (all == null) {
+            return Optional.empty();
+        }
+        Optional<BuildRun> run = BuildRun.current();
+        return Optional.of(FolderLock.hold(
+                all, () -> claim(Files.createDirectories(all.resolve(nameOfFolder(test))), StartOfRun.in(all, run))));
     }
 
     private static Optional<Path> folder() {
@@ -104,26 +111,13 @@ public final class ReportFiles {
         return plain.substring(0, Math.min(plain.length(), LONGEST_FOLDER));
     }
 
-    /** Takes the first name that no verdict of this JVM has, because a test may give several, also at the same time. */
-    private static Path claim(Path folder) throws IOException {
-        Instant start = ProcessHandle.current().info().startInstant().orElse(Instant.EPOCH);
+    /** Takes the first name that no verdict of this run has. A test may give several, and classes in several forks may inherit it. */
+    private static Path claim(Path folder, StartOfRun run) throws IOException {
         for (int number = 1; ; number++) {
             Path file = folder.resolve(number == 1 ? "verdict.html" : "verdict-" + number + ".html");
-            try {
-                return Files.createFile(file);
-            } catch (FileAlreadyExistsException e) {
-                if (number == MOST_OF_A_TEST || takesOver(file, start)) {
-                    return file;
-                }
+            if (number == MOST_OF_A_TEST || !run.hasWritten(file)) {
+                return Files.write(file, new byte[] {'\n'});
             }
         }
-    }
-
-    private static synchronized boolean takesOver(Path file, Instant start) throws IOException {
-        boolean isOfEarlierRun = Files.getLastModifiedTime(file).toInstant().isBefore(start);
-        if (isOfEarlierRun) {
-            Files.write(file, new byte[] {'\n'});
-        }
-        return isOfEarlierRun;
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.html.Html;
 import io.tidemark.logged.DivertedConsole;
+import io.tidemark.names.ProcessConsole;
 import io.tidemark.secrets.Secrets;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -66,7 +67,7 @@ public final class RunOutput implements AutoCloseable {
 
     /** Prints to the console, from any thread. It is no log line: tests often have no logger, or one that shows only warnings. */
     public void print(String line) {
-        diverted.map(own -> own.streams().console()).orElse(System.err).println(line);
+        ProcessConsole.println(diverted.map(own -> own.streams().console()).orElse(System.err), line);
         // Who reads that the run is waiting may look for the reason in the log.
         diverted.ifPresent(own -> own.logs().save());
     }

@@ -1,0 +1,9 @@
+/**
+ * Internal: what the JVMs need that a build tool starts for one run of its tests, so that they can share a folder of reports.
+ *
+ * <p>All types are thread-safe.
+ */
+@NullMarked
+package io.tidemark.forks;
+
+import org.jspecify.annotations.NullMarked;
