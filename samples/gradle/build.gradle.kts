@@ -8,10 +8,10 @@ repositories {
 }
 
 dependencies {
+    implementation("org.apache.kafka:kafka-clients:4.4.0")
     testImplementation(platform("io.tidemark:tidemark-bom:0.1.0-SNAPSHOT"))
     testImplementation("io.tidemark:tidemark-fixture-junit5")
     testImplementation("io.tidemark:tidemark-chaos")
-    testImplementation("org.apache.kafka:kafka-clients:4.4.0")
     testImplementation("org.junit.jupiter:junit-jupiter:5.14.4")
     testRuntimeOnly("org.junit.platform:junit-platform-launcher")
     testRuntimeOnly("org.slf4j:slf4j-simple:2.0.20") // or your application's logger
@@ -19,9 +19,13 @@ dependencies {
 
 tasks.test {
     useJUnitPlatform()
+    val settings = providers.systemPropertiesPrefixedBy("tidemark.").get()
+    systemProperties(settings)
+    outputs.upToDateWhen { settings.isEmpty() }
     systemProperty("org.slf4j.simpleLogger.defaultLogLevel", "warn")
+    systemProperty("org.slf4j.simpleLogger.log.org.apache.kafka", "error")
     testLogging {
-        events("passed", "skipped", "failed")
-        setExceptionFormat("full") // else Gradle prints no message of a failed assertion
+        events("passed", "skipped", "failed", "standard_out", "standard_error")
+        setExceptionFormat("full")
     }
 }

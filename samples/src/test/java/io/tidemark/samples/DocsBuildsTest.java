@@ -38,12 +38,16 @@ class DocsBuildsTest {
         assertThat(coordinates(GRADLE, text.toString())).isSubsetOf(published);
     }
 
+    /** The builds for Spring Boot have no sample: {@code .ci/first-test gradle} runs them from the page. */
     @Test
     void kotlinSnippetsArePiecesOfTheGradleSample() throws IOException {
         String sample = read("samples/gradle/build.gradle.kts")
                 + read("samples/gradle/src/test/kotlin/com/example/orders/OrdersTest.kt");
 
-        assertThat(sample).contains(all("(?s)```kotlin\n(.*?)```", read("samples/docs/new-project.md")));
+        assertThat(all("(?s)```kotlin\n(.*?)```", read("samples/docs/new-project.md")))
+                .filteredOn(snippet -> !snippet.contains("org.springframework.boot"))
+                .isNotEmpty()
+                .allSatisfy(snippet -> assertThat(sample).contains(snippet));
     }
 
     @Test
