@@ -14,14 +14,14 @@ import java.util.stream.Stream;
 record TestResult(String test, TestFindings findings) {
     /** Returns the name and the entries of the findings, without the secrets that this JVM knows. */
     String line() {
-        StringJoiner line = new StringJoiner(" ").add(URLEncoder.encode(Secrets.UNKNOWN.hide(test), UTF_8));
+        StringJoiner line = new StringJoiner(" ").add(URLEncoder.encode(Secrets.KNOWN.hide(test), UTF_8));
         BiConsumer<String, String> entries = (key, text) -> line.add(key).add(URLEncoder.encode(text, UTF_8));
         if (findings.hadHabits()) {
             entries.accept(TestFindings.GIVEN, "true");
         }
         findings.met().forEach(habit -> entries.accept(TestFindings.MET, habit));
-        findings.observations().forEach(seen -> seen.about(Secrets.UNKNOWN.hide(seen.subject()))
-                .withCure(Secrets.UNKNOWN.hide(seen.cure()))
+        findings.observations().forEach(seen -> seen.about(Secrets.KNOWN.hide(seen.subject()))
+                .withCure(Secrets.KNOWN.hide(seen.cure()))
                 .publish(entries));
         return line.toString();
     }

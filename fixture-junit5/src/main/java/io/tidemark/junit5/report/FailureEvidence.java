@@ -138,7 +138,7 @@ public final class FailureEvidence {
         if (ProcessConsole.isOfGradle()
                 && settings.apply(NestedInvocation.IS_REPETITION).isEmpty()) {
             String text = "\nTidemark: the cluster when "
-                    + Secrets.UNKNOWN.hide(name.get().title()) + " failed:" + state + "\n";
+                    + Secrets.KNOWN.hide(name.get().title()) + " failed:" + state + "\n";
             ProcessConsole.stream().print(text.replace("\n", System.lineSeparator()));
         }
     }
