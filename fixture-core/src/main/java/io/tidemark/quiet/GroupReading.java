@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 
 /** Compares what the groups have committed with the logs of the partitions. */
@@ -51,7 +52,7 @@ final class GroupReading {
         SortedMap<String, Long> unfinished = new TreeMap<>();
         SortedSet<String> withoutOffset = new TreeSet<>();
         if (group.type().equals(GroupState.SHARE)) {
-            addDeliveries(group, readsAborted, unfinished, withoutOffset);
+            addDeliveries(subscribed, readsAborted, unfinished, withoutOffset);
         } else {
             addLag(subscribed, starts, readsAborted, unfinished, withoutOffset);
         }
@@ -74,16 +75,11 @@ final class GroupReading {
             SortedMap<String, Long> unfinished,
             Set<String> withoutOffset) {
         GroupState group = subscribed.state();
-        SortedSet<String> names = new TreeSet<>(group.committed().keySet());
-        names.addAll(group.assigned());
+        SortedSet<String> names = partitionsOf(subscribed);
+        names.addAll(group.committed().keySet());
         if (group.members().isEmpty()) {
             names.addAll(starts.keySet());
         }
-        partitions.forEach((name, partition) -> {
-            if (subscribed.topics().contains(partition.topic())) {
-                names.add(name);
-            }
-        });
         for (String name : names) {
             // The tasks of a streams group and deleted topics are no partitions.
             PartitionState partition = partitions.get(name);
@@ -98,7 +94,21 @@ final class GroupReading {
         }
     }
 
+    private SortedSet<String> partitionsOf(SubscribedGroup subscribed) {
+        SortedSet<String> names = new TreeSet<>(subscribed.state().assigned());
+        partitions.forEach((name, partition) -> {
+            if (subscribed.topics().contains(partition.topic())) {
+                names.add(name);
+            }
+        });
+        return names;
+    }
+
     private long lag(PartitionState partition, long fromOffset, boolean readsAborted) {
+        return lag(partition, fromOffset, readsAborted, offset -> false);
+    }
+
+    private long lag(PartitionState partition, long fromOffset, boolean readsAborted, LongPredicate isFinished) {
         if (partition.leader().isEmpty() || partition.highWatermark().orElse(0) <= fromOffset) {
             return 0;
         }
@@ -107,6 +117,7 @@ final class GroupReading {
         new PartitionInspection(nodes, new TopicPartition(partition.topic(), partition.partition()))
                 .forEachReadable(partition, false, record -> {
                     if (record.offset() >= fromOffset
+                            && !isFinished.test(record.offset())
                             && (readsAborted || record.transactionOutcome() != TransactionOutcome.ABORTED)) {
                         lag.incrementAndGet();
                     }
@@ -115,14 +126,26 @@ final class GroupReading {
     }
 
     private void addDeliveries(
-            GroupState group, boolean readsAborted, SortedMap<String, Long> unfinished, Set<String> withoutOffset) {
+            SubscribedGroup subscribed,
+            boolean readsAborted,
+            SortedMap<String, Long> unfinished,
+            Set<String> withoutOffset) {
+        GroupState group = subscribed.state();
         SortedMap<String, SharePartitionState> deliveries = ShareGroupInspection.partitions(nodes, group);
         deliveries.forEach((name, delivered) -> {
-            if (delivered.lag() > 0) {
-                unfinished.put(name, delivered.lag());
+            PartitionState partition = partitions.get(name);
+            // A group with share.isolation.level=read_committed finishes aborted records when it fetches them.
+            long lag = readsAborted && delivered.lag() == 0 && partition != null
+                    ? lag(partition, delivered.startOffset(), true, offset -> delivered
+                            .inFlight(offset)
+                            .filter(records -> records.state().isFinal())
+                            .isPresent())
+                    : delivered.lag();
+            if (lag > 0) {
+                unfinished.put(name, lag);
             }
         });
-        for (String name : group.assigned()) {
+        for (String name : partitionsOf(subscribed)) {
             SharePartitionState delivered = deliveries.get(name);
             PartitionState partition = partitions.get(name);
             long lag = partition == null ? 0 : lag(partition, 0, readsAborted);

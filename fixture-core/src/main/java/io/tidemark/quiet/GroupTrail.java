@@ -12,9 +12,26 @@ import io.tidemark.state.PartitionState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** What the requests of a group's consumers show: what they have received, where they began, and with which isolation. */
-record GroupTrail(GroupState group, Account account) {
+record GroupTrail(GroupState group, Account account, Set<String> readAnonymously) {
+    GroupTrail(GroupState group, Account account) {
+        this(group, account, readAnonymously(group.groupId(), account));
+    }
+
+    /** A consumer that assigns its partitions never names its group if a producer commits for it. Returns the topics of such a group. */
+    private static Set<String> readAnonymously(String groupId, Account account) {
+        boolean isNamed = account.clients().values().stream()
+                .anyMatch(client -> client.groupId().equals(groupId) && client.hasSent(ApiKey.FETCH));
+        return account.commits().stream()
+                .filter(commit ->
+                        !isNamed && commit.isTransactional() && commit.groupId().equals(groupId))
+                .map(commit -> commit.partition().topic())
+                .collect(Collectors.toSet());
+    }
+
     static TopicPartition nameOf(PartitionState partition) {
         return new TopicPartition(partition.topic(), partition.partition());
     }
@@ -24,21 +41,33 @@ record GroupTrail(GroupState group, Account account) {
     }
 
     /** A consumer that assigns its partitions may name its group for the first time when it commits. */
-    private boolean isOwn(String clientId, String namedGroup) {
+    private boolean isOwn(String clientId, String namedGroup, TopicPartition partition) {
         String groupId = namedGroup.isEmpty() ? account.client(clientId).groupId() : namedGroup;
-        return groupId.equals(group.groupId()) || hasMember(clientId);
+        return groupId.equals(group.groupId())
+                || hasMember(clientId)
+                || (groupId.isEmpty() && readAnonymously.contains(partition.topic()));
+    }
+
+    /** Returns the clients that have fetched for the group. */
+    List<ClientProfile> consumers() {
+        return account.clients().values().stream()
+                .filter(client -> client.hasSent(ApiKey.FETCH, ApiKey.SHARE_FETCH))
+                .filter(client -> client.groupId().isEmpty()
+                        ? client.topics().stream().anyMatch(readAnonymously::contains)
+                        : client.groupId().equals(group.groupId()))
+                .toList();
     }
 
     List<Delivery> deliveries(TopicPartition partition) {
         return account.deliveries().stream()
                 .filter(sent -> sent.partition().equals(partition) && sent.fromOffset() < sent.endOffset())
-                .filter(sent -> isOwn(sent.clientId(), sent.groupId()))
+                .filter(sent -> isOwn(sent.clientId(), sent.groupId(), partition))
                 .toList();
     }
 
     List<Seek> seeks(TopicPartition partition) {
         return account.seeks().stream()
-                .filter(seek -> seek.partition().equals(partition) && isOwn(seek.clientId(), seek.groupId()))
+                .filter(seek -> seek.partition().equals(partition) && isOwn(seek.clientId(), seek.groupId(), partition))
                 .toList();
     }
 
@@ -55,7 +84,7 @@ record GroupTrail(GroupState group, Account account) {
         for (Seek seek : account.seeks()) {
             PartitionState partition = byName.get(seek.partition());
             if (partition != null
-                    && isOwn(seek.clientId(), seek.groupId())
+                    && isOwn(seek.clientId(), seek.groupId(), seek.partition())
                     && newestLeaderEpoch(seek.clientId(), seek.when(), partition) >= 0) {
                 starts.merge(
                         partition.name(),
@@ -69,9 +98,7 @@ record GroupTrail(GroupState group, Account account) {
     /** Returns false only if the fetches show that the consumers have {@code isolation.level=read_committed}. */
     boolean mayReadAborted() {
         List<ClientProfile> consumers = group.members().isEmpty()
-                ? account.clients().values().stream()
-                        .filter(client -> client.groupId().equals(group.groupId()) && client.hasSent(ApiKey.FETCH))
-                        .toList()
+                ? consumers()
                 : group.members().stream()
                         .filter(member -> !member.assigned().isEmpty())
                         .map(member -> account.client(member.clientId()))

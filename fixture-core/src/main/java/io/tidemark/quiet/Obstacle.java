@@ -11,7 +11,7 @@ public record Obstacle(Kind kind, String subject, String text, Weight weight) {
     public enum Kind {
         /** A topic that the test has named does not exist. */
         NO_TOPIC,
-        /** The first input topic, and the others too, have no record. */
+        /** The first input topic, and the others too, have no record, or have lost those of the running test. */
         NO_INPUT,
         /** A topic has input, and no group reads it. */
         NO_READER,

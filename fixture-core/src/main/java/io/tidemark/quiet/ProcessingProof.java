@@ -85,10 +85,23 @@ public final class ProcessingProof {
         open.addAll(steps.absent(groups, allGroups));
         GroupReading reading = new GroupReading(nodes, before);
         Map<String, GroupWork> work = new HashMap<>();
-        groups.forEach(group -> work.put(group.state().groupId(), checkOffsets(group, reading)));
+        for (SubscribedGroup group : groups) {
+            // The coordinator would wait for a paused broker.
+            List<Obstacle> unready = steps.withoutShareState(group, before);
+            open.addAll(unready);
+            if (unready.isEmpty()) {
+                work.put(group.state().groupId(), checkOffsets(group, reading));
+            }
+        }
         if (holdsSoFar()) {
             checkInput();
-            groups.forEach(group -> checkReceipt(group, work.get(group.state().groupId())));
+            for (SubscribedGroup group : groups) {
+                if (group.state().type().equals(GroupState.SHARE)) {
+                    checkShareReceipt(nodes, group);
+                } else {
+                    checkReceipt(group, work.get(group.state().groupId()));
+                }
+            }
         }
         if (holdsSoFar()) {
             OpenSends sends =
@@ -187,12 +200,20 @@ public final class ProcessingProof {
                 .map(PartitionState::topic)
                 .toList();
         if (written.isEmpty() && holdsSoFar()) {
+            boolean isLost = account.writes().stream()
+                    .anyMatch(write -> scope.inputs().contains(write.partition().topic())
+                            && write.isAcknowledged()
+                            && scope.isInTest().test(write.when()));
+            String names = String.join(" or ", scope.inputs());
             open.add(new Obstacle(
                     Kind.NO_INPUT,
                     scope.inputs().get(0),
-                    "nothing was written to " + String.join(" or ", scope.inputs())
-                            + (scope.needsNewInput() ? " since the test began" : "")
-                            + ", so the application was not put to the test"));
+                    isLost
+                            ? "the records that were written to " + names
+                                    + " are no longer there, so nothing shows that the application was put to the test"
+                            : "nothing was written to " + names
+                                    + (scope.needsNewInput() ? " since the test began" : "")
+                                    + ", so the application was not put to the test"));
         }
         written.stream()
                 .filter(topic ->
@@ -207,10 +228,6 @@ public final class ProcessingProof {
     }
 
     private void checkReceipt(SubscribedGroup group, GroupWork work) {
-        if (group.state().type().equals(GroupState.SHARE)) {
-            // The account has no deliveries to share groups.
-            return;
-        }
         GroupTrail trail = new GroupTrail(group.state(), account);
         boolean readsAborted = trail.mayReadAborted();
         for (PartitionState partition : route.of(group.topics())) {
@@ -223,10 +240,24 @@ public final class ProcessingProof {
                     .toList();
             if (weight == Weight.BETWEEN) {
                 new Receipt(trail, partition).missing(records).ifPresent(open::add);
+                open.addAll(
+                        new LostRecords(trail, scope, local, connected).atWork(partition, route.records(partition)));
             }
             new FormerMembers(trail, local, connected)
                     .atWork(nameOf(partition), records)
                     .forEach(obstacle -> open.add(obstacle.with(weight)));
+        }
+    }
+
+    /** The account has no deliveries to share groups. */
+    private void checkShareReceipt(ClusterNodes nodes, SubscribedGroup group) {
+        for (PartitionState partition : route.of(group.topics())) {
+            if (steps.weightOf(group, partition) == Weight.BETWEEN) {
+                steps.storingShareState(group, partition)
+                        .flatMap(store -> new ShareReceipt(group.state().groupId(), partition)
+                                .missing(nodes, store, route.records(partition)))
+                        .ifPresent(open::add);
+            }
         }
     }
 

@@ -53,15 +53,21 @@ final class Route {
                 || of(scope.inputs()).stream()
                         .anyMatch(input -> log(input).stream().anyMatch(Entry::isNew));
         Predicate<When> counts = hasNewInput ? scope.isInTest() : when -> true;
-        // The first write of the input may be among those that the account has dropped.
+        // The first write of the input may be among those that the account has dropped, or one of the fixture itself.
         boolean isComplete =
-                account.hasAllWrites() || !counts.test(account.writes().get(0).when());
+                (account.hasAllWrites() || !counts.test(account.writes().get(0).when()))
+                        && of(scope.inputs()).stream().allMatch(input -> hasWriteOfFirstRecord(input, inputs));
         this.isAfterInput = inputs.stream()
                 .map(Write::when)
                 .filter(when -> isComplete && counts.test(when))
                 .findFirst()
                 .<Predicate<When>>map(first -> when -> !when.isBefore(first))
                 .orElse(counts);
+    }
+
+    private boolean hasWriteOfFirstRecord(PartitionState input, List<Write> writes) {
+        return records(input).stream().limit(1).allMatch(first -> writes.stream()
+                .anyMatch(write -> write.partition().equals(nameOf(input)) && write.covers(first.offset())));
     }
 
     List<PartitionState> partitions() {

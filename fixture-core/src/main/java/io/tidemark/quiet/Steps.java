@@ -4,7 +4,9 @@ import io.tidemark.account.Account;
 import io.tidemark.account.ClientProfile;
 import io.tidemark.broker.coordinator.CoordinatorPartition;
 import io.tidemark.broker.protocol.ApiKey;
+import io.tidemark.broker.share.state.ShareKey;
 import io.tidemark.broker.types.InternalTopics;
+import io.tidemark.broker.types.Uuid;
 import io.tidemark.clients.LocalClients;
 import io.tidemark.inspection.SubscribedGroup;
 import io.tidemark.names.KnownNames;
@@ -50,7 +52,12 @@ record Steps(ProofScope scope, Account account, LocalClients local, Set<String> 
         account.seeks().stream()
                 .filter(seek -> state.members().isEmpty() && seek.groupId().equals(state.groupId()))
                 .forEach(seek -> topics.add(seek.partition().topic()));
-        return isStep(state.groupId(), topics, clientsOf(state))
+        Set<String> clients = clientsOf(state);
+        if (state.type().equals(GroupState.SHARE)) {
+            // A topic that was created again is assigned to nobody for a while.
+            clients.forEach(id -> topics.addAll(account.client(id).topics()));
+        }
+        return isStep(state.groupId(), topics, clients)
                 ? Optional.of(new SubscribedGroup(state, topics))
                 : Optional.empty();
     }
@@ -66,11 +73,10 @@ record Steps(ProofScope scope, Account account, LocalClients local, Set<String> 
     private Set<String> clientsOf(GroupState group) {
         Set<String> clients = new HashSet<>();
         group.members().forEach(member -> clients.add(member.clientId()));
-        account.clients().values().stream()
-                .filter(client -> client.groupId().equals(group.groupId())
-                        && scope.isInTest().test(client.lastSeen())
-                        && client.hasSent(ApiKey.FETCH, ApiKey.SHARE_FETCH))
-                .forEach(client -> clients.add(client.id()));
+        new GroupTrail(group, account)
+                .consumers().stream()
+                        .filter(client -> scope.isInTest().test(client.lastSeen()))
+                        .forEach(client -> clients.add(client.id()));
         return clients;
     }
 
@@ -146,6 +152,33 @@ record Steps(ProofScope scope, Account account, LocalClients local, Set<String> 
             }
         }
         return open;
+    }
+
+    /** Names the partitions without whose leaders nobody can tell how far a share group has come. */
+    List<Obstacle> withoutShareState(SubscribedGroup group, ClusterView view) {
+        if (!group.state().type().equals(GroupState.SHARE)) {
+            return List.of();
+        }
+        List<PartitionState> needed = new ArrayList<>();
+        for (PartitionState read : route.of(group.topics())) {
+            needed.add(read);
+            storingShareState(group, read).ifPresent(needed::add);
+        }
+        return needed.stream()
+                .filter(partition -> !route.isReady(partition))
+                .flatMap(partition -> QuietCheck.ofPartition(view, partition).stream())
+                .map(obstacle -> obstacle.with(route.weightOf(group.topics())))
+                .toList();
+    }
+
+    /** Returns the partition that stores how far a share group has come in another. */
+    Optional<PartitionState> storingShareState(SubscribedGroup group, PartitionState read) {
+        List<PartitionState> stores = route.of(List.of(InternalTopics.SHARE_GROUP_STATE));
+        String key = new ShareKey(group.state().groupId(), Uuid.fromString(read.topicId()), read.partition())
+                .coordinatorKey();
+        return stores.stream()
+                .filter(store -> store.partition() == CoordinatorPartition.of(key, stores.size()))
+                .findFirst();
     }
 
     /** Returns the partition that stores a group, if its leader is ready. */
