@@ -7,11 +7,13 @@ import io.tidemark.assertions.ClusterAssert;
 import io.tidemark.assertions.PartitionAssert;
 import io.tidemark.assertions.TopicAssert;
 import io.tidemark.assertions.WaitingAssert;
+import io.tidemark.chaos.model.Tally.Result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Assertions of the fixture, each with the result that the model expects of it. */
 final class Claims {
@@ -25,13 +27,50 @@ final class Claims {
         this.trial = trial;
     }
 
+    /** An assertion with its text, and whether what it says is true. */
+    record Claim<A>(boolean holds, String java, Consumer<A> assertion) {}
+
+    /** Takes claims about one subject. */
+    abstract static class Statements<A> {
+        private final Trial trial;
+
+        Statements(Trial trial) {
+            this.trial = trial;
+        }
+
+        abstract void passesIf(boolean holds, String java, Consumer<A> assertion);
+
+        void passes(String java, Consumer<A> assertion) {
+            passesIf(true, java, assertion);
+        }
+
+        void fails(String java, Consumer<A> assertion) {
+            passesIf(false, java, assertion);
+        }
+
+        /** Claims that an assertion passes for this number, and fails for a neighbour. */
+        void passesOnlyFor(long number, String method, BiConsumer<A, Integer> assertion) {
+            passesOnlyFor(number, method, "", assertion);
+        }
+
+        /** @param before the arguments before the number */
+        void passesOnlyFor(long number, String method, String before, BiConsumer<A, Integer> assertion) {
+            int right = Math.toIntExact(number);
+            int wrong = right == 0 || trial.below(2) == 0 ? right + 1 : right - 1;
+            String call = method + "(" + (before.isEmpty() ? "" : before + ", ");
+            passes(call + right + ")", it -> assertion.accept(it, right));
+            fails(call + wrong + ")", it -> assertion.accept(it, wrong));
+        }
+    }
+
     /** The claims about one topic, partition, group, transaction or cluster. */
-    final class About<A extends WaitingAssert<A, ?>> {
+    final class About<A extends WaitingAssert<A, ?>> extends Statements<A> {
         private final String subject;
         private final Supplier<A> start;
         private final boolean mayBeLate;
 
         private About(String subject, Supplier<A> start, boolean mayBeLate) {
+            super(trial);
             this.subject = subject;
             this.start = start;
             this.mayBeLate = mayBeLate;
@@ -42,43 +81,49 @@ final class Claims {
             return new About<>(subject, start, true);
         }
 
-        void passes(String java, Consumer<A> assertion) {
+        @Override
+        void passesIf(boolean holds, String java, Consumer<A> assertion) {
             checks.add(() -> {
-                try {
-                    assertion.accept(mayBeLate ? start.get().eventually(Wire.PATIENCE) : start.get());
-                } catch (AssertionError | RuntimeException e) {
-                    trial.transcript.add(subject + (mayBeLate ? ".eventually()." : ".") + java);
-                    throw e;
+                if (holds) {
+                    requirePass(java, assertion);
+                } else {
+                    requireFailure(java, catchThrowable(() -> assertion.accept(start.get())));
                 }
+                count(java, holds ? Result.TRUE_AND_PASSED : Result.FALSE_AND_REJECTED);
             });
         }
 
-        void fails(String java, Consumer<A> assertion) {
+        /** Claims that an assertion takes its argument for a mistake in the test. */
+        void isRefused(String java, Consumer<A> assertion) {
             checks.add(() -> {
                 Throwable thrown = catchThrowable(() -> assertion.accept(start.get()));
-                // Where nodes cannot answer, an exception is as good as a failure.
-                if (thrown == null || (trial.model.hasKnownLeaders() && !(thrown instanceof AssertionError))) {
-                    trial.transcript.add("assertThrows(AssertionError.class, () -> " + subject + "." + java + ")");
-                    throw new AssertionError(
-                            "The assertion must fail, but " + (thrown == null ? "passes" : "throws " + thrown), thrown);
+                if (!(thrown instanceof IllegalArgumentException)) {
+                    requireFailure(java, thrown);
                 }
+                count(java, Result.FALSE_AND_REJECTED);
             });
         }
 
-        void passesIf(boolean holds, String java, Consumer<A> assertion) {
-            if (holds) {
-                passes(java, assertion);
-            } else {
-                fails(java, assertion);
+        private void requirePass(String java, Consumer<A> assertion) {
+            try {
+                assertion.accept(mayBeLate ? start.get().eventually(Wire.PATIENCE) : start.get());
+            } catch (AssertionError | RuntimeException e) {
+                trial.transcript.add(subject + (mayBeLate ? ".eventually()." : ".") + java);
+                throw e;
             }
         }
 
-        /** Claims that an assertion passes for this number, and fails for a neighbour. */
-        void passesOnlyFor(long number, String method, BiConsumer<A, Integer> assertion) {
-            int right = Math.toIntExact(number);
-            int wrong = right == 0 || trial.below(2) == 0 ? right + 1 : right - 1;
-            passes(method + "(" + right + ")", it -> assertion.accept(it, right));
-            fails(method + "(" + wrong + ")", it -> assertion.accept(it, wrong));
+        private void requireFailure(String java, @Nullable Throwable thrown) {
+            // Where nodes cannot answer, an exception is as good as a failure.
+            if (thrown == null || (trial.model.hasKnownLeaders() && !(thrown instanceof AssertionError))) {
+                trial.transcript.add("assertThrows(AssertionError.class, () -> " + subject + "." + java + ")");
+                throw new AssertionError(
+                        "The assertion must fail, but " + (thrown == null ? "passes" : "throws " + thrown), thrown);
+            }
+        }
+
+        private void count(String java, Result result) {
+            trial.tally.add(start.get().getClass(), subject + "." + java, result);
         }
     }
 
@@ -97,9 +142,13 @@ final class Claims {
     }
 
     About<PartitionAssert> partition(int partition) {
+        return partition("orders", partition);
+    }
+
+    About<PartitionAssert> partition(String topic, int partition) {
         return about(
-                "assertThat(cluster.partition('orders', " + partition + "))",
-                () -> assertThat(trial.orders(partition)));
+                "assertThat(cluster.partition('" + topic + "', " + partition + "))",
+                () -> assertThat(trial.cluster.partition(topic, partition)));
     }
 
     About<ClusterAssert> cluster() {
@@ -111,5 +160,9 @@ final class Claims {
         trial.shuffled(checks).stream()
                 .limit(trial.isEnding ? checks.size() : PER_CALL)
                 .forEach(Runnable::run);
+    }
+
+    void checkAll() {
+        trial.shuffled(checks).forEach(Runnable::run);
     }
 }

@@ -23,6 +23,8 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -30,8 +32,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,7 +44,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Runs generated sequences, and prints those that fail as Java. Its system properties begin with {@code tidemark.model.}:
+ * Runs generated sequences, and prints those that fail as Java. One kind has all calls of the fixture. The other has applications that
+ * the test steps, so that it knows what each assertion must say about them. The system properties begin with {@code tidemark.model.}:
  *
  * <ul>
  *   <li>{@code from} and {@code sequences}: the first seed, and the number of seeds;
@@ -52,6 +58,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 class FixtureModelIT {
     private static final int SEQUENCES = 120;
+    private static final int WITH_APPLICATIONS = 60;
     private static final int LEAST_FOR_OVERLAPS = 50;
     private static final int SHRINK_RUNS = 60;
     private static final Duration SHRINK_TIME = Duration.ofMinutes(2);
@@ -60,7 +67,14 @@ class FixtureModelIT {
 
     private static final int PORTS_PER_CLUSTER = 10;
 
+    private static final Tally tally = new Tally();
+    /** How many of the two kinds of sequences have passed with their usual seeds. */
+    private static final AtomicInteger fullRuns = new AtomicInteger();
+
     private final Set<Operation> performed = ConcurrentHashMap.newKeySet();
+    /** The seeds that have reached each trap. */
+    private final Map<Trap, Set<Long>> traps = new ConcurrentSkipListMap<>();
+
     private final Queue<Map.Entry<Operation, Overlap.Type>> overlaps = new ConcurrentLinkedQueue<>();
     private final AtomicInteger shrinksLeft = new AtomicInteger(Integer.getInteger("tidemark.model.shrink", 3));
     private final AtomicLong nextPorts = new AtomicLong(ProcessHandle.current().pid());
@@ -85,44 +99,94 @@ class FixtureModelIT {
     @Tag("slow")
     @Timeout(value = 4, unit = TimeUnit.HOURS)
     void fixtureBehavesAsItsModel() throws Exception {
-        long from = Long.getLong("tidemark.model.from", 1);
-        int sequences = Integer.getInteger("tidemark.model.sequences", SEQUENCES);
-        assertThat(sequences).as("tidemark.model.sequences").isPositive();
-        List<Callable<Optional<String>>> seeds = LongStream.range(from, from + sequences)
-                .<Callable<Optional<String>>>mapToObj(seed -> () -> failureOf(seed))
-                .toList();
-        List<String> failures = new ArrayList<>();
-        ExecutorService threads = Executors.newFixedThreadPool(Integer.getInteger("tidemark.model.parallel", 8));
-        try {
-            for (Future<Optional<String>> result : threads.invokeAll(seeds)) {
-                result.get().ifPresent(failures::add);
-            }
-        } finally {
-            threads.shutdownNow();
-        }
+        int sequences = runSeeds("fixtureBehavesAsItsModel", Sequence::draw, SEQUENCES, false);
         System.out.println(overlaps.size() + " faults took effect during a call in " + sequences + " sequences: "
                 + overlaps.stream().collect(groupingBy(Map.Entry::getValue, TreeMap::new, counting())) + " "
                 + overlaps.stream().collect(groupingBy(Map.Entry::getKey, TreeMap::new, counting())));
-        assertThat(failures)
-                .withFailMessage(
-                        "%s of %s sequences fail. Repeat one with -Dtidemark.model.from=SEED -Dtidemark.model.sequences=1%n%s",
-                        failures.size(), sequences, String.join("\n", failures))
-                .isEmpty();
         if (Overlaps.areOn() && sequences >= LEAST_FOR_OVERLAPS) {
             assertThat(overlaps)
                     .as("the faults that took effect during a call")
                     .hasSizeGreaterThanOrEqualTo(sequences / 10);
         }
-        if (from == 1 && sequences >= SEQUENCES) {
-            assertThat(performed).as("the operations that were not skipped").contains(Operation.values());
+    }
+
+    @Test
+    @Tag("slow")
+    @Timeout(value = 4, unit = TimeUnit.HOURS)
+    void assertionsTellTheTruthAboutApplications() throws Exception {
+        runSeeds("assertionsTellTheTruthAboutApplications", Sequence::drawWithApplications, WITH_APPLICATIONS, true);
+        traps.forEach((trap, seeds) -> System.out.println(trap + " in " + seeds.size() + " sequences, such as "
+                + seeds.stream().limit(5).toList()));
+        if (hasUsualSeeds(WITH_APPLICATIONS)) {
+            for (Trap trap : Trap.values()) {
+                assertThat(traps.getOrDefault(trap, Set.of()))
+                        .as("the seeds that reach %s", trap)
+                        .contains(trap.seed);
+            }
         }
     }
 
-    private Optional<String> failureOf(long seed) {
+    @AfterAll
+    static void everyAssertionHasATrueAndAFalseClaim() {
+        if (fullRuns.get() == 2) {
+            assertThat(tally.missing())
+                    .as("the claims that no sequence has checked")
+                    .isEmpty();
+        }
+    }
+
+    /** Returns the number of sequences. */
+    private int runSeeds(String test, LongFunction<Sequence> draw, int usual, boolean hasApplications)
+            throws Exception {
+        long from = Long.getLong("tidemark.model.from", 1);
+        int sequences = Integer.getInteger("tidemark.model.sequences", usual);
+        assertThat(sequences).as("tidemark.model.sequences").isPositive();
+        runAll(
+                LongStream.range(from, from + sequences).mapToObj(draw).toList(),
+                "Repeat one with -Dit.test=FixtureModelIT#" + test
+                        + " -Dtidemark.model.from=SEED -Dtidemark.model.sequences=1");
+        if (hasUsualSeeds(usual)) {
+            assertThat(performed)
+                    .as("the operations that were not skipped")
+                    .containsAll(Stream.of(Operation.values())
+                            .filter(operation -> operation.phase().isOfApplications() == hasApplications)
+                            .toList());
+            fullRuns.incrementAndGet();
+        }
+        return sequences;
+    }
+
+    private static boolean hasUsualSeeds(int usual) {
+        return Long.getLong("tidemark.model.from", 1) == 1
+                && Integer.getInteger("tidemark.model.sequences", usual) >= usual;
+    }
+
+    private void runAll(List<Sequence> sequences, String advice) throws Exception {
+        List<Callable<Optional<String>>> runs = sequences.stream()
+                .<Callable<Optional<String>>>map(sequence -> () -> failureOf(sequence))
+                .toList();
+        List<String> failures = new ArrayList<>();
+        ExecutorService threads = Executors.newFixedThreadPool(Integer.getInteger("tidemark.model.parallel", 8));
+        try {
+            for (Future<Optional<String>> result : threads.invokeAll(runs)) {
+                result.get().ifPresent(failures::add);
+            }
+        } finally {
+            threads.shutdownNow();
+        }
+        System.out.println(tally);
+        assertThat(failures)
+                .withFailMessage(
+                        "%s of %s sequences fail. %s%n%s",
+                        failures.size(), sequences.size(), advice, String.join("\n", failures))
+                .isEmpty();
+    }
+
+    private Optional<String> failureOf(Sequence sequence) {
+        long seed = sequence.seed();
         if (seed % 50 == 0) {
             System.out.println("Running seed " + seed);
         }
-        Sequence sequence = Sequence.draw(seed);
         return run(sequence).map(first -> {
             System.out.println("Seed " + seed + ": " + first);
             return "Seed " + seed
@@ -151,10 +215,13 @@ class FixtureModelIT {
 
     private Optional<Failure> run(Sequence sequence) {
         Path saved = folder.resolve(UUID.randomUUID().toString());
-        Trial trial = new Trial(sequence, sequence.shape().has(Shape.Option.FIXED_PORT) ? freePorts() : 0, saved);
+        Trial trial =
+                new Trial(sequence, sequence.shape().has(Shape.Option.FIXED_PORT) ? freePorts() : 0, saved, tally);
         Throwable thrown = catchThrowable(trial::run);
         ClusterFiles.delete(saved);
         performed.addAll(trial.performed);
+        trial.traps.forEach(trap -> traps.computeIfAbsent(trap, key -> new ConcurrentSkipListSet<>())
+                .add(sequence.seed()));
         overlaps.addAll(trial.overlaps);
         return Optional.ofNullable(thrown).map(cause -> new Failure(trial.transcript, cause));
     }

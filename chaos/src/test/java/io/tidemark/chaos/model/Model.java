@@ -113,6 +113,10 @@ final class Model {
         return isCalm() && hasLongSessions();
     }
 
+    boolean runsApplications() {
+        return shape.has(Shape.Option.APPLICATIONS);
+    }
+
     boolean admitsClients() {
         return isCalm() && !has(Kind.SECURITY);
     }

@@ -48,7 +48,7 @@ final class NodeCalls {
         trial.orders(partition).snapshot().leader().ifPresent(leader -> kill(trial, leader));
     }
 
-    private static void kill(Trial trial, int id) {
+    static void kill(Trial trial, int id) {
         trial.chaos("kill(" + id + ")", chaos -> chaos.kill(id));
         down(trial, id, NodeState.KILLED);
     }

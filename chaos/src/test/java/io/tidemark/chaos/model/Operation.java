@@ -44,12 +44,41 @@ enum Operation {
     CLOSE_CHAOS(Phase.RECOVERY, 3, model -> true, HealCalls::close),
     HEAL_CLUSTER(Phase.RECOVERY, 2, model -> true, HealCalls::healCluster),
     RESET(Phase.RECOVERY, 3, model -> true, HealCalls::reset),
-    SAVE_AND_START(Phase.RECOVERY, 3, model -> true, HealCalls::saveAndStart);
+    SAVE_AND_START(Phase.RECOVERY, 3, model -> true, HealCalls::saveAndStart),
+    START_MAIN_APPLICATION(Phase.START, 1, Model::runsApplications, ApplicationCalls::startMain),
+    START_APPLICATION(Phase.BACKGROUND, 8, Model::runsApplications, ApplicationCalls::startAnother),
+    BEGIN_TEST(Phase.BACKGROUND, 2, Model::runsApplications, ApplicationCalls::beginTest),
+    OPEN_UNRELATED_TRANSACTION(
+            Phase.BACKGROUND, 1, Model::runsApplications, trial -> TransactionCalls.openIn(trial, 0)),
+    JOIN_STREAMS_GROUP(Phase.BACKGROUND, 1, Model::runsApplications, StreamsCalls::join),
+    ARCHIVE(Phase.BACKGROUND, 4, Model::runsApplications, StorageCalls::archive),
+    WRITE_INPUT(Phase.INPUT, 3, Model::runsApplications, InputCalls::write),
+    WRITE_INPUT_IN_TRANSACTION(Phase.INPUT, 1, Model::runsApplications, InputCalls::writeInTransaction),
+    STEP(Phase.PROGRESS, 8, Model::runsApplications, ApplicationCalls::step),
+    CATCH_UP(Phase.PROGRESS, 8, Model::runsApplications, ApplicationCalls::catchUp),
+    COMMIT_AGAIN(Phase.PROGRESS, 1, Model::runsApplications, ApplicationCalls::commitAgain),
+    END_INPUT_TRANSACTIONS(Phase.PROGRESS, 1, Model::runsApplications, InputCalls::endTransactions),
+    STOP_INSTANCE(Phase.DISTURBANCE, 2, Model::runsApplications, ApplicationCalls::stop),
+    PAUSE_BROKER(Phase.DISTURBANCE, 4, Model::runsApplications, ApplicationFaults::pauseBroker),
+    KILL_BROKER(Phase.DISTURBANCE, 2, Model::runsApplications, ApplicationFaults::killBroker),
+    REMOVE_MEMBER(Phase.DISTURBANCE, 4, Model::runsApplications, ApplicationFaults::removeMember),
+    CREATE_INPUT_AGAIN(Phase.DISTURBANCE, 3, Model::runsApplications, ApplicationFaults::createInputAgain),
+    TRUNCATE_INPUT(Phase.DISTURBANCE, 3, Model::runsApplications, ApplicationFaults::truncateInput);
 
     enum Phase {
         WORK,
         FAULT,
-        RECOVERY
+        RECOVERY,
+        // The phases of a sequence with applications.
+        START,
+        BACKGROUND,
+        INPUT,
+        PROGRESS,
+        DISTURBANCE;
+
+        boolean isOfApplications() {
+            return compareTo(START) >= 0;
+        }
     }
 
     private final Phase phase;

@@ -2,6 +2,10 @@ package io.tidemark.chaos.model;
 
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static io.tidemark.chaos.model.Transcript.arguments;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
 
 import io.tidemark.assertions.ClusterAssert;
 import io.tidemark.assertions.GroupAssert;
@@ -12,8 +16,11 @@ import io.tidemark.chaos.model.ModelRecords.Outcome;
 import io.tidemark.chaos.model.ModelRecords.Transaction;
 import io.tidemark.chaos.model.ModelRecords.Written;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.assertj.core.api.Assertions;
 
 /** What the assertions on records, offsets, transactions and lag must say after each call. */
 final class RecordChecks {
@@ -40,8 +47,55 @@ final class RecordChecks {
         claims.check();
     }
 
+    /** Adds the claims about a topic whose values are JSON. */
+    static void ofJson(Claims.Statements<TopicAssert> topic, List<Written> records) {
+        absence(topic, records);
+        content(topic, records);
+        List<String> values = valuesOf(records.stream());
+        for (String value : List.of(values.isEmpty() ? "[1]" : values.get(values.size() - 1), "[0]")) {
+            boolean isThere = values.contains(value);
+            String spaced = value.replace("[", "[ ");
+            topic.passesIf(isThere, "jsonValues().contains('" + spaced + "')", it -> it.jsonValues()
+                    .contains(spaced));
+            topic.passesIf(
+                    !isThere,
+                    "jsonValues().ignoringExtraFields().ignoringArrayOrder().doesNotContain('" + spaced + "')",
+                    it -> it.jsonValues()
+                            .ignoringExtraFields()
+                            .ignoringArrayOrder()
+                            .doesNotContain(spaced));
+            topic.passesIf(
+                    isThere,
+                    "records(String.class, String.class).anySatisfy(one -> assertThat(one.value()).isEqualTo('" + value
+                            + "'))",
+                    it -> it.records(String.class, String.class).anySatisfy(one -> Assertions.assertThat(one.value())
+                            .isEqualTo(value)));
+        }
+        for (int count : List.of(values.size(), values.size() + 1)) {
+            topic.passesIf(
+                    count == values.size(),
+                    "records(String.class, String.class).satisfy(all -> all.hasSize(" + count + "))",
+                    it -> it.records(String.class, String.class).satisfy(all -> all.hasSize(count)));
+        }
+        for (List<Written> some : List.of(records, records.subList(0, records.size() / 2))) {
+            boolean isAll = some.size() == records.size();
+            List<String> expected = valuesOf(some.stream());
+            topic.passesIf(
+                    isAll, "jsonValues().containsExactlyInAnyOrder(" + arguments(expected) + ")", it -> it.jsonValues()
+                            .containsExactlyInAnyOrder(array(expected)));
+            if (records.stream().noneMatch(written -> written.key().isEmpty())) {
+                Map<String, List<String>> byKey = some.stream()
+                        .collect(groupingBy(Written::key, TreeMap::new, mapping(Written::value, toList())));
+                String pairs = byKey.entrySet().stream()
+                        .map(entry -> "'" + entry.getKey() + "', List.of(" + arguments(entry.getValue()) + ")")
+                        .collect(joining(", "));
+                topic.passesIf(isAll, "hasValuesByKey(Map.of(" + pairs + "))", it -> it.hasValuesByKey(byKey));
+            }
+        }
+    }
+
     /** No fault lets an assertion of absence pass over an acknowledged record. */
-    private static void absence(Claims.About<TopicAssert> topic, List<Written> records) {
+    private static void absence(Claims.Statements<TopicAssert> topic, List<Written> records) {
         List<String> values = valuesOf(records.stream());
         topic.fails("containsValues('never')", it -> it.containsValues("never"));
         if (!values.isEmpty()) {
@@ -57,7 +111,7 @@ final class RecordChecks {
                         topic.fails("doesNotContainValues('" + last + "')", it -> it.doesNotContainValues(last)));
     }
 
-    private static void content(Claims.About<TopicAssert> topic, List<Written> records) {
+    private static void content(Claims.Statements<TopicAssert> topic, List<Written> records) {
         List<String> values = valuesOf(records.stream());
         topic.passesOnlyFor(values.size(), "hasRecords", TopicAssert::hasRecords);
         if (values.isEmpty()) {

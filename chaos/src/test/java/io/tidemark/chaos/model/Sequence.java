@@ -1,5 +1,6 @@
 package io.tidemark.chaos.model;
 
+import io.tidemark.chaos.model.Operation.Phase;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -15,23 +16,59 @@ record Sequence(long seed, Shape shape, List<Call> calls) {
     static Sequence draw(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         Shape shape = Shape.draw(random);
-        List<Operation> weighted = Stream.of(Operation.values())
-                .flatMap(operation -> Collections.nCopies(operation.weight(), operation).stream())
-                .toList();
+        List<Operation> weighted = weighted(phase -> !phase.isOfApplications());
         List<Call> calls = new ArrayList<>();
         for (int rounds = random.nextInt(1, 3); rounds > 0; rounds--) {
             // Most work needs a cluster that serves, so a round begins with it, and often ends with a heal.
-            for (Operation.Phase phase : Operation.Phase.values()) {
-                List<Operation> ofPhase = weighted.stream()
-                        .filter(operation -> operation.phase() == phase)
-                        .toList();
-                for (int count = phase == Operation.Phase.RECOVERY ? 1 : random.nextInt(1, 5); count > 0; count--) {
+            for (Phase phase : List.of(Phase.WORK, Phase.FAULT, Phase.RECOVERY)) {
+                List<Operation> ofPhase = weighted(phase::equals);
+                for (int count = phase == Phase.RECOVERY ? 1 : random.nextInt(1, 5); count > 0; count--) {
                     List<Operation> choice = random.nextInt(5) == 0 ? weighted : ofPhase;
-                    calls.add(new Call(choice.get(random.nextInt(choice.size())), random.nextLong()));
+                    calls.add(oneOf(choice, random));
                 }
             }
         }
         return new Sequence(seed, shape, calls);
+    }
+
+    /** Draws applications, their input and their faults, and some work on other topics, which must not matter to them. */
+    static Sequence drawWithApplications(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        Shape shape = Shape.drawForApplications(random);
+        List<Operation> background = new ArrayList<>(weighted(Phase.BACKGROUND::equals));
+        background.addAll(List.of(Operation.WRITE, Operation.COMMIT_OFFSET));
+        List<Call> calls = new ArrayList<>();
+        if (random.nextInt(4) == 0) {
+            calls.add(oneOf(weighted(Phase.INPUT::equals), random));
+        }
+        calls.add(oneOf(weighted(Phase.START::equals), random));
+        for (int rounds = random.nextInt(1, 3); rounds > 0; rounds--) {
+            if (random.nextInt(2) > 0) {
+                calls.add(oneOf(background, random));
+            }
+            for (Phase phase : List.of(Phase.INPUT, Phase.PROGRESS)) {
+                for (int count = random.nextInt(1, 3); count > 0; count--) {
+                    calls.add(oneOf(weighted(phase::equals), random));
+                }
+            }
+            if (random.nextInt(4) > 0) {
+                calls.add(oneOf(weighted(Phase.DISTURBANCE::equals), random));
+                calls.add(oneOf(weighted(Phase.PROGRESS::equals), random));
+            }
+        }
+        calls.add(new Call(Operation.CATCH_UP, random.nextLong()));
+        return new Sequence(seed, shape, calls);
+    }
+
+    private static List<Operation> weighted(Predicate<Phase> phases) {
+        return Stream.of(Operation.values())
+                .filter(operation -> phases.test(operation.phase()))
+                .flatMap(operation -> Collections.nCopies(operation.weight(), operation).stream())
+                .toList();
+    }
+
+    private static Call oneOf(List<Operation> choice, SplittableRandom random) {
+        return new Call(choice.get(random.nextInt(choice.size())), random.nextLong());
     }
 
     /** Returns the smallest sequence found that still fails, after at most {@code mostRuns} tests of smaller ones. */

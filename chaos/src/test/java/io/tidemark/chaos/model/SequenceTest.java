@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SequenceTest {
@@ -22,7 +23,10 @@ class SequenceTest {
 
     @Test
     void everyOperationAndOptionIsDrawn() {
-        List<Sequence> drawn = LongStream.range(0, 500).mapToObj(Sequence::draw).toList();
+        List<Sequence> drawn = LongStream.range(0, 500)
+                .boxed()
+                .flatMap(seed -> Stream.of(Sequence.draw(seed), Sequence.drawWithApplications(seed)))
+                .toList();
 
         assertThat(drawn).flatMap(SequenceTest::operations).contains(Operation.values());
         assertThat(drawn).flatMap(sequence -> sequence.shape().options()).contains(Shape.Option.values());

@@ -26,11 +26,25 @@ record Shape(int brokers, Set<Option> options, Security security, String release
         MIN_ISR_TWO,
         AUTHORIZER,
         /** The fixture's default of one second, after which a busy machine can get any broker fenced. */
-        SHORT_SESSIONS
+        SHORT_SESSIONS,
+        /** The sequence runs applications. Only then are the next options drawn. */
+        APPLICATIONS,
+        /** Of each topic of the applications. */
+        ONE_REPLICA,
+        TIERED
+    }
+
+    /** Most often returns one broker, which is cheap. */
+    static Shape drawForApplications(SplittableRandom random) {
+        int brokers = Math.max(1, random.nextInt(-6, 4));
+        Set<Option> options = EnumSet.of(Option.TWO_PARTITIONS, Option.ONE_REPLICA, Option.TIERED);
+        options.removeIf(option -> random.nextInt(option == Option.TIERED ? 8 : 2) > 0);
+        options.add(Option.APPLICATIONS);
+        return new Shape(brokers, options, Security.NONE, NEWEST);
     }
 
     static Shape draw(SplittableRandom random) {
-        Set<Option> options = EnumSet.allOf(Option.class);
+        Set<Option> options = EnumSet.range(Option.COMBINED, Option.SHORT_SESSIONS);
         options.removeIf(option -> random.nextInt(4) > 0);
         Security security =
                 random.nextInt(4) > 0 ? Security.NONE : Security.values()[random.nextInt(Security.values().length)];
@@ -122,6 +136,21 @@ record Shape(int brokers, Set<Option> options, Security security, String release
         config.put("port", has(Option.FIXED_PORT) ? String.valueOf(port) : "");
         config.put("allow.everyone.if.no.acl.found", has(Option.AUTHORIZER) ? "true" : "");
         config.put("broker.session.timeout.ms", has(Option.SHORT_SESSIONS) ? "" : "3000");
+        config.put("remote.log.storage.system.enable", has(Option.TIERED) ? "true" : "");
+        if (has(Option.APPLICATIONS)) {
+            // Nothing expires by itself while the test holds an application, however busy the machine is.
+            config.put("broker.session.timeout.ms", "600000");
+            config.put("transaction.abort.timed.out.transaction.cleanup.interval.ms", "600000");
+            config.put("group.share.record.lock.duration.ms", "600000");
+            config.put("group.share.max.record.lock.duration.ms", "600000");
+            config.put("tidemark.group.disconnect.timeout.ms", "0");
+            // Frequent heartbeats would cost more CPU time than the calls.
+            config.put("broker.heartbeat.interval.ms", "1000");
+            config.put("group.consumer.heartbeat.interval.ms", "300");
+            config.put("group.share.heartbeat.interval.ms", "300");
+            config.put("group.share.delivery.count.limit", "10");
+            config.put("tidemark.share.auto.offset.reset", "earliest");
+        }
         config.values().removeIf(String::isEmpty);
         return config;
     }

@@ -24,15 +24,20 @@ import java.util.function.Supplier;
 final class Trial {
     final Transcript transcript = new Transcript();
     final Set<Operation> performed = EnumSet.noneOf(Operation.class);
+    final Set<Trap> traps = EnumSet.noneOf(Trap.class);
 
     /** The faults that took effect during a call, by the operation. */
     final List<Map.Entry<Operation, Overlap.Type>> overlaps = new ArrayList<>();
 
+    final Tally tally;
     final Shape shape;
     final Path folder;
     final Cluster.Builder builder;
     Cluster cluster;
     Model model;
+    /** Null unless the model runs applications. */
+    Applications applications;
+
     Map<String, Object> whenNew = Map.of();
     Map<String, String> firstClientConfig = Map.of();
     boolean isFromSavedData;
@@ -47,7 +52,8 @@ final class Trial {
     private Operation operation = Operation.CLOSE_CHAOS;
     private SplittableRandom faultRandom = new SplittableRandom(0);
 
-    Trial(Sequence sequence, int port, Path folder) {
+    Trial(Sequence sequence, int port, Path folder, Tally tally) {
+        this.tally = tally;
         this.sequence = sequence;
         this.shape = sequence.shape();
         this.folder = folder;
@@ -61,6 +67,9 @@ final class Trial {
         try {
             whenNew = ClusterChecks.appearance(cluster, model.hasLongSessions());
             firstClientConfig = cluster.clientConfig();
+            if (model.runsApplications()) {
+                ApplicationCalls.createTopics(this);
+            }
             for (Sequence.Call call : sequence.calls()) {
                 if (depth() == 0) {
                     openChaos();
@@ -75,6 +84,11 @@ final class Trial {
                     check();
                 }
             }
+            if (model.runsApplications()) {
+                isEnding = true;
+                check();
+                return;
+            }
             if (depth() == 0) {
                 openChaos();
             }
@@ -85,15 +99,38 @@ final class Trial {
             }
             call("cluster.close()", cluster::close);
         } finally {
-            cluster.close();
+            try (Cluster closed = cluster) {
+                if (applications != null) {
+                    applications.close();
+                }
+            }
         }
     }
 
     /** Checks the records first, because any other check would give them the time to settle. */
     void check() {
         model.records.allowTimeouts();
-        RecordChecks.check(this);
-        ClusterChecks.check(this);
+        if (!operation.phase().isOfApplications()) {
+            RecordChecks.check(this);
+            ClusterChecks.check(this);
+        }
+        if (model.runsApplications()) {
+            checkApplications();
+        }
+    }
+
+    private void checkApplications() {
+        ProcessingChecks.check(this);
+        // Each claim costs requests, so the others are drawn only now and then.
+        if (model.isCalm() && (isEnding || below(3) == 0)) {
+            Claims claims = new Claims(this);
+            if (below(2) == 0) {
+                LogChecks.add(this, claims);
+            } else {
+                withOne(List.copyOf(applications.all()), each -> GroupChecks.add(this, claims, each));
+            }
+            claims.check();
+        }
     }
 
     void call(String java, Runnable call) {

@@ -6,7 +6,12 @@ import io.tidemark.Cluster;
 import io.tidemark.ClusterNode;
 import io.tidemark.broker.protocol.BufferRecords;
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.broker.protocol.message.DeleteTopicsRequest;
 import io.tidemark.broker.protocol.message.FindCoordinatorRequest;
+import io.tidemark.broker.protocol.message.FindCoordinatorResponse;
+import io.tidemark.broker.protocol.message.MetadataRequest;
+import io.tidemark.broker.protocol.message.MetadataResponse;
+import io.tidemark.broker.protocol.message.MetadataResponse.MetadataResponsePartition;
 import io.tidemark.broker.protocol.message.ProduceRequest;
 import io.tidemark.broker.protocol.message.ProduceResponse;
 import io.tidemark.broker.record.RecordBatchBuilder;
@@ -52,6 +57,61 @@ final class Wire {
         } catch (ClusterException e) {
             return new Answer(NO_ANSWER, -1, -1);
         }
+    }
+
+    static Answer writeToLeader(Cluster cluster, String topic, int partition, String value) {
+        Answer answer =
+                write(cluster.broker(cluster.partition(topic, partition).leader()), topic, partition, -1, value);
+        if (answer.error() != ErrorCode.NONE) {
+            throw new IllegalStateException("The leader of " + topic + "-" + partition + " has answered " + answer);
+        }
+        return answer;
+    }
+
+    /** Returns when no broker knows the topic. */
+    static void deleteTopic(Cluster cluster, String topic) {
+        cluster.brokers()
+                .get(0)
+                .send(new DeleteTopicsRequest().setTopicNames(List.of(topic)).setTimeoutMs(25_000), 5);
+        until("the end of " + topic, () -> cluster.brokers().stream()
+                .allMatch(broker -> metadata(broker, topic).isEmpty()));
+    }
+
+    /** Returns what the leader tells clients about its partition. */
+    static MetadataResponsePartition metadata(Cluster cluster, String topic, int partition) {
+        return metadata(cluster.broker(cluster.partition(topic, partition).leader()), topic).stream()
+                .filter(each -> each.partitionIndex() == partition)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static List<MetadataResponsePartition> metadata(ClusterNode broker, String topic) {
+        return broker.send(new MetadataRequest()
+                        .setTopics(List.of(new MetadataRequest.MetadataRequestTopic().setName(topic)))
+                        .setAllowAutoTopicCreation(false))
+                .as(MetadataResponse.class)
+                .topics()
+                .get(0)
+                .partitions();
+    }
+
+    /** Returns -1 while there is none. */
+    static int groupCoordinator(Cluster cluster, String groupId) {
+        return coordinator(cluster, 0, groupId);
+    }
+
+    static int transactionCoordinator(Cluster cluster, String transactionalId) {
+        return coordinator(cluster, 1, transactionalId);
+    }
+
+    private static int coordinator(Cluster cluster, int keyType, String key) {
+        return cluster.brokers()
+                .get(0)
+                .send(new FindCoordinatorRequest().setKeyType((byte) keyType).setCoordinatorKeys(List.of(key)))
+                .as(FindCoordinatorResponse.class)
+                .coordinators()
+                .get(0)
+                .nodeId();
     }
 
     static String keyOf(String value) {
