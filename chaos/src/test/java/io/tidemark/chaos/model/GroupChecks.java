@@ -41,6 +41,24 @@ final class GroupChecks {
         }
     }
 
+    /** Checks each share group whose member has records in hand, which is too rare a state to leave it to chance. */
+    static void checkLocks(Trial trial) {
+        for (Application application : trial.applications.all()) {
+            if (application.design.reading() == Reading.SHARE
+                    && !application.wasDisturbed
+                    && application.current != null
+                    && !application.current.inHand.isEmpty()) {
+                Entry held = application.current.inHand.get(0);
+                Claims claims = new Claims(trial);
+                deliveries(
+                        group(trial, claims, application.groupId()),
+                        application,
+                        new TopicPartition(held.topic(), held.partition()));
+                claims.check();
+            }
+        }
+    }
+
     private static void members(Claims.About<GroupAssert> group, Application application, Instance member) {
         Reading reading = application.design.reading();
         boolean isMember = reading != Reading.ASSIGN;

@@ -29,6 +29,21 @@ final class InputCalls {
     }
 
     static void writeInTransaction(Trial trial) {
+        openTransaction(trial);
+        if (trial.below(3) > 0) {
+            trial.check();
+            endTransactions(trial);
+        }
+    }
+
+    static void endAnyTransaction(Trial trial) {
+        if (trial.applications.topics.log(INPUT).transactions.stream().noneMatch(each -> each.outcome == Outcome.OPEN)) {
+            openTransaction(trial);
+        }
+        endTransactions(trial);
+    }
+
+    private static void openTransaction(Trial trial) {
         Transaction transaction = new Transaction(trial.newName("input"), trial.depth());
         int partition = trial.below(trial.shape.partitions());
         String value = value(trial);
@@ -39,10 +54,6 @@ final class InputCalls {
         trial.applications.topics.add(
                 INPUT, new Written(partition, transaction.handle.firstOffset(), "", value, transaction));
         trial.applications.topics.log(INPUT).transactions.add(transaction);
-        if (trial.below(3) > 0) {
-            trial.check();
-            endTransactions(trial);
-        }
     }
 
     static void endTransactions(Trial trial) {

@@ -57,7 +57,7 @@ enum Operation {
     STEP(Phase.PROGRESS, 8, Model::runsApplications, ApplicationCalls::step),
     CATCH_UP(Phase.PROGRESS, 8, Model::runsApplications, ApplicationCalls::catchUp),
     COMMIT_AGAIN(Phase.PROGRESS, 1, Model::runsApplications, ApplicationCalls::commitAgain),
-    END_INPUT_TRANSACTIONS(Phase.PROGRESS, 1, Model::runsApplications, InputCalls::endTransactions),
+    END_INPUT_TRANSACTIONS(Phase.PROGRESS, 1, Model::runsApplications, InputCalls::endAnyTransaction),
     STOP_INSTANCE(Phase.DISTURBANCE, 2, Model::runsApplications, ApplicationCalls::stop),
     PAUSE_BROKER(Phase.DISTURBANCE, 4, Model::runsApplications, ApplicationFaults::pauseBroker),
     KILL_BROKER(Phase.DISTURBANCE, 2, Model::runsApplications, ApplicationFaults::killBroker),

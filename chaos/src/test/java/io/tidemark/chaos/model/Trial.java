@@ -131,6 +131,9 @@ final class Trial {
             }
             claims.check();
         }
+        if (model.isCalm()) {
+            GroupChecks.checkLocks(this);
+        }
     }
 
     void call(String java, Runnable call) {
