@@ -11,10 +11,10 @@ import io.tidemark.quiet.NotProcessed;
 import io.tidemark.quiet.Obstacle;
 import io.tidemark.quiet.Obstacle.Weight;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,14 +63,17 @@ record AwaitedInput(List<String> topics, List<String> groups) {
      */
     boolean await(TopicAssert topic, RecordSelection selection, Eventually patience, Weight awaited) {
         TopicHandle output = topic.handle();
-        AtomicReference<List<Obstacle>> last = new AtomicReference<>(List.of());
+        List<Obstacle> last = new ArrayList<>();
         Subject<Gaps> subject = new Subject<>(
                 String.join(" and ", topics),
                 "topic",
                 output.cluster(),
                 () -> {
-                    last.set(ClusterWork.obstacles(output.cluster(), topics, groups, output.name(), selection.test()));
-                    return Optional.of(new Gaps(last.get(), output.name(), !groups.isEmpty()));
+                    // A look that throws has no obstacles.
+                    last.clear();
+                    last.addAll(
+                            ClusterWork.obstacles(output.cluster(), topics, groups, output.name(), selection.test()));
+                    return Optional.of(new Gaps(List.copyOf(last), output.name(), !groups.isEmpty()));
                 },
                 Absence.UNEXPLAINED,
                 seen -> null,
@@ -80,10 +83,10 @@ record AwaitedInput(List<String> topics, List<String> groups) {
         try {
             topic.checkWithoutProof(subject, finished, patience.every(INTERVAL));
         } catch (AssertionError refusal) {
-            refusal.addSuppressed(new NotProcessed(weighing(last.get(), Weight.BETWEEN)));
+            refusal.addSuppressed(new NotProcessed(weighing(last, Weight.BETWEEN)));
             throw refusal;
         }
-        List<Obstacle> unfinished = weighing(last.get(), awaited);
+        List<Obstacle> unfinished = weighing(last, awaited);
         if (!unfinished.isEmpty() && awaited == Weight.BESIDE) {
             LOG.warn(
                     "whenProcessed({}) has waited for its whole timeout, although the input is processed: {}. To skip that wait, {}",
@@ -91,7 +94,7 @@ record AwaitedInput(List<String> topics, List<String> groups) {
                     textOf(unfinished, "; "),
                     NAME_THE_GROUPS);
         }
-        return last.get().size() > unfinished.size();
+        return last.size() > unfinished.size();
     }
 
     private static Verdict judge(Gaps gaps, Weight awaited) {

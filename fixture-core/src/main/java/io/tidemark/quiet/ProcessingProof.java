@@ -20,6 +20,7 @@ import io.tidemark.state.PartitionState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -84,24 +85,24 @@ public final class ProcessingProof {
         open.addAll(steps.withoutCoordinator(before, before));
         open.addAll(steps.absent(groups, allGroups));
         GroupReading reading = new GroupReading(nodes, before);
-        Map<String, GroupWork> work = new HashMap<>();
+        Map<SubscribedGroup, GroupWork> work = new LinkedHashMap<>();
         for (SubscribedGroup group : groups) {
             // The coordinator would wait for a paused broker.
             List<Obstacle> unready = steps.withoutShareState(group, before);
             open.addAll(unready);
             if (unready.isEmpty()) {
-                work.put(group.state().groupId(), checkOffsets(group, reading));
+                work.put(group, checkOffsets(group, reading));
             }
         }
         if (holdsSoFar()) {
             checkInput();
-            for (SubscribedGroup group : groups) {
+            work.forEach((group, unfinished) -> {
                 if (group.state().type().equals(GroupState.SHARE)) {
                     checkShareReceipt(nodes, group);
                 } else {
-                    checkReceipt(group, work.get(group.state().groupId()));
+                    checkReceipt(group, unfinished);
                 }
-            }
+            });
         }
         if (holdsSoFar()) {
             OpenSends sends =
