@@ -69,7 +69,8 @@ class VerdictSecretsIT extends Bookshop {
                         "body.barCode = 4006381333931",
                         "body.headers[].value = hidden, hidden, german");
         Path logs = page.resolveSibling(page.getFileName().toString().replace(".html", "-logs"));
-        try (Stream<Path> files = Stream.concat(Stream.of(page), Files.list(logs))) {
+        assertThat(page).content().doesNotContain("MadeUp");
+        try (Stream<Path> files = Files.list(logs)) {
             assertThat(files).allSatisfy(file -> assertThat(file).content().doesNotContain("MadeUp"));
         }
         assertThat(logs.resolve("00-before-the-trials.log")).content().contains("Using hidden, hidden and hidden");
