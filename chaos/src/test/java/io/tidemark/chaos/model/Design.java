@@ -14,7 +14,6 @@ record Design(Role role, Reading reading, Commits commits, boolean readsCommitte
         DOWNSTREAM(List.of(Topics.OUTPUT, Topics.UNRELATED), ""),
         UNRELATED(List.of(Topics.UNRELATED), "");
 
-        @SuppressWarnings("ImmutableEnumChecker") // It comes from List.of.
         final List<String> sources;
         /** Empty for none. */
         final String sink;

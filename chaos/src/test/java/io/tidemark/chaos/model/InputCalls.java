@@ -37,7 +37,8 @@ final class InputCalls {
     }
 
     static void endAnyTransaction(Trial trial) {
-        if (trial.applications.topics.log(INPUT).transactions.stream().noneMatch(each -> each.outcome == Outcome.OPEN)) {
+        if (trial.applications.topics.log(INPUT).transactions.stream()
+                .noneMatch(each -> each.outcome == Outcome.OPEN)) {
             openTransaction(trial);
         }
         endTransactions(trial);

@@ -132,7 +132,7 @@ final class Instance {
     }
 
     void close() {
-        try (Source closed = source) {
+        try (source) {
             if (sink != null) {
                 sink.close();
             }

@@ -61,13 +61,25 @@ final class OffsetSource implements Source {
         public void onPartitionsAssigned(Collection<TopicPartition> partitions) {}
     }
 
+    /** A position from an earlier log can lie beyond an open transaction. */
+    private record End(long readableOffset, long highWatermark) {
+        boolean covers(long position) {
+            return readableOffset <= position && position <= highWatermark;
+        }
+    }
+
     /** Polls up to the end of each log. */
     @Override
     public List<Entry> poll() {
-        Map<TopicPartition, Long> ends = new HashMap<>();
+        Map<TopicPartition, End> ends = new HashMap<>();
         for (TopicPartition partition : application.partitions()) {
             PartitionHandle log = application.topics.cluster.partition(partition.topic(), partition.partition());
-            ends.put(partition, application.design.readsCommitted() ? log.lastStableOffset() : log.highWatermark());
+            long highWatermark = log.highWatermark();
+            ends.put(
+                    partition,
+                    new End(
+                            application.design.readsCommitted() ? log.lastStableOffset() : highWatermark,
+                            highWatermark));
         }
         List<Entry> polled = new ArrayList<>();
         pollUntil(polled, "the end of " + ends, () -> isAt(ends) && (application.isSteady || application.hasJoined()));
@@ -78,7 +90,8 @@ final class OffsetSource implements Source {
                 polled,
                 "a fetch at the end of " + ends,
                 () -> (double) fetches.metricValue() >= leastFetches && isAt(ends));
-        ends.forEach((partition, end) -> positions.put(partition, new OffsetAndMetadata(end)));
+        ends.keySet()
+                .forEach(partition -> positions.put(partition, new OffsetAndMetadata(consumer.position(partition))));
         return polled;
     }
 
@@ -91,11 +104,11 @@ final class OffsetSource implements Source {
         });
     }
 
-    private boolean isAt(Map<TopicPartition, Long> ends) {
+    private boolean isAt(Map<TopicPartition, End> ends) {
         try {
             return consumer.assignment().equals(ends.keySet())
-                    && ends.entrySet().stream()
-                            .allMatch(end -> consumer.position(end.getKey(), Duration.ofMillis(5)) == end.getValue());
+                    && ends.entrySet().stream().allMatch(end -> end.getValue()
+                            .covers(consumer.position(end.getKey(), Duration.ofMillis(5))));
         } catch (TimeoutException | IllegalStateException e) {
             // It is looking for its position, or has just lost the partition.
             return false;
