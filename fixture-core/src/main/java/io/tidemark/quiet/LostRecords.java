@@ -54,13 +54,15 @@ record LostRecords(GroupTrail trail, ProofScope scope, LocalClients local, Set<S
         // A consumer goes back to an earlier offset only in a poll, and drops what it has fetched.
         boolean hasGoneBack = trail.newestLeaderEpoch(id, account.now(), partition) > epoch
                 && account.positions().getOrDefault(new Reader(id, sent.partition()), 0L) < sent.endOffset();
+        boolean isTakenOver = trail.deliveries(sent.partition()).stream()
+                .anyMatch(again -> sent.when().isBefore(again.when()) && again.covers(sent.fromOffset()));
         return (epoch < 0 || keptEnd < sent.endOffset())
                 && !hasGoneBack
                 && !sent.when().isBefore(client.lastJoin())
                 && !local.isIdle(id)
                 && account.clients().values().stream()
-                        // Its own commit counts, and that of a producer.
-                        .filter(any -> any.id().equals(id) || !any.hasSent(ApiKey.FETCH))
+                        // Its own commit counts, and that of a producer unless it may be for another consumer.
+                        .filter(any -> any.id().equals(id) || (!isTakenOver && !any.hasSent(ApiKey.FETCH)))
                         .noneMatch(
                                 any -> trail.hasAskedToCommit(any, sent.partition(), sent.endOffset() - 1, sent.when()))
                 && (connected.contains(id) || ClientBeans.read().clientIds().contains(id));

@@ -75,6 +75,26 @@ class UnseenWorkIT {
     }
 
     @Test
+    void transactionOfAnotherMemberSaysNothingAboutARecordOfADeletedTopic() throws Exception {
+        try (PlayedShop shop = new PlayedShop()) {
+            shop.write("orders");
+            shop.receive("orders", "billing", "client.id=removed-with-deleted-topic");
+            shop.cluster.groups().expireMember("billing", "removed-with-deleted-topic");
+            Consumer<String, String> other = shop.receive("orders", "billing");
+            Producer<String, String> output = transactional(shop, "billing");
+            output.beginTransaction();
+            output.sendOffsetsToTransaction(Map.of(ORDERS, new OffsetAndMetadata(1)), other.groupMetadata());
+            output.commitTransaction();
+            shop.cluster.clients().admin().deleteTopics(List.of("orders")).all().get();
+            shop.cluster.createTopic("orders", topic -> {});
+            shop.write("audit");
+            shop.receive("audit", "auditing").commitSync();
+
+            assertThat(reasons(shop.bills().whenProcessed("audit"))).containsExactly(Kind.UNFINISHED);
+        }
+    }
+
+    @Test
     void intermediateTopicCountsAfterInputThatTheFixtureHasWritten() {
         try (PlayedShop shop = new PlayedShop()) {
             shop.cluster
