@@ -150,6 +150,9 @@ final class TransactionCalls {
         Transaction open = openIn(trial, 0);
         long stableOffset = trial.orders(0).lastStableOffset();
         int coordinator = trial.cluster.transaction(open.id).coordinator();
+        Claims whileOpen = new Claims(trial);
+        about(trial, whileOpen, open).fails("isHanging()", TransactionAssert::isHanging);
+        whileOpen.check();
         trial.chaos("holdMarkers(" + coordinator + ")", chaos -> chaos.holdMarkers(coordinator));
         trial.injected(Kind.LINK, coordinator);
         commit(trial, open);
@@ -158,11 +161,15 @@ final class TransactionCalls {
             claims.partition(0)
                     .passesOnlyFor(stableOffset, "hasLastStableOffset", (it, offset) -> it.hasLastStableOffset(offset));
         }
-        var transaction = claims.about(
-                "assertThat(cluster.transaction('" + open.id + "'))",
-                () -> assertThat(trial.cluster.transaction(open.id)));
+        var transaction = about(trial, claims, open);
         transaction.passes("isHanging()", TransactionAssert::isHanging);
         transaction.fails("isNotHanging()", TransactionAssert::isNotHanging);
         claims.check();
+    }
+
+    private static Claims.About<TransactionAssert> about(Trial trial, Claims claims, Transaction open) {
+        return claims.about(
+                "assertThat(cluster.transaction('" + open.id + "'))",
+                () -> assertThat(trial.cluster.transaction(open.id)));
     }
 }
