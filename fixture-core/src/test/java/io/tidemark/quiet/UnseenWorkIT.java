@@ -175,6 +175,24 @@ class UnseenWorkIT {
     }
 
     @Test
+    void startOffsetInADeletedTopicProvesNothing() throws Exception {
+        try (PlayedShop shop = new PlayedShop(withShareGroups());
+                ShareConsumer<String, String> worker = worker(shop)) {
+            shop.write("orders");
+            assertThat(worker.poll(LONG)).hasSize(1);
+            worker.commitSync();
+            shop.bills().hasNoRecords();
+            shop.cluster.clients().admin().deleteTopics(List.of("orders")).all().get();
+            shop.cluster.createTopic("orders", topic -> {});
+            shop.write("orders");
+
+            assertThat(shop.cluster.group("workers").sharePartitions().values())
+                    .noneMatch(state -> state.startOffset() > 0);
+            assertThat(reasons(shop.bills())).isNotEmpty();
+        }
+    }
+
+    @Test
     void pausedLeaderOfAShareGroupIsNamed() {
         Cluster.Builder builder = Cluster.builder()
                 .brokers(2)

@@ -34,7 +34,7 @@ final class Instance {
 
     boolean owesCommit;
     boolean knowsDeletedTopic;
-    /** Whether a fault has come since it last polled records. */
+    /** Whether a fault has come since it last polled new records. */
     boolean hasLostLocks;
 
     private final @Nullable Sink sink;
@@ -68,7 +68,10 @@ final class Instance {
     void poll() {
         List<Entry> polled = source.poll();
         inHand.addAll(polled);
-        hasLostLocks &= polled.isEmpty();
+        // A share consumer may have fetched a record again after its lock had ended, and before it acknowledged the
+        // first
+        // copy. No broker can know that the second copy is still to come.
+        hasLostLocks &= application.processed.containsAll(polled);
         owesCommit = application.design.commits() != Commits.NEVER;
         application.hasPolled(polled);
     }

@@ -131,7 +131,9 @@ final class SharePartitions {
         List<ShareDeliveries> found = new ArrayList<>();
         for (LedSharePartition each : List.copyOf(led.values())) {
             SharePartition loaded = each.isCurrent() && each.key().groupId().equals(groupId) ? each.deliveries() : null;
-            if (loaded != null) {
+            // A partition of a deleted topic keeps its last state, and a new topic may have its name.
+            if (loaded != null
+                    && with.partitions().image().topics().topic(each.key().topicId()) != null) {
                 found.add(new ShareDeliveries(
                         each.partition().topicPartition(), loaded.startOffset(), loaded.inFlight()));
                 if (endLocks) {
