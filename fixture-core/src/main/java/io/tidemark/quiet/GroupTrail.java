@@ -48,10 +48,10 @@ record GroupTrail(GroupState group, Account account, Set<String> readAnonymously
                 || (groupId.isEmpty() && readAnonymously.contains(partition.topic()));
     }
 
-    /** Returns the clients that have fetched for the group. */
+    /** Returns the clients that have fetched for the group. The account has only the heartbeats of share consumers. */
     List<ClientProfile> consumers() {
         return account.clients().values().stream()
-                .filter(client -> client.hasSent(ApiKey.FETCH, ApiKey.SHARE_FETCH))
+                .filter(client -> client.hasSent(ApiKey.FETCH, ApiKey.SHARE_GROUP_HEARTBEAT))
                 .filter(client -> client.groupId().isEmpty()
                         ? client.topics().stream().anyMatch(readAnonymously::contains)
                         : client.groupId().equals(group.groupId()))

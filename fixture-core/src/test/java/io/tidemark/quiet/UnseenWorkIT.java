@@ -1,5 +1,6 @@
 package io.tidemark.quiet;
 
+import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static io.tidemark.quiet.PlayedShop.LONG;
 import static io.tidemark.quiet.PlayedShop.reasons;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -189,6 +190,20 @@ class UnseenWorkIT {
             assertThat(shop.cluster.group("workers").sharePartitions().values())
                     .noneMatch(state -> state.startOffset() > 0);
             assertThat(reasons(shop.bills())).isNotEmpty();
+        }
+    }
+
+    @Test
+    void shareGroupThatHasStoppedDuringTheTestCounts() {
+        try (PlayedShop shop = new PlayedShop(withShareGroups())) {
+            shop.write("orders");
+            try (ShareConsumer<String, String> worker = worker(shop)) {
+                assertThat(worker.poll(LONG)).hasSize(1);
+            }
+            assertThat(shop.cluster.group("workers")).eventually(LONG).hasMembers(0);
+            shop.receive("orders", "billing").commitSync();
+
+            assertThat(reasons(shop.bills())).containsExactly(Kind.UNFINISHED);
         }
     }
 
