@@ -129,7 +129,8 @@ public final class InstanceThreads {
         return !callers.isEmpty();
     }
 
-    private static Thread[] allThreads() {
+    /** Returns the threads of the JVM that are alive. */
+    public static Thread[] allThreads() {
         ThreadGroup root = Thread.currentThread().getThreadGroup();
         while (root.getParent() != null) {
             root = root.getParent();

@@ -2,6 +2,7 @@ package io.tidemark.chaos.judge.run;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.gateway.Gateway;
+import io.tidemark.chaos.gateway.InstanceThreads;
 import io.tidemark.chaos.judge.report.Coverage;
 import io.tidemark.chaos.judge.report.Question;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Asks about each address to which a running instance writes without its gateway. Thread-safe. */
@@ -58,6 +60,9 @@ public final class Bypasses implements RunScope.Part {
 
         private final Instant created = Instant.now();
         private volatile long starterId = -1;
+        /** The recorder dates the start of a thread when it first runs, which may be after the instance has started. */
+        private volatile List<String> threadsAtStart = List.of();
+
         private volatile Instant from = Instant.MAX;
         private volatile Instant until = Instant.MAX;
 
@@ -68,6 +73,8 @@ public final class Bypasses implements RunScope.Part {
         public void onStarted() {
             starterId = Thread.currentThread().getId();
             from = Instant.now();
+            threadsAtStart =
+                    Stream.of(InstanceThreads.allThreads()).map(Thread::getName).toList();
         }
 
         public void onEnding() {
@@ -82,7 +89,7 @@ public final class Bypasses implements RunScope.Part {
             Matcher selector = HTTP_SELECTOR.matcher(start.thread());
             boolean isOfStart = start.parentId() == starterId
                     && start.time().isAfter(created)
-                    && start.time().isBefore(from);
+                    && (start.time().isBefore(from) || threadsAtStart.contains(start.thread()));
             if (selector.matches() && (isOfStart || gateway.threads().owns(start.parentId(), start.parent()))) {
                 httpClients.add(selector.group(1));
             }
