@@ -28,6 +28,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.messaging.handler.annotation.SendTo;
@@ -207,8 +209,12 @@ class FindingsIT {
                 .containsExactly(
                         "  No consumer has asked for the records in orders, and the application has warned: No function is defined");
 
-        LoggerFactory.getLogger("org.apache.kafka.clients.NetworkClient")
-                .warn("[Consumer clientId=billing-1] No connection");
+        // The context of an earlier test may have silenced Kafka's clients.
+        String client = "org.apache.kafka.clients.NetworkClient";
+        LoggingSystem logging = LoggingSystem.get(getClass().getClassLoader());
+        logging.setLogLevel(client, LogLevel.WARN);
+        LoggerFactory.getLogger(client).warn("[Consumer clientId=billing-1] No connection");
+        logging.setLogLevel(client, null);
         assertThat(findingsOf(missing("1"))).singleElement().asString().contains("bootstrap.servers");
     }
 
