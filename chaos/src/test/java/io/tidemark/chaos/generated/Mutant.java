@@ -22,7 +22,7 @@ enum Mutant {
             92),
     RULE_3_WAIVER_IS_WIDER_THAN_ITS_REASON(
             "report/Policy",
-            "allowed.contains(Secrets.UNKNOWN.hide(difference))",
+            "allowed.contains(named)",
             "true",
             JudgeProperties.Property.LINES_DO_NOT_LET_HARM_PASS,
             230),
