@@ -52,11 +52,7 @@ public record Obstacle(Kind kind, String subject, String text, Weight weight) {
         /** It cannot lie between the input and the output, but the running test has caused it and may rely on its end. */
         BESIDE,
         /** It may lie between the input and the output. */
-        BETWEEN;
-
-        Weight atMost(Weight limit) {
-            return compareTo(limit) <= 0 ? this : limit;
-        }
+        BETWEEN
     }
 
     Obstacle(Kind kind, String subject, String text) {
