@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a mistake in the test is named before any fault, and is not called a loss. */
 @Tag("slow")
@@ -139,8 +141,9 @@ class FirstRecordsIT extends Bookshop {
                 .contains("LOST (1): 3", "appeared without any fault", "drops such records on purpose");
     }
 
-    @Test
-    void duplicateFromARebalanceIsNotBlamedOnTheTest() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void duplicateFromARebalanceIsNotBlamedOnTheTest(boolean stalls) throws Exception {
         Application.Trap rebalance = new Application.Trap();
         test.to("bills")
                 .onlyTrial("a failed PRODUCE to bills")
@@ -152,6 +155,10 @@ class FirstRecordsIT extends Bookshop {
                             var producer = life.producer(Map.of());
                             while (!life.isOver()) {
                                 for (var order : life.poll(consumer)) {
+                                    if (stalls && order.value().endsWith("9")) {
+                                        Wait.upTo(Duration.ofMillis(200), "a busy machine")
+                                                .until(() -> false);
+                                    }
                                     send(producer, "bills", order);
                                     if (rebalance.isFirst()) {
                                         consumer.unsubscribe();

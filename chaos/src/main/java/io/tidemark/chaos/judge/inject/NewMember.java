@@ -85,6 +85,9 @@ class NewMember extends StepFault {
 
     @Override
     Cure choose(Symptoms seen) {
-        return seen.isLoss() || seen.cycle().has(Cycle.Trait.BUFFERS) ? Cure.HANDLE_REVOCATION : super.choose(seen);
+        Cure usual = super.choose(seen);
+        // With the right offsets in the transaction, only a record that was kept over the rebalance comes out twice.
+        boolean keepsRecords = usual == Cure.NEXT_OFFSET && seen.cycle().has(Cycle.Trait.COMMITS_NEXT_OFFSET);
+        return seen.isLoss() || keepsRecords ? Cure.HANDLE_REVOCATION : usual;
     }
 }

@@ -8,6 +8,7 @@ import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.chaos.judge.observe.Step.Role;
 import io.tidemark.chaos.judge.observe.Timing;
 import io.tidemark.chaos.judge.observe.Toxic;
+import io.tidemark.chaos.judge.report.Damage;
 import java.util.stream.Stream;
 
 /** A rebalance comes right after a fetch, while an application that collects records has not begun to write them. */
@@ -45,5 +46,10 @@ final class NewMemberAfterFetch extends NewMember {
         nemesis.traffic.gateways().run(() -> hit.gateway().resume(hit.exchange()));
         nemesis.waits.pause(Timing.REACTION.dividedBy(3));
         return joined + " right after " + hit.request();
+    }
+
+    @Override
+    Cure choose(Symptoms seen) {
+        return seen.damage() == Damage.REORDERED ? Cure.HANDLE_REVOCATION : super.choose(seen);
     }
 }

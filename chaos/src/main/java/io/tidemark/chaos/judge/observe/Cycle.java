@@ -26,8 +26,10 @@ public record Cycle(List<Step> steps, Set<Step> opaque, Set<Step> repeated, Memb
     public enum Trait {
         /** It commits after each batch, and not by a timer. */
         COMMITS_PROMPTLY,
-        /** It keeps records for a while before it writes their output. */
+        /** An output has followed a pause. A busy machine causes that too, so it chooses trials and never a cure. */
         BUFFERS,
+        /** It has given a transaction the offset after the last record that was delivered. */
+        COMMITS_NEXT_OFFSET,
 
         /** After a fault, it has written to a topic that is none of its steps. */
         SENDS_AFTER_ERRORS,

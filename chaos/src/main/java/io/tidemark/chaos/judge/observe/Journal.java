@@ -130,6 +130,14 @@ public final class Journal {
         return hasRedeliveredCommitted;
     }
 
+    /** Returns true if a request gives a transaction an offset past all records that were delivered from its partition. */
+    synchronized boolean commitsNextOffset(Exchange exchange) {
+        return exchange.request() instanceof TxnOffsetCommitRequest
+                && Offsets.committedBy(exchange).entrySet().stream()
+                        .anyMatch(
+                                offset -> offset.getValue() >= delivered.getOrDefault(offset.getKey(), Long.MAX_VALUE));
+    }
+
     public synchronized boolean hasCommits() {
         return !committed.isEmpty();
     }

@@ -113,6 +113,10 @@ final class Learned {
         }
     }
 
+    void onNextOffset() {
+        traits.add(Trait.COMMITS_NEXT_OFFSET);
+    }
+
     private void add(Step step) {
         long known = steps.stream().filter(other -> other.role() == step.role()).count();
         if (step.isOutput() && known >= MOST_OUTPUTS) {

@@ -208,6 +208,9 @@ public final class Traffic implements Interceptor {
         List<Step> steps = instance.reader.steps(exchange);
         observe(instance, exchange, !instance.reader.isIdle());
         journal.onRequest(exchange, steps);
+        if (journal.commitsNextOffset(exchange)) {
+            stage(instance.stage).onNextOffset();
+        }
         deliveries.onRequest(exchange);
         instance.applyToxic(exchange, steps);
         for (Step step : steps) {

@@ -35,6 +35,20 @@ class CuresTest {
     }
 
     @Test
+    void duplicateInARebalanceGetsItsCureFromTheOffsetsAndNotFromAPause() {
+        Set<Cycle.Trait> paused = Set.of(Cycle.Trait.BUFFERS);
+        Set<Cycle.Trait> rightOffsets = Set.of(Cycle.Trait.COMMITS_NEXT_OFFSET);
+
+        for (StepFault fault : List.of(new NewMember(), new NewMemberAfterFetch())) {
+            assertThat(cure(fault, Damage.DUPLICATED, paused, SEND, COMMIT)).contains("one Kafka transaction");
+            assertThat(cure(fault, Damage.DUPLICATED, paused, ATOMIC_SEND, ATOMIC_COMMIT, END))
+                    .contains("the offset after the last");
+            assertThat(cure(fault, Damage.DUPLICATED, rightOffsets, ATOMIC_SEND, ATOMIC_COMMIT, END))
+                    .contains("onPartitionsRevoked");
+        }
+    }
+
+    @Test
     void wrongValueGetsTheSettingOfKafkaStreamsOnlyForAChangelogOutsideOfATransaction() {
         Step changelog = new Step(0, Role.PRODUCE, "send", "billing-counts-changelog", false);
         Step atomicChangelog = new Step(0, Role.PRODUCE, "send", "billing-counts-changelog", true);
@@ -106,8 +120,12 @@ class CuresTest {
     }
 
     private static String cure(StepFault fault, Damage damage, Step... steps) {
+        return cure(fault, damage, Set.of(), steps);
+    }
+
+    private static String cure(StepFault fault, Damage damage, Set<Cycle.Trait> traits, Step... steps) {
         List<Step> all = Stream.concat(Stream.of(FETCH), Stream.of(steps)).toList();
         return fault.cure(new Symptoms(
-                damage, "bills", new Cycle(all, Set.of(), Set.of(), Membership.CLASSIC, Set.of()), Set.of()));
+                damage, "bills", new Cycle(all, Set.of(), Set.of(), Membership.CLASSIC, traits), Set.of()));
     }
 }
