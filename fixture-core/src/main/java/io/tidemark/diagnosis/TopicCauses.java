@@ -34,8 +34,12 @@ final class TopicCauses {
         this.failure = failure;
         this.facts = facts;
         this.account = facts.account;
-        fetched = account.positions().keySet().stream()
-                .map(reader -> reader.partition().topic())
+        // The account has no fetches of share consumers.
+        Stream<String> shared = facts.clients()
+                .filter(client -> client.hasSent(ApiKey.SHARE_GROUP_HEARTBEAT))
+                .flatMap(client -> client.topics().stream());
+        fetched = Stream.concat(shared, account.positions().keySet().stream().map(reader -> reader.partition()
+                        .topic()))
                 .collect(Collectors.toSet());
         filled = facts.partitions.stream()
                 .filter(state -> state.logEndOffset(state.leader().orElse(-1)).orElse(1) > 0)
@@ -124,7 +128,7 @@ final class TopicCauses {
                 .toList();
         boolean hasConsumer = facts.clients()
                 .anyMatch(client -> !FixtureClients.includes(client.id())
-                        && (!client.groupId().isEmpty() || client.hasSent(ApiKey.FETCH, ApiKey.SHARE_FETCH)));
+                        && (!client.groupId().isEmpty() || client.hasSent(ApiKey.FETCH)));
         return waiting.isEmpty() || hasConsumer
                 ? Stream.empty()
                 : logged.warningsWithoutAnAttemptToConnect()
@@ -143,9 +147,7 @@ final class TopicCauses {
         if (unread.isEmpty()
                 || facts.topics().stream().anyMatch(failure.symptom::isAbout)
                 || facts.partitions.stream().map(PartitionState::name).anyMatch(failure.symptom::names)
-                || facts.clients()
-                        .anyMatch(client -> client.hasSent(ApiKey.SHARE_FETCH)
-                                || client.id().startsWith("connector-producer-"))) {
+                || facts.clients().anyMatch(client -> client.id().startsWith("connector-producer-"))) {
             return Stream.empty();
         }
         return Stream.of(

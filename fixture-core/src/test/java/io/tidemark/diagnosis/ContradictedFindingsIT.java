@@ -8,11 +8,15 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.tidemark.evidence.Evidence;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,6 +62,24 @@ class ContradictedFindingsIT {
         scene.consumer("committer").commitSync(Map.of(Scene.ORDERS, new OffsetAndMetadata(3)));
 
         assertThat(findings(TOO_FEW)).doesNotContain("[billing-1] of group billing");
+    }
+
+    @Test
+    void aShareConsumerHasAskedForItsRecords() throws Exception {
+        Producer<String, String> shop = scene.producer("shop");
+        send(shop, "order-1");
+        assertThat(findings(TOO_FEW)).contains("No consumer has asked");
+
+        Map<String, Object> config = new HashMap<>(scene.cluster().clientConfig());
+        config.put("group.id", "billing");
+        try (var billing = new KafkaShareConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+            billing.subscribe(List.of("orders"));
+            while (billing.poll(Duration.ofMillis(100)).isEmpty()) {
+                send(shop, "order-2");
+            }
+
+            assertThat(findings(TOO_FEW)).doesNotContain("No consumer has asked");
+        }
     }
 
     @Test
