@@ -9,7 +9,6 @@ import io.tidemark.quiet.ProofScope;
 import io.tidemark.state.GroupState;
 import java.util.List;
 import java.util.Objects;
-import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,8 +42,8 @@ public final class ClusterWork {
                 .toList();
     }
 
-    /** Returns the records that a group has not finished, by partition name, also where it has never committed an offset. */
-    public static SortedMap<String, Long> unfinished(Cluster cluster, GroupState group) {
+    /** Returns the lag of a group, also where it has never committed an offset. */
+    public static FirstLag firstLag(Cluster cluster, GroupState group) {
         return FirstLag.of(cluster.members(), () -> ClusterAccount.of(cluster), group);
     }
 

@@ -6,6 +6,7 @@ import io.tidemark.broker.types.TopicPartition;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +27,10 @@ public final class ClientProfile {
     final FetchedLogs fetchedLogs = new FetchedLogs();
     final Newest<TopicPartition, Commit> askedCommits = new Newest<>(MAX_PARTITIONS);
     When lastJoin;
+
+    /** The connection of the last fetch with a new offset, until another fetch follows on it; empty from then on. */
+    List<Object> advancedOn = List.of();
+
     String groupId = "";
     boolean isReadCommitted;
     boolean asksForAllTopics;
@@ -73,6 +78,7 @@ public final class ClientProfile {
         askedCommits.toMap().forEach(copy.askedCommits::put);
         copy.owesSplitBatch = owesSplitBatch;
         copy.lastJoin = lastJoin;
+        copy.advancedOn = advancedOn;
         copy.groupId = groupId;
         copy.isReadCommitted = isReadCommitted;
         copy.fetchMinBytes = fetchMinBytes;
@@ -149,6 +155,14 @@ public final class ClientProfile {
     /** Returns true if it has had no answer to a fetch since it sent the last one. */
     public boolean awaitsFetch() {
         return awaitsFetch;
+    }
+
+    /**
+     * Returns true if it has asked twice for the records after its positions. The Java consumer asks once before its poll returns
+     * records, and again only in a later poll.
+     */
+    public boolean hasFetchedAgain() {
+        return advancedOn.isEmpty();
     }
 
     /** Returns true if it is a member of a group and asks for the metadata of all topics, as for a pattern. */

@@ -43,6 +43,10 @@ final class ReadBook {
         call.client().awaitsFetch = true;
         call.client().fetchMinBytes = request.minBytes();
         call.client().fetchMaxWaitMs = request.maxWaitMs();
+        boolean closesSession = request.sessionId() != 0 && request.sessionEpoch() < 0;
+        if (!closesSession && call.client().advancedOn.equals(call.connection())) {
+            call.client().advancedOn = List.of();
+        }
         request.topics().forEach(topic -> topic.partitions().forEach(wanted -> {
             TopicPartition partition = call.partition(topic.topic(), topic.topicId(), wanted.partition());
             call.client().fetchedLogs.onFetch(call.when(), partition, topic.topicId(), wanted.currentLeaderEpoch());
@@ -63,6 +67,9 @@ final class ReadBook {
             seeks.put(
                     ++lastId,
                     new Seek(call.when(), reader.clientId(), call.client().groupId, partition, offset, origin));
+        }
+        if (before == null || before.offset() != offset) {
+            call.client().advancedOn = call.connection();
         }
         cursors.put(session, new Cursor(offset, NONE));
         positions.put(reader, offset);

@@ -1,10 +1,9 @@
 package io.tidemark.assertions;
 
-import io.tidemark.ClusterAccount;
-import io.tidemark.ClusterWork;
 import io.tidemark.GroupHandle;
 import io.tidemark.TopicHandle;
 import io.tidemark.account.Mismatch;
+import io.tidemark.assertions.GroupLag.Lag;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
@@ -24,8 +23,6 @@ import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Assertions on a group of any type. Each one checks the current state. After {@link #eventually()} each one waits until
@@ -42,8 +39,6 @@ import org.slf4j.LoggerFactory;
  */
 @ApiStatus.Stable
 public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
-    private static final Logger LOG = LoggerFactory.getLogger(GroupAssert.class);
-
     /** The states of classic groups and of groups with Kafka's newer protocols. */
     private static final List<String> STATES = List.of(
             "Empty", "PreparingRebalance", "CompletingRebalance", "Stable", "Assigning", "Reconciling", "NotReady");
@@ -215,7 +210,7 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
      * @see GroupHandle#lag()
      */
     public GroupAssert hasLag(long records) {
-        return records == 0 ? hasNoLag() : checkLag("lag", records, Lag::sum, this::committedLag);
+        return records == 0 ? hasNoLag() : checkLag("lag", records, Lag::sum);
     }
 
     /**
@@ -225,44 +220,29 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
      */
     public GroupAssert hasLag(String topic, int partition, long records) {
         String name = topic + "-" + partition;
-        return checkLag("lag in " + name, records, lag -> lag.by().getOrDefault(name, -1L), this::committedLag);
+        return checkLag("lag in " + name, records, lag -> lag.by().getOrDefault(name, -1L));
     }
 
     /**
-     * Verifies that the group has committed all records that it has to read. In a partition without a committed offset, the records
-     * count from where its consumer has begun to read. So it fails for a group that has joined and hangs, and passes for one that has
-     * skipped all records with {@code auto.offset.reset=latest}. A running cluster does not show that start, so there such a partition
-     * causes only a warning.
+     * Verifies that the group has no more records to read. A partition with a committed offset counts from there.
+     *
+     * <p>In a partition without one, a record counts until its consumer has got it and has polled again. So this fails for a group
+     * that has joined and hangs. It passes with a warning for one that reads everything and does not commit; {@link #hasCommitted}
+     * demands the commit. Only the next fetch shows that poll, so this waits for it even without {@code eventually()}, for at most
+     * {@code fetch.max.wait.ms} and two seconds. A running cluster shows no fetches, so there such a partition causes only the warning.
      */
     public GroupAssert hasNoLag() {
         isNotNull();
-        if (ClusterAccount.isKept(actual.cluster())) {
-            return checkLag("lag", 0, Lag::sum, this::wholeLag);
+        GroupLag lag = new GroupLag(actual);
+        Expectation<Lag> none = GroupLag.is("lag", 0, Lag::sum);
+        Eventually patience = patience();
+        if (patience == null) {
+            check(lag.committed(), none);
+            patience = lag.untilNextFetch();
         }
-        checkLag("lag", 0, Lag::sum, this::committedLag);
-        actual.snapshotIfPresent()
-                .filter(group -> !group.type().equals(GroupState.SHARE))
-                .map(group -> group.assigned().stream()
-                        .filter(name -> !group.committed().containsKey(name))
-                        .toList())
-                .filter(unchecked -> !unchecked.isEmpty())
-                .ifPresent(unchecked -> LOG.warn(
-                        "hasNoLag() has not checked {}, where group {} has never committed. Use hasCommitted for them",
-                        unchecked,
-                        actual.groupId()));
+        check(lag.whole(), none, patience);
+        lag.warnOfMissingCommits();
         return this;
-    }
-
-    private Lag committedLag(GroupState group) {
-        return new Lag(group, actual.lag());
-    }
-
-    private Lag wholeLag(GroupState group) {
-        Lag lag = committedLag(group);
-        if (lag.sum() == 0) {
-            lag.by().putAll(ClusterWork.unfinished(actual.cluster(), group));
-        }
-        return lag;
     }
 
     /**
@@ -367,32 +347,9 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
         }
     }
 
-    private GroupAssert checkLag(
-            String what, long records, ToLongFunction<Lag> lagOf, Function<GroupState, Lag> reading) {
+    private GroupAssert checkLag(String what, long records, ToLongFunction<Lag> lagOf) {
         isNotNull();
-        Subject<Lag> subject =
-                Subject.of(actual, () -> actual.snapshotIfPresent().map(reading));
-        return check(
-                subject,
-                new Expectation<Lag>(what, Long.toString(records), lag -> {
-                            long seen = lagOf.applyAsLong(lag);
-                            return seen == records
-                                    ? new Met()
-                                    : new NotYet((seen < 0 ? "unknown, as it has committed nothing there" : seen)
-                                            + ", by partition " + lag.by());
-                        })
-                        .reporting(lag -> records == 0 ? new Mismatch.Absent("") : null));
-    }
-
-    private record Lag(GroupState state, SortedMap<String, Long> by) {
-        long sum() {
-            return by.values().stream().mapToLong(Long::longValue).sum();
-        }
-
-        @Override
-        public String toString() {
-            return state.toString();
-        }
+        return check(new GroupLag(actual).committed(), GroupLag.is(what, records, lagOf));
     }
 
     private record Generation(GroupState state, OptionalInt number) {

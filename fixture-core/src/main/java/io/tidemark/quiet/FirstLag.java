@@ -7,22 +7,23 @@ import io.tidemark.node.ClusterNodes;
 import io.tidemark.node.ClusterView;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.PartitionState;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Supplier;
 
-/** Finds the lag of a group also in the partitions where it has never committed an offset. */
-public final class FirstLag {
-    private FirstLag() {}
-
-    /**
-     * Returns the number of records that the group has not finished, by partition name. Without an offset, they count from where its
-     * consumers have begun to read, which is the end of the log with {@code auto.offset.reset=latest}.
-     *
-     * @throws IllegalStateException if that is not known now
-     */
-    public static SortedMap<String, Long> of(ClusterNodes nodes, Supplier<Account> accounts, GroupState group) {
+/**
+ * The lag of a group by partition name, also where it has never committed an offset.
+ *
+ * @param uncommitted counts from where its consumers have begun to read, which is the end of the log with
+ *     {@code auto.offset.reset=latest}
+ * @param unread leaves out the records after which a consumer has polled again, because it may keep its offsets elsewhere
+ */
+public record FirstLag(SortedMap<String, Long> uncommitted, SortedMap<String, Long> unread) {
+    /** @throws IllegalStateException if the lag is not known now */
+    public static FirstLag of(ClusterNodes nodes, Supplier<Account> accounts, GroupState group) {
         ClusterView view = nodes.view();
         SubscribedGroup surveyed = GroupSurvey.of(nodes).stream()
                 .filter(each -> each.state().groupId().equals(group.groupId())
@@ -46,11 +47,22 @@ public final class FirstLag {
                 throw new IllegalStateException(partition.name() + " has no leader that is ready");
             }
         }
-        return new GroupReading(nodes, view)
-                .workOf(
-                        new SubscribedGroup(surveyed.state(), topics),
-                        new GroupTrail(surveyed.state(), account).starts(view.partitions()),
-                        false)
-                .unfinished();
+        GroupReading reading = new GroupReading(nodes, view);
+        SubscribedGroup subscribed = new SubscribedGroup(surveyed.state(), topics);
+        GroupTrail trail = new GroupTrail(surveyed.state(), account);
+        Map<String, Long> starts = trail.starts(view.partitions());
+        SortedMap<String, Long> uncommitted =
+                reading.workOf(subscribed, starts, false).unfinished();
+        Map<String, Long> positions = new HashMap<>(starts);
+        for (PartitionState partition : view.partitions()) {
+            if (uncommitted.containsKey(partition.name())) {
+                trail.readUpTo(partition).ifPresent(offset -> positions.put(partition.name(), offset));
+            }
+        }
+        return new FirstLag(
+                uncommitted,
+                positions.equals(starts)
+                        ? uncommitted
+                        : reading.workOf(subscribed, positions, false).unfinished());
     }
 }

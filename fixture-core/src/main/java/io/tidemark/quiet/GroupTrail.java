@@ -12,6 +12,7 @@ import io.tidemark.state.PartitionState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -93,6 +94,16 @@ record GroupTrail(GroupState group, Account account, Set<String> readAnonymously
             }
         }
         return starts;
+    }
+
+    /** Returns the position of the last consumer that has begun to read a partition, if it has polled again since it got there. */
+    Optional<Long> readUpTo(PartitionState partition) {
+        return seeks(nameOf(partition)).stream()
+                .reduce((earlier, later) -> later)
+                .filter(seek -> newestLeaderEpoch(seek.clientId(), seek.when(), partition) >= 0)
+                .filter(seek -> group.members().isEmpty() || hasMember(seek.clientId()))
+                .filter(seek -> account.client(seek.clientId()).hasFetchedAgain())
+                .map(seek -> account.positions().get(new Account.Reader(seek.clientId(), seek.partition())));
     }
 
     /** Returns false only if the fetches show that the consumers have {@code isolation.level=read_committed}. */

@@ -9,12 +9,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.ClusterAccount;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Assertions on a group that has never committed an offset. */
@@ -42,6 +44,38 @@ class FirstLagIT {
 
         billing.commitSync();
         assertThat(shop.cluster.group("billing")).hasNoLag();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"classic, earliest", "consumer, earliest", "classic, latest", "consumer, latest"})
+    void consumerThatKeepsPollingNeedsNoCommit(String protocol, String reset) {
+        shop.write("orders");
+        Consumer<String, String> billing = shop.consumer(
+                "billing", "group.protocol=" + protocol, "auto.offset.reset=" + reset, "fetch.max.wait.ms=500");
+        billing.subscribe(List.of("orders"));
+        pollUntil(billing, "it has joined", () -> !billing.assignment().isEmpty());
+
+        var check = CompletableFuture.runAsync(assertThat(shop.cluster.group("billing"))::hasNoLag);
+        pollUntil(billing, "the assertion has ended", check::isDone);
+        assertThat(check).isCompleted();
+
+        shop.write("orders");
+        assertThatThrownBy(assertThat(shop.cluster.group("billing"))::hasNoLag).hasMessageContaining("orders-0=1");
+    }
+
+    @Test
+    void positionOfAFormerMemberDoesNotCountForItsSuccessor() {
+        shop.write("orders");
+        Consumer<String, String> first = shop.receive("orders", "billing");
+        var check = CompletableFuture.runAsync(
+                assertThat(shop.cluster.group("billing")).eventually()::hasNoLag);
+        pollUntil(first, "the assertion has ended", check::isDone);
+        assertThat(check).isCompleted();
+        first.close();
+
+        shop.receive("orders", "billing");
+
+        assertHasLag();
     }
 
     @Test

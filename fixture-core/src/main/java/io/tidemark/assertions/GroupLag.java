@@ -1,0 +1,104 @@
+package io.tidemark.assertions;
+
+import io.tidemark.ClusterAccount;
+import io.tidemark.ClusterWork;
+import io.tidemark.GroupHandle;
+import io.tidemark.account.ClientProfile;
+import io.tidemark.account.Mismatch;
+import io.tidemark.assertions.Verdict.Met;
+import io.tidemark.assertions.Verdict.NotYet;
+import io.tidemark.quiet.FirstLag;
+import io.tidemark.state.GroupState;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.function.ToLongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads the lag of a group for one assertion. */
+final class GroupLag {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupLag.class);
+
+    /** How long a consumer may take from the response to one fetch until the next. The end of this wait passes nothing. */
+    private static final Duration BETWEEN_FETCHES = Duration.ofSeconds(2);
+
+    private final GroupHandle group;
+
+    /** The partitions in which the last reading of the whole lag has missed a commit. */
+    private Collection<String> uncommitted = List.of();
+
+    record Lag(GroupState state, SortedMap<String, Long> by) {
+        long sum() {
+            return by.values().stream().mapToLong(Long::longValue).sum();
+        }
+
+        @Override
+        public String toString() {
+            return state.toString();
+        }
+    }
+
+    GroupLag(GroupHandle group) {
+        this.group = group;
+    }
+
+    static Expectation<Lag> is(String what, long records, ToLongFunction<Lag> lagOf) {
+        return new Expectation<Lag>(what, Long.toString(records), lag -> {
+                    long seen = lagOf.applyAsLong(lag);
+                    return seen == records
+                            ? new Met()
+                            : new NotYet((seen < 0 ? "unknown, as it has committed nothing there" : seen)
+                                    + ", by partition " + lag.by());
+                })
+                .reporting(lag -> records == 0 ? new Mismatch.Absent("") : null);
+    }
+
+    /** Returns the lag in the partitions that have a committed offset. */
+    Subject<Lag> committed() {
+        return Subject.of(group, () -> group.snapshotIfPresent().map(state -> new Lag(state, group.lag())));
+    }
+
+    Subject<Lag> whole() {
+        return Subject.of(group, () -> group.snapshotIfPresent().map(this::readWhole));
+    }
+
+    private Lag readWhole(GroupState state) {
+        Lag lag = new Lag(state, group.lag());
+        if (lag.sum() != 0) {
+            return lag;
+        }
+        if (ClusterAccount.isKept(group.cluster())) {
+            FirstLag first = ClusterWork.firstLag(group.cluster(), state);
+            lag.by().putAll(first.unread());
+            uncommitted = first.uncommitted().keySet();
+        } else if (!state.type().equals(GroupState.SHARE)) {
+            uncommitted = state.assigned().stream()
+                    .filter(name -> !state.committed().containsKey(name))
+                    .toList();
+        }
+        return lag;
+    }
+
+    Eventually untilNextFetch() {
+        int fetchMaxWaitMs = ClusterAccount.of(group.cluster()).clients().values().stream()
+                .filter(client -> client.groupId().equals(group.groupId()))
+                .mapToInt(ClientProfile::fetchMaxWaitMs)
+                .max()
+                .orElse(0);
+        return new Eventually(BETWEEN_FETCHES.plusMillis(fetchMaxWaitMs));
+    }
+
+    void warnOfMissingCommits() {
+        if (!uncommitted.isEmpty()) {
+            LOG.warn(
+                    "hasNoLag() passes, but group {} has never committed in {}. {} If it should commit there, use hasCommitted",
+                    group.groupId(),
+                    uncommitted,
+                    ClusterAccount.isKept(group.cluster())
+                            ? "It has only read the records."
+                            : "These partitions were not checked.");
+        }
+    }
+}
