@@ -43,7 +43,7 @@ final class ModelStage implements Stage {
     private final BlindSpot blindSpot;
     private final Outcome original;
     private final ShopOracle oracle;
-    private final List<ShopOracle.Run> trials = new ArrayList<>();
+    private final List<Runnable> trials = new ArrayList<>();
     private final Deque<List<Order>> portions = new ArrayDeque<>();
     private final Deque<Trial> plan = new ArrayDeque<>();
     private boolean hasPlanned;
@@ -93,7 +93,7 @@ final class ModelStage implements Stage {
         while (!loop.step()) {
             stage.pass(LOOK_MS);
         }
-        stage.trials.forEach(stage.oracle::addTrial);
+        stage.trials.forEach(Runnable::run);
         return new ShopOracle.Result(Guarantees.of(loop.history().orElseThrow(), Set.of()), stage.oracle);
     }
 
@@ -243,7 +243,8 @@ final class ModelStage implements Stage {
         if (trial.isEmpty() && hasAllInput) {
             oracle.addUndisturbed(run);
         } else if (end.wasInjected()) {
-            trials.add(run);
+            boolean hasFailedSend = trial.orElseThrow().fault().kind() == ClientFault.FAILED_SEND;
+            trials.add(() -> oracle.addTrial(run, hasFailedSend));
         }
         return end;
     }

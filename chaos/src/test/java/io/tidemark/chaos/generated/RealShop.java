@@ -115,7 +115,7 @@ final class RealShop {
         List.of(1, 2, runs.size() - 1).forEach(run -> oracle.addUndisturbed(runs.get(run)));
         IntStream.range(3, runs.size() - 1)
                 .filter(run -> !withPartOfInput.contains(run))
-                .forEach(run -> oracle.addTrial(runs.get(run)));
+                .forEach(run -> oracle.addTrial(runs.get(run), false));
         return new ShopOracle.Result(result.bursts().get(0).guarantees(), oracle);
     }
 

@@ -13,7 +13,8 @@ class ReplayModelsTest {
         Seeds.checkReplays(
                 "replay-models",
                 Seeds.chosenOr(LongStream.concat(
-                        LongStream.range(0, 30), LongStream.of(93_030_895, 93_031_376, 93_033_326, 95_051_178))),
+                        LongStream.range(0, 30),
+                        LongStream.of(93_030_895, 93_031_376, 93_033_326, 95_051_178, 98_080_912, 98_083_332))),
                 Integer.getInteger("tidemark.judge.threads", 1),
                 ModelStage::replay);
     }

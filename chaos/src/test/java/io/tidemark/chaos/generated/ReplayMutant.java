@@ -17,6 +17,8 @@ enum ReplayMutant {
     REPEAT_WITH_A_NEW_ID_HIDES_A_LOSS(
             "exact/Differences", "|| originalOf(other).isEmpty()", "|| true", "repeatWithANewIdDoesNotHideALoss"),
     ORDER_OF_A_KEY_DOES_NOT_COUNT("exact/Entries", "&& !effect.key().isEmpty()", "&& false", 203),
+    FAILED_SEND_LETS_NOTHING_OVERTAKE("exact/Differences", "(!mayOvertake &&", "(true &&", 98_080_912),
+    CHANGED_ENTRY_BINDS_NO_ID("exact/Differences", "changed.put(template, uses);", "", 98_083_332),
     ORDER_OF_OTHER_KEYS_COUNTS(
             "exact/Entries", "target + \" \" + effect.key()", "target.toString()", "recordsOfOtherKeysMayOvertake"),
     ORDER_OF_A_RESOURCE_DOES_NOT_COUNT("exact/HttpRules", "hasResource ? resourceOf(request) : \"\"", "\"\"", 1328),

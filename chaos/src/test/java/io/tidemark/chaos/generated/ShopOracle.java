@@ -92,11 +92,12 @@ final class ShopOracle {
 
     /** Call it before the first trial is added. */
     void addUndisturbed(Run run) {
-        compare(run, (place, any) -> addUnread(place));
+        compare(run, false, (place, any) -> addUnread(place));
     }
 
-    void addTrial(Run run) {
-        compare(run, this::add);
+    /** @param hasFailedSend true if a send has failed, behind which a producer delivers its later batches */
+    void addTrial(Run run, boolean hasFailedSend) {
+        compare(run, hasFailedSend, this::add);
     }
 
     private void add(String place, Guarantee guarantee) {
@@ -125,7 +126,7 @@ final class ShopOracle {
         return text.toString();
     }
 
-    private void compare(Run run, BiConsumer<String, Guarantee> harm) {
+    private void compare(Run run, boolean mayOvertake, BiConsumer<String, Guarantee> harm) {
         Set<String> places = new TreeSet<>(expected.places().keySet());
         places.addAll(run.places().keySet());
         places.removeAll(notCompared);
@@ -134,7 +135,7 @@ final class ShopOracle {
         }
         for (String place : places) {
             compareContent(place, run).forEach(guarantee -> harm.accept(place, guarantee));
-            if (!place.startsWith("table") && !place.startsWith("POST") && !keepsOrder(place, run)) {
+            if (!place.startsWith("table") && !place.startsWith("POST") && !keepsOrder(place, run, mayOvertake)) {
                 harm.accept(place, Guarantee.CHANGED);
             }
         }
@@ -197,7 +198,7 @@ final class ShopOracle {
     }
 
     /** The writes to a key or a resource first appear in their order, and a resource ends in the last state that it has got. */
-    private boolean keepsOrder(String place, Run run) {
+    private boolean keepsOrder(String place, Run run, boolean mayOvertake) {
         List<List<String>> right = List.copyOf(bySubject(place, expected).keySet());
         return run.in(place).stream()
                 .collect(groupingBy(row -> row.getOrDefault("path", row.get("customer"))))
@@ -206,9 +207,21 @@ final class ShopOracle {
                 .map(rows -> rows.stream()
                         .map(row -> right.indexOf(subjectOf(place, row, run)))
                         .toList())
-                .allMatch(ranks -> ranks.stream().distinct().toList().equals(List.copyOf(new TreeSet<>(ranks)))
+                .allMatch(ranks -> (mayOvertake
+                                ? hasEachInItsTurn(ranks)
+                                : ranks.stream().distinct().toList().equals(List.copyOf(new TreeSet<>(ranks))))
                         && (place.startsWith("topic")
                                 || ranks.get(ranks.size() - 1).equals(Collections.max(ranks))));
+    }
+
+    private static boolean hasEachInItsTurn(List<Integer> ranks) {
+        TreeSet<Integer> due = new TreeSet<>(ranks);
+        for (int rank : ranks) {
+            if (!due.isEmpty() && due.first() == rank) {
+                due.remove(rank);
+            }
+        }
+        return due.isEmpty();
     }
 
     private void compareCodes(Order order, Run run, Set<String> compared, BiConsumer<String, Guarantee> harm) {

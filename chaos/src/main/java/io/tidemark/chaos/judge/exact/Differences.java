@@ -55,14 +55,16 @@ final class Differences {
             }
         }
         Map<Template, List<Use>> disagreeing = new LinkedHashMap<>();
+        Map<Template, List<Use>> changed = new LinkedHashMap<>();
         lacking().stream()
                 // A template that is really missing must not take the changed entry of another.
                 .sorted(Comparator.comparingInt(template -> nearestTo(template, others)
                         .map(other -> differingPaths(template, other).size())
                         .orElse(0)))
                 .toList()
-                .forEach(template -> addMissing(template, others, disagreeing));
+                .forEach(template -> addMissing(template, others, disagreeing, changed));
         disagreeing.forEach((template, uses) -> addDisagreement(template, uses, others));
+        changed.forEach((template, uses) -> uses.forEach(use -> addDissenters(template, use, others)));
         others.forEach(this::addSurplus);
         return List.copyOf(found);
     }
@@ -70,8 +72,13 @@ final class Differences {
     /**
      * @param others the entries without a template; the one that stands for this template is removed
      * @param disagreeing gets the template if that entry differs only in generated values
+     * @param changed gets it if that entry differs in anything else
      */
-    private void addMissing(Template template, List<Entry> others, Map<Template, List<Use>> disagreeing) {
+    private void addMissing(
+            Template template,
+            List<Entry> others,
+            Map<Template, List<Use>> disagreeing,
+            Map<Template, List<Use>> changed) {
         Entry expected = template.entry();
         Optional<Entry> nearest = nearestTo(template, others);
         if (nearest.isEmpty()) {
@@ -86,8 +93,10 @@ final class Differences {
         }
         Entry actual = nearest.get();
         others.remove(actual);
-        List<String> paths = differingPaths(template, actual);
+        List<Use> uses = new ArrayList<>();
+        List<String> paths = differingPaths(template, actual, uses);
         if (!paths.isEmpty()) {
+            changed.put(template, uses);
             String path = paths.get(0);
             String shown = actual.shownAt(path);
             String usual = expected.shownAt(path);
@@ -98,7 +107,7 @@ final class Differences {
                     Form.OTHER_VALUE,
                     path + (shown.equals(usual) ? " has another value" : " is " + shown + " instead of " + usual));
         } else if (matching.isCertain()) {
-            disagreeing.put(template, template.usesIn(actual).orElseThrow());
+            disagreeing.put(template, uses);
         } else {
             add(template, Guarantee.NOT_SEEN, Form.OTHER_VALUE, "too much of it differs only in generated values");
         }
@@ -107,13 +116,16 @@ final class Differences {
     /** A place that has a further entry with the same value is blamed for that entry, and agrees with this one. */
     private void addDisagreement(Template template, List<Use> uses, List<Entry> surplus) {
         Optional<String> text = uses.stream()
-                .flatMap(use -> matching.ownersOf(use).stream()
+                .flatMap(use -> matching.dissentersOf(use).keySet().stream()
+                        .map(index -> templates.get(index).entry().target())
                         .filter(owner -> owner.equals(template.entry().target())
-                                || surplus.stream().noneMatch(entry -> hasWord(entry, owner, use)))
+                                // A small number may be in any field by chance.
+                                || use.symbols().stream().anyMatch(Template.Symbol::isCounted)
+                                || !hasWord(surplus, owner, use))
                         .map(owner -> use.path() + " is not the generated value that is in " + owner))
                 .findFirst();
         if (text.isPresent()
-                || uses.stream().allMatch(use -> matching.ownersOf(use).isEmpty())) {
+                || uses.stream().allMatch(use -> matching.dissentersOf(use).isEmpty())) {
             add(
                     template,
                     Guarantee.CHANGED,
@@ -122,13 +134,31 @@ final class Differences {
         }
     }
 
-    /** A small number may be in any field by chance. */
-    private static boolean hasWord(Entry entry, Target place, Use use) {
-        return entry.target().equals(place)
-                && use.symbols().stream().noneMatch(Template.Symbol::isCounted)
-                && entry.fields().values().stream()
-                        .flatMap(List::stream)
-                        .anyMatch(value -> value.contains(use.value()));
+    /** Blames the later places that have another id than a changed entry, unless an earlier place agrees with them. */
+    private void addDissenters(Template changed, Use use, List<Entry> surplus) {
+        Target owner = changed.entry().target();
+        Map<Integer, Use> dissenters = matching.dissentersOf(use);
+        if (use.symbols().size() == 1
+                && !use.symbols().get(0).isTime()
+                && dissenters.keySet().stream().allMatch(index -> index > templates.indexOf(changed))) {
+            dissenters.forEach((index, other) -> {
+                if (other.symbols().size() == 1 && !hasWord(surplus, owner, other)) {
+                    add(
+                            templates.get(index),
+                            Guarantee.CHANGED,
+                            Form.OTHER_VALUE,
+                            other.path() + " is not the generated value that is in " + owner);
+                }
+            });
+        }
+    }
+
+    private static boolean hasWord(List<Entry> some, Target place, Use use) {
+        return some.stream()
+                .filter(entry -> entry.target().equals(place))
+                .flatMap(entry -> entry.fields().values().stream())
+                .flatMap(List::stream)
+                .anyMatch(value -> value.contains(use.value()));
     }
 
     /** Returns the entry that stands for a template without one. A repeat of another entry with new ids does not. */
@@ -151,10 +181,15 @@ final class Differences {
     }
 
     private static List<String> differingPaths(Template template, Entry entry) {
+        return differingPaths(template, entry, new ArrayList<>());
+    }
+
+    /** @param uses gets the values that the entry has for the variables */
+    private static List<String> differingPaths(Template template, Entry entry, List<Use> uses) {
         Set<String> paths = new TreeSet<>(template.entry().fields().keySet());
         paths.addAll(entry.fields().keySet());
         return paths.stream()
-                .filter(path -> !template.fitsAt(path, entry, new ArrayList<>()))
+                .filter(path -> !template.fitsAt(path, entry, uses))
                 .toList();
     }
 

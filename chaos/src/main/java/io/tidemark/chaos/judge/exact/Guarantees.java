@@ -91,7 +91,14 @@ public record Guarantees(Map<Target, List<Finding>> findings, Set<String> relied
     private void add(Disturbed trial, Expectation expected) {
         boolean isUnfinished = trial.ending() == Ending.UNFINISHED;
         String name = trial.fault().name();
-        for (Difference one : trial.differencesFrom(expected)) {
+        List<Difference> differences = trial.differencesFrom(expected);
+        if (trial.fault().mayOvertake()) {
+            expected.differences(trial.outcome(), false, trial.ofOtherInput()).stream()
+                    .filter(one -> !differences.contains(one))
+                    .forEach(one -> reliedOn.add("after a failed send, a record of "
+                            + one.target().name() + " may come early, because it is repeated in its turn"));
+        }
+        for (Difference one : differences) {
             if (isUnfinished && one.mayHeal()) {
                 addUnseen(one.target(), "the application has not finished its input, and " + one.text(), name);
             } else {

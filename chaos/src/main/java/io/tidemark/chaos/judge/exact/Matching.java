@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Pairs as many templates as possible with entries of a run, so that each variable has one value in all places. */
@@ -176,16 +177,15 @@ final class Matching {
         references.subList(referencesBefore, references.size()).clear();
     }
 
-    /** Returns the places of the paired templates that have another value for one of the variables of a use. */
-    List<Target> ownersOf(Use use) {
-        return IntStream.range(0, templates.size())
-                .filter(template -> candidates.get(template).stream()
-                        .filter(candidate -> candidate.index() == best[template])
-                        .flatMap(candidate -> candidate.uses().stream())
-                        .anyMatch(other -> !Collections.disjoint(other.symbols(), use.symbols())
-                                && !other.value().equals(use.value())))
-                .mapToObj(template -> templates.get(template).entry().target())
-                .distinct()
-                .toList();
+    /** Returns the paired templates that have another value for one of the variables of a use, by their indexes. */
+    Map<Integer, Use> dissentersOf(Use use) {
+        Map<Integer, Use> dissenters = new TreeMap<>();
+        IntStream.range(0, templates.size()).forEach(template -> candidates.get(template).stream()
+                .filter(candidate -> candidate.index() == best[template])
+                .flatMap(candidate -> candidate.uses().stream())
+                .filter(other -> !Collections.disjoint(other.symbols(), use.symbols())
+                        && !other.value().equals(use.value()))
+                .forEach(other -> dissenters.putIfAbsent(template, other)));
+        return dissenters;
     }
 }
