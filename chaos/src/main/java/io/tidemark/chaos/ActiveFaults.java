@@ -9,6 +9,7 @@ import io.tidemark.LinkFault;
 import io.tidemark.NodeDisk;
 import io.tidemark.SecurityChange;
 import io.tidemark.ServiceFault;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.node.FaultClaims;
 import io.tidemark.requests.RequestFault;
 import io.tidemark.state.NodeState;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -27,7 +27,7 @@ import java.util.function.Function;
 final class ActiveFaults {
     private final Cluster cluster;
     private final FaultSet toHeal;
-    private final long startNanos = System.nanoTime();
+    private final long startNanos = SystemTime.nanos();
     private final Set<Integer> refusing = ConcurrentHashMap.newKeySet();
     private final Set<Integer> evicted = ConcurrentHashMap.newKeySet();
     private final List<LinkFault> linkFaults = new ArrayList<>();
@@ -65,7 +65,7 @@ final class ActiveFaults {
     }
 
     synchronized void remember(String kind, String target) {
-        timeline.add(new Fault(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos), kind, target));
+        timeline.add(new Fault(SystemTime.since(startNanos).toMillis(), kind, target));
     }
 
     /** Does something that needs no heal, and notes it in the timeline. */

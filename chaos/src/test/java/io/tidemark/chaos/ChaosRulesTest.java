@@ -1,14 +1,20 @@
 package io.tidemark.chaos;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.rules.GeneralRules;
 import io.tidemark.rules.ModuleCode;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +27,13 @@ class ChaosRulesTest {
             .resideInAnyPackage("io.tidemark.junit5..", "org.junit..")
             .because("chaos must also work with other test frameworks; inject it through"
                     + " io.tidemark.spi.ParameterProvider instead");
+
+    private static final ArchRule ONE_CLASS_READS_THE_CLOCK = noClasses()
+            .that()
+            .doNotBelongToAnyOf(SystemTime.class)
+            .should()
+            .accessTargetWhere(describe("the target reads the system's clock", ChaosRulesTest::readsTheClock))
+            .because("the clock has one adapter; call SystemTime instead");
 
     private static final String RECORDED =
             "records the calls of any version of kafka-clients, whose interfaces have different methods";
@@ -58,12 +71,32 @@ class ChaosRulesTest {
     }
 
     @Test
+    void oneClassReadsTheClock() {
+        ONE_CLASS_READS_THE_CLOCK.check(MODULE.classes());
+    }
+
+    private static boolean readsTheClock(JavaAccess<?> access) {
+        String name = access.getTarget().getName();
+        return access.getTargetOwner().isEquivalentTo(System.class)
+                ? name.equals("nanoTime") || name.equals("currentTimeMillis")
+                : access.getTargetOwner().getPackageName().equals("java.time")
+                        && (name.equals("now")
+                                || (access.getTargetOwner().isAssignableTo(InstantSource.class)
+                                        && name.startsWith("system")));
+    }
+
+    @Test
     void rulesBite() {
         JavaClasses violating = new ClassFileImporter().importClasses(ChaosRulesTest.class, Violating.class);
 
         assertThatThrownBy(() -> KEEPS_TO_ITS_SIDE.check(violating)).hasMessageContaining("instead");
+        assertThatThrownBy(() -> ONE_CLASS_READS_THE_CLOCK.check(violating))
+                .hasMessageContainingAll("nanoTime", "Instant.now");
     }
 
     /** Violates the rule on purpose. */
-    static class Violating {}
+    static class Violating {
+        final LongSupplier nanos = System::nanoTime;
+        final Instant start = Instant.now();
+    }
 }

@@ -2,6 +2,7 @@ package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.backend.process.JvmCommand;
 import io.tidemark.backend.process.RunningProgram;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.secrets.KnownSecrets;
 import java.io.File;
 import java.io.IOException;
@@ -127,9 +128,9 @@ final class ProcessPipeline implements Pipeline {
         int quickEnds = 0;
         try {
             for (RunningProgram running = supervised(); running != null; running = supervised()) {
-                long begunNanos = System.nanoTime();
+                long begunNanos = SystemTime.nanos();
                 running.awaitExit();
-                quickEnds = System.nanoTime() - begunNanos < QUICK_NANOS ? quickEnds + 1 : 0;
+                quickEnds = SystemTime.nanos() - begunNanos < QUICK_NANOS ? quickEnds + 1 : 0;
                 afterExit(running, quickEnds);
             }
         } catch (InterruptedException | UncheckedIOException e) {

@@ -13,6 +13,7 @@ import io.tidemark.broker.transaction.TransactionVersion;
 import io.tidemark.broker.transport.Network;
 import io.tidemark.broker.transport.NodeHost;
 import io.tidemark.broker.types.Uuid;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.state.NodeState;
 import io.tidemark.waiting.Wait;
 import java.time.Duration;
@@ -184,7 +185,7 @@ public final class Gateways implements AutoCloseable {
 
     /** Lets the instances that start from now on shorten their own waits, where their framework allows that. */
     public void shortenWaits() {
-        backOffs = Optional.of(new BackOffClock(() -> System.nanoTime() / 1_000_000));
+        backOffs = Optional.of(new BackOffClock(() -> SystemTime.nanos() / 1_000_000));
     }
 
     /** Returns nothing if the instances keep their own timing. Thread-safe. */

@@ -6,6 +6,7 @@ import io.tidemark.broker.time.Threads;
 import io.tidemark.chaos.Chaos;
 import io.tidemark.chaos.schedule.Schedule.Step;
 import io.tidemark.chaos.schedule.ScheduleResult.PlayedStep;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.state.NodeState;
 import io.tidemark.waiting.Wait;
@@ -71,11 +72,11 @@ final class BackgroundPlayer implements FaultPlayer {
 
     private void run() {
         try {
-            startNanos = System.nanoTime();
+            startNanos = SystemTime.nanos();
             playUpTo(0);
             firstSteps.complete(true);
             Wait.withoutLimit("the end of the test").every(LOOK).until(() -> {
-                playUpTo(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
+                playUpTo(SystemTime.since(startNanos).toMillis());
                 waiting.removeIf(
                         step -> !isStopped && Player.condition(step, conditions).getAsBoolean() && play(step));
                 return isStopped;
@@ -96,7 +97,7 @@ final class BackgroundPlayer implements FaultPlayer {
 
     /** Returns false if the player was stopped before it had its turn. */
     private boolean play(Step step) {
-        long beforeNanos = System.nanoTime();
+        long beforeNanos = SystemTime.nanos();
         AtomicBoolean isInTime = new AtomicBoolean();
         try {
             FaultPlayer.inTurn(cluster, () -> {
@@ -110,7 +111,7 @@ final class BackgroundPlayer implements FaultPlayer {
         } catch (RuntimeException e) {
             throw new ClusterException("Step [" + step + "] failed: " + e.getMessage(), e);
         }
-        startNanos += System.nanoTime() - beforeNanos;
+        startNanos += SystemTime.nanos() - beforeNanos;
         return isInTime.get();
     }
 

@@ -5,6 +5,7 @@ import io.tidemark.chaos.Chaos;
 import io.tidemark.chaos.DeclaredFault;
 import io.tidemark.chaos.schedule.Schedule.Step;
 import io.tidemark.chaos.schedule.ScheduleResult.PlayedStep;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.waiting.Deadline;
 import io.tidemark.waiting.Wait;
@@ -15,7 +16,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
@@ -63,7 +63,7 @@ final class Player {
         Deque<Step> timed = new ArrayDeque<>();
         List<Step> waiting = new ArrayList<>();
         schedule.steps().forEach(step -> (step.condition().isEmpty() ? timed : waiting).add(step));
-        long startNanos = System.nanoTime();
+        long startNanos = SystemTime.nanos();
         Deadline end = Deadline.after(convergence);
         BooleanSupplier playDueSteps = () -> {
             while (!timed.isEmpty() && timed.element().atMs() <= sinceMs(startNanos)) {
@@ -136,7 +136,7 @@ final class Player {
     }
 
     private void heal() {
-        long startNanos = System.nanoTime();
+        long startNanos = SystemTime.nanos();
         try {
             chaos.heal();
             cluster.awaitHealthy(convergence);
@@ -154,6 +154,6 @@ final class Player {
     }
 
     private static long sinceMs(long startNanos) {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+        return SystemTime.since(startNanos).toMillis();
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.exactlyonce.Application.Trap;
-import io.tidemark.chaos.judge.observe.Timing;
+import io.tidemark.chaos.time.SystemTime;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Queue;
@@ -111,7 +111,7 @@ class LateOutputIT extends Bookshop {
     }
 
     private boolean isPaused(int seconds) {
-        return pausedNanos.get() != null && !Timing.hasPassed(Duration.ofSeconds(seconds), pausedNanos.get());
+        return pausedNanos.get() != null && !SystemTime.hasPassed(Duration.ofSeconds(seconds), pausedNanos.get());
     }
 
     /** Judges an application that commits an order when it is in the spool, and whose relay pauses once. */

@@ -2,6 +2,7 @@ package io.tidemark.chaos.gateway.redis;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.tidemark.chaos.time.SystemTime;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -61,7 +62,7 @@ final class RedisConnection implements Closeable {
     }
 
     void renewBudget() {
-        deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(BUDGET_MS);
+        deadlineNanos = SystemTime.nanos() + TimeUnit.MILLISECONDS.toNanos(BUDGET_MS);
         bytesLeft = BUDGET_BYTES;
     }
 
@@ -141,7 +142,7 @@ final class RedisConnection implements Closeable {
         if (result < 0) {
             throw new EOFException("Redis has closed the connection");
         }
-        if (System.nanoTime() - deadlineNanos > 0) {
+        if (SystemTime.nanos() - deadlineNanos > 0) {
             throw new SocketTimeoutException("Reading Redis took more than " + BUDGET_MS / 1_000 + " s");
         }
         return result;

@@ -3,6 +3,7 @@ package io.tidemark.chaos.judge.check;
 import io.tidemark.Cluster;
 import io.tidemark.chaos.judge.check.Observation.Content;
 import io.tidemark.chaos.judge.check.Observation.Output;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.waiting.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ public final class TopicReader implements AutoCloseable {
     private final List<TopicPartition> partitions = new ArrayList<>();
     private final Function<ConsumerRecord<byte[], byte[]>, List<Content>> content;
     private final List<Output> read = new ArrayList<>();
-    private long checkedNanos = System.nanoTime();
+    private long checkedNanos = SystemTime.nanos();
 
     public TopicReader(
             Cluster cluster,
@@ -66,7 +67,7 @@ public final class TopicReader implements AutoCloseable {
 
     /** Asks the nodes, because the consumer keeps its metadata for minutes. */
     private void addNewPartitions() {
-        checkedNanos = System.nanoTime();
+        checkedNanos = SystemTime.nanos();
         add(cluster.partitionsNow().stream()
                 .filter(state -> topics.contains(state.topic()))
                 .map(state -> new TopicPartition(state.topic(), state.partition())));
@@ -74,7 +75,7 @@ public final class TopicReader implements AutoCloseable {
 
     /** Polls once and returns all records so far. */
     public List<Output> poll() {
-        if (System.nanoTime() - checkedNanos > PARTITION_CHECK.toNanos()) {
+        if (SystemTime.nanos() - checkedNanos > PARTITION_CHECK.toNanos()) {
             addNewPartitions();
         }
         if (partitions.isEmpty() && topics.stream().allMatch(topic -> topic.endsWith("-changelog"))) {

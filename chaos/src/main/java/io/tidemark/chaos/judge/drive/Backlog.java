@@ -11,6 +11,7 @@ import io.tidemark.chaos.judge.recover.Timeouts;
 import io.tidemark.chaos.judge.report.Progress.Guess;
 import io.tidemark.chaos.judge.report.Violation;
 import io.tidemark.chaos.judge.run.SourceCalls;
+import io.tidemark.chaos.time.SystemTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -85,9 +86,9 @@ final class Backlog implements AutoCloseable {
 
     /** Waits for the output of the records that were just sent, and keeps the time. Returns false if it stays missing. */
     boolean measureLatency() {
-        long sentNanos = System.nanoTime();
+        long sentNanos = SystemTime.nanos();
         boolean isComplete = awaitEmptyOr(() -> false);
-        latency = Duration.ofNanos(System.nanoTime() - sentNanos);
+        latency = SystemTime.since(sentNanos);
         return isComplete;
     }
 

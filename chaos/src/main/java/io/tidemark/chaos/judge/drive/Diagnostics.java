@@ -5,7 +5,6 @@ import io.tidemark.chaos.judge.check.Observation.Input;
 import io.tidemark.chaos.judge.check.Observation.InputFate;
 import io.tidemark.chaos.judge.observe.Deliveries;
 import io.tidemark.chaos.judge.observe.Journal;
-import io.tidemark.chaos.judge.observe.Timing;
 import io.tidemark.chaos.judge.recover.Diagnosis;
 import io.tidemark.chaos.judge.recover.Diagnosis.Fact;
 import io.tidemark.chaos.judge.recover.Timeouts;
@@ -13,6 +12,7 @@ import io.tidemark.chaos.judge.recover.Uncommitted;
 import io.tidemark.chaos.judge.run.Instances;
 import io.tidemark.chaos.judge.run.Life;
 import io.tidemark.chaos.judge.run.SourceCalls;
+import io.tidemark.chaos.time.SystemTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +92,7 @@ record Diagnostics(Harness harness) {
                 .filter(life -> life.gateway() == last.gateway())
                 .findFirst();
         boolean keepsRewinding =
-                last.rewinds() >= REWINDS_OF_A_LOOP && !Timing.hasPassed(Timeouts.RECENT, last.rewoundNanos());
+                last.rewinds() >= REWINDS_OF_A_LOOP && !SystemTime.hasPassed(Timeouts.RECENT, last.rewoundNanos());
         return new Uncommitted(
                 firstOffset,
                 holder.map(instances::hasLostItsConsumers).orElse(true),

@@ -3,6 +3,7 @@ package io.tidemark.chaos.judge.drive;
 import io.tidemark.Cluster;
 import io.tidemark.chaos.judge.drive.InputProducer.Numbered;
 import io.tidemark.chaos.judge.effects.Rounds;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.state.ReplicaRecord;
 import java.time.Duration;
 import java.util.HashMap;
@@ -35,7 +36,7 @@ final class EventTime {
         long latestMs = topics.stream()
                 .flatMap(topic -> cluster.topic(topic).readCommittedRecords().stream())
                 .mapToLong(ReplicaRecord::timestampMs)
-                .reduce(System.currentTimeMillis(), Math::max);
+                .reduce(SystemTime.now().toEpochMilli(), Math::max);
         this.startMs = latestMs - latestMs % stepMs;
         requireAccepted(startMs + USUAL_ROUNDS * stepMs);
     }
@@ -63,7 +64,7 @@ final class EventTime {
     }
 
     private void requireAccepted(long timestampMs) {
-        if (timestampMs + stepMs - System.currentTimeMillis() > mostAheadMs) {
+        if (timestampMs + stepMs - SystemTime.now().toEpochMilli() > mostAheadMs) {
             throw new IllegalStateException("closingWindows() needs timestamps that lie further ahead than the "
                     + mostAheadMs + " ms which the brokers accept. Give the cluster the config log." + LIMIT + "="
                     + Long.MAX_VALUE + ", or shorten the windows in the test");

@@ -16,6 +16,7 @@ import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.TrialResult.Outcome;
 import io.tidemark.chaos.judge.report.Violation;
 import io.tidemark.chaos.judge.run.Waits;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.spi.TestRun;
 import io.tidemark.waiting.Interruption;
 import io.tidemark.waiting.Wait;
@@ -71,7 +72,7 @@ final class FaultRun implements TestRun, Workload {
 
     @Override
     public String play(List<?> arguments, Body test) throws Throwable {
-        long startNanos = System.nanoTime();
+        long startNanos = SystemTime.nanos();
         try {
             play(sequence.application.apply(arguments), test);
         } catch (AssertionError e) {

@@ -1,6 +1,7 @@
 package io.tidemark.chaos.judge.drive;
 
 import io.tidemark.Cluster;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.secrets.KnownSecrets;
 import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
@@ -86,7 +87,8 @@ final class InputProducer implements AutoCloseable {
         }
         String key = RecordText.shown(record.key());
         long timestamp = Objects.requireNonNullElse(
-                record.timestamp(), Math.max(System.currentTimeMillis(), lastTimestamps.getOrDefault(key, 0L) + 1));
+                record.timestamp(),
+                Math.max(SystemTime.now().toEpochMilli(), lastTimestamps.getOrDefault(key, 0L) + 1));
         lastTimestamps.merge(key, timestamp, Math::max);
         return copy(record, record.partition(), timestamp, record.value());
     }
@@ -94,7 +96,7 @@ final class InputProducer implements AutoCloseable {
     /** Returns a timestamp that is later than all so far. */
     long nextTimestamp() {
         return Math.max(
-                System.currentTimeMillis(),
+                SystemTime.now().toEpochMilli(),
                 1
                         + lastTimestamps.values().stream()
                                 .mapToLong(Long::longValue)

@@ -8,6 +8,7 @@ import io.tidemark.chaos.judge.report.Coverage;
 import io.tidemark.chaos.judge.report.Gap;
 import io.tidemark.chaos.judge.report.Report;
 import io.tidemark.chaos.judge.report.ReportFiles;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.requests.ClientFault;
 import io.tidemark.secrets.Secrets;
 import io.tidemark.spi.TestRepeater.Settings;
@@ -68,7 +69,7 @@ public final class KillSequence implements Iterator<TestRun> {
     void begin(RunWithoutKill first, Secrets ofCluster) {
         secrets = ofCluster;
         expected = first;
-        deadlineNanos = System.nanoTime() + settings.timeLimit().toNanos();
+        deadlineNanos = SystemTime.nanos() + settings.timeLimit().toNanos();
         List<TestRun> lacking = new ArrayList<>();
         for (ClientFault kind : new TreeSet<>(settings.faults())) {
             List<Trial> trials = first.plan.trials(kind, first.isProcess);
@@ -141,7 +142,7 @@ public final class KillSequence implements Iterator<TestRun> {
         if (!hasNext()) {
             throw new NoSuchElementException("All runs were returned");
         }
-        if (runs.peek() instanceof FaultRun && System.nanoTime() - deadlineNanos > 0) {
+        if (runs.peek() instanceof FaultRun && SystemTime.nanos() - deadlineNanos > 0) {
             List<String> names = runs.stream().map(TestRun::name).toList();
             runs.clear();
             runs.add(new Remark(

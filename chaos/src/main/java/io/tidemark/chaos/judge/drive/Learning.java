@@ -8,6 +8,7 @@ import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.TrialResult.Outcome;
 import io.tidemark.chaos.judge.report.Violation;
+import io.tidemark.chaos.time.SystemTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
@@ -99,7 +100,7 @@ final class Learning {
             sendBatch();
             return backlog.awaitEmpty();
         }
-        long startNanos = System.nanoTime();
+        long startNanos = SystemTime.nanos();
         boolean wasBroken = harness.phase().isBroken();
         harness.input().sendAborted(workload.begin(Selection.ABORTED_INPUT));
         if (backlog.laterRecordsCover()) {

@@ -16,6 +16,7 @@ import io.tidemark.chaos.judge.read.RecordFields;
 import io.tidemark.chaos.judge.record.Subject;
 import io.tidemark.chaos.judge.record.Subject.Commits;
 import io.tidemark.chaos.judge.report.Policy.Option;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.effects.Times;
 import java.time.Duration;
 import java.util.Collections;
@@ -25,7 +26,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
@@ -36,7 +36,7 @@ final class LiveSubject implements Subject {
     private final Places reader;
     private final BinaryValues binary;
     private final PreparedRows prepared = new PreparedRows();
-    private final long startNanos = System.nanoTime();
+    private final long startNanos = SystemTime.nanos();
     private final Map<Long, Map<String, List<String>>> fields = new HashMap<>();
     private Map<String, Place> places = Map.of();
     private Map<Long, Snapshot.Letter> letters = Map.of();
@@ -59,7 +59,9 @@ final class LiveSubject implements Subject {
         Map<Long, Map<String, List<String>>> coming = new TreeMap<>();
         records.forEach((number, own) -> coming.put(number, RecordFields.of(binary.decoded(own))));
         prepared.onPrepared(
-                coming, reader.readAfterOwnWrites().values(), new Times(System.currentTimeMillis(), nowMs()));
+                coming,
+                reader.readAfterOwnWrites().values(),
+                new Times(SystemTime.now().toEpochMilli(), nowMs()));
     }
 
     /** Reads the effects. Returns true if they have changed. */
@@ -76,7 +78,7 @@ final class LiveSubject implements Subject {
 
     /** A row in which only the clock has moved is no work of the application, so no wait may last for it. */
     private Map<String, Place> withoutTicks(Map<String, Place> read) {
-        Times times = new Times(System.currentTimeMillis(), 0);
+        Times times = new Times(SystemTime.now().toEpochMilli(), 0);
         Map<String, Place> now = new TreeMap<>(read);
         now.replaceAll((name, place) -> Optional.ofNullable(places.get(name))
                 .filter(old -> old.traits().equals(place.traits()) && !place.hasChangedSince(old, times))
@@ -108,7 +110,7 @@ final class LiveSubject implements Subject {
     /** Returns what was read last. */
     Snapshot last() {
         return new Snapshot(
-                System.currentTimeMillis(),
+                SystemTime.now().toEpochMilli(),
                 samples,
                 places,
                 letters,
@@ -129,7 +131,7 @@ final class LiveSubject implements Subject {
 
     @Override
     public long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+        return SystemTime.since(startNanos).toMillis();
     }
 
     @Override

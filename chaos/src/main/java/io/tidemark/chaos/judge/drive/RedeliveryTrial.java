@@ -8,6 +8,7 @@ import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.Question;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.TrialResult.Outcome;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.requests.ClientFault;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +49,7 @@ record RedeliveryTrial(Harness harness, Backlog backlog, Causes causes) {
                             "May it go unchecked?")));
             return true;
         }
-        long startNanos = System.nanoTime();
+        long startNanos = SystemTime.nanos();
         harness.progress().doing(Selection.SECOND_DELIVERY);
         harness.beginLog(Selection.SECOND_DELIVERY);
         harness.phase().beginFaults();

@@ -1,9 +1,9 @@
 package io.tidemark.chaos.judge.drive;
 
 import io.tidemark.ClusterSecrets;
-import io.tidemark.chaos.judge.observe.Timing;
 import io.tidemark.chaos.judge.report.Progress.Guess;
 import io.tidemark.chaos.judge.run.ApplicationErrors;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.html.Html;
 import io.tidemark.logged.LoggedError;
 import io.tidemark.state.RecordText;
@@ -51,12 +51,12 @@ final class Rejection implements AutoCloseable {
         boolean hasSkipped = backlog.hasCommittedAnExpectedRecord();
         errorNanos =
                 errorNanos == null && errors.first().isPresent() && (errors.isSevere() || (hasSkipped && !hasWritten))
-                        ? (Long) System.nanoTime()
+                        ? (Long) SystemTime.nanos()
                         : errorNanos;
         boolean mayWriteElsewhere = !harness.test().mayKill()
                 || harness.instances().hasHiddenWrites(harness.instances().stages() - 1);
         commitNanos = commitNanos == null && !hasWritten && !mayWriteElsewhere && backlog.isAllCommitted()
-                ? (Long) System.nanoTime()
+                ? (Long) SystemTime.nanos()
                 : commitNanos;
         String what = "has got the first records, "
                 + (hasSkipped ? "has committed offsets past them, and has" : "and has") + " written no output";
@@ -69,8 +69,8 @@ final class Rejection implements AutoCloseable {
         if (isOver && (!hasWritten || errorNanos != null)) {
             fail(what);
         }
-        if ((errorNanos != null && Timing.hasPassed(AFTER_ERROR, errorNanos))
-                || (commitNanos != null && !hasWritten && Timing.hasPassed(AFTER_COMMIT, commitNanos))) {
+        if ((errorNanos != null && SystemTime.hasPassed(AFTER_ERROR, errorNanos))
+                || (commitNanos != null && !hasWritten && SystemTime.hasPassed(AFTER_COMMIT, commitNanos))) {
             harness.progress()
                     .hint(Guess.REJECTED_INPUT, () -> "The application may not accept the input. " + explain(what));
         }

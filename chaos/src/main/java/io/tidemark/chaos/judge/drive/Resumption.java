@@ -1,11 +1,11 @@
 package io.tidemark.chaos.judge.drive;
 
 import io.tidemark.chaos.judge.check.Observation;
-import io.tidemark.chaos.judge.observe.Timing;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.ReportText;
 import io.tidemark.chaos.judge.report.Violation;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.names.RunProperties;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,7 +90,7 @@ final class Resumption {
                         + " had findings");
         found.stream().filter(one -> !one.isOfOneInput()).forEach(harness.coverage()::forget);
         Duration rest = writeOff() ? harness.test().patience() : Duration.ZERO;
-        harms.add(new Harm(found, System.nanoTime(), rest));
+        harms.add(new Harm(found, SystemTime.nanos(), rest));
         harness.phase().resume();
         // The first records may still show what the fault has made the application forget.
         if (works() || (backlog.isPastInput() && works())) {
@@ -172,7 +172,7 @@ final class Resumption {
                     .filter(one -> lacking.contains(one.number()))
                     .forEach(one -> proven.merge(
                             one.cause().mistake(),
-                            Timing.hasPassed(harm.rest(), harm.sinceNanos()),
+                            SystemTime.hasPassed(harm.rest(), harm.sinceNanos()),
                             Boolean::logicalOr));
         }
         return !proven.containsValue(false);

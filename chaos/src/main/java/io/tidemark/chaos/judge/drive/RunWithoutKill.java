@@ -12,6 +12,7 @@ import io.tidemark.chaos.judge.observe.Traffic;
 import io.tidemark.chaos.judge.observe.Trigger;
 import io.tidemark.chaos.judge.plan.RequestPlan;
 import io.tidemark.chaos.judge.run.Waits;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.names.KnownNames;
 import io.tidemark.secrets.Secrets;
 import io.tidemark.spi.TestRepeater.Settings;
@@ -62,9 +63,9 @@ final class RunWithoutKill implements TestRun {
         try (session;
                 application) {
             session.traffic.arm(new Trigger(plan, false, Trigger.Needs.NOTHING, never -> {}));
-            long startNanos = System.nanoTime();
+            long startNanos = SystemTime.nanos();
             test.run();
-            durationNanos = System.nanoTime() - startNanos;
+            durationNanos = SystemTime.nanos() - startNanos;
             isProcess = IntStream.range(0, session.instances.stages()).anyMatch(session.instances::isProcess);
             // The test may end before the application has committed, which it then does while it stops.
             application.close();
@@ -164,7 +165,7 @@ final class RunWithoutKill implements TestRun {
         };
         Course course = Course.ofRepeatedTest(
                 run,
-                () -> System.nanoTime() / 1_000_000,
+                () -> SystemTime.nanos() / 1_000_000,
                 PATIENCE.toMillis(),
                 durationNanos / 1_000_000,
                 records::lackingIn);

@@ -10,6 +10,7 @@ import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.Progress.Guess;
 import io.tidemark.chaos.judge.report.Question;
 import io.tidemark.chaos.judge.report.Violation;
+import io.tidemark.chaos.time.SystemTime;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
@@ -70,13 +71,13 @@ final class Supervisor {
                 latency,
                 harness.test().source() != null,
                 harness.test().policy().has(Option.RESTARTS_LATE));
-        Recovery recovery = new Recovery(timeouts, fault.words(), precedents, System.nanoTime());
+        Recovery recovery = new Recovery(timeouts, fault.words(), precedents, SystemTime.nanos());
         long exchanges = harness.traffic().services().exchanges();
         harness.waits().until(() -> {
             if (isOver.getAsBoolean()) {
                 return true;
             }
-            Decision decision = recovery.onLook(awaited.look(), System.nanoTime());
+            Decision decision = recovery.onLook(awaited.look(), SystemTime.nanos());
             if (decision == Decision.DIAGNOSE) {
                 boolean isCutOff = fault.breaksConnections()
                         && harness.traffic().services().exchanges() == exchanges;

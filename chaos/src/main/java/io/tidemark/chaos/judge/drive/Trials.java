@@ -18,6 +18,7 @@ import io.tidemark.chaos.judge.report.Question;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.TrialResult.Outcome;
 import io.tidemark.chaos.judge.run.Life;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.requests.ClientFault;
 import io.tidemark.state.PartitionState;
 import io.tidemark.waiting.Deadline;
@@ -204,7 +205,7 @@ final class Trials {
     }
 
     private boolean run(Trial trial, boolean isRepetition) {
-        long startNanos = System.nanoTime();
+        long startNanos = SystemTime.nanos();
         harness.progress()
                 .doing((isAheadOfTurn ? "a trial that failed last time" : plan.progress()) + ", " + trial.name());
         harness.beginLog(trial.name());

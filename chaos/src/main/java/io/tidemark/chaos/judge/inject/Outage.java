@@ -3,6 +3,7 @@ package io.tidemark.chaos.judge.inject;
 import io.tidemark.chaos.gateway.BackOffClock;
 import io.tidemark.chaos.judge.observe.Activity;
 import io.tidemark.chaos.judge.observe.Hit;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.logged.CodeLine;
 import io.tidemark.requests.ClientFault;
 import java.time.Duration;
@@ -32,7 +33,7 @@ abstract class Outage extends ServiceFault {
      * it would only begin again.
      */
     static String last(Hit hit, Nemesis nemesis, int mostRequests) {
-        long startNanos = System.nanoTime();
+        long startNanos = SystemTime.nanos();
         Activity victim = hit.activity();
         int leaves = victim.group().leaves();
         // A slow application gets the time for its attempts. An outage that counts none lasts equally long for all.
@@ -49,7 +50,7 @@ abstract class Outage extends ServiceFault {
                 : String.format(
                         Locale.ROOT,
                         " for %.1f s, in %d attempts",
-                        (System.nanoTime() - startNanos) / 1e9,
+                        (SystemTime.nanos() - startNanos) / 1e9,
                         victim.disturbedRequests() + 1);
         // The records that wait for their next attempt may be only in its memory.
         return length + (nemesis.workload.isAllOut() ? "" : nemesis.crashIfOvertaken(hit));

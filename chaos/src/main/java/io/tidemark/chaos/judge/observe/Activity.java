@@ -3,6 +3,7 @@ package io.tidemark.chaos.judge.observe;
 import io.tidemark.chaos.gateway.Exchange;
 import io.tidemark.chaos.gateway.Gateway;
 import io.tidemark.chaos.judge.observe.Step.Role;
+import io.tidemark.chaos.time.SystemTime;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -31,7 +32,7 @@ public final class Activity {
     private Toxic toxic = Toxic.NONE;
     private int disturbedRequests;
     private int commits;
-    private long stepNanos = System.nanoTime();
+    private long stepNanos = SystemTime.nanos();
 
     Activity(Gateway gateway, int stage, StepReader reader, GroupActivity group) {
         this.group = group;
@@ -70,7 +71,7 @@ public final class Activity {
         hasPaused = false;
         hasFetched = true;
         awaitsCommit = true;
-        stepNanos = System.nanoTime();
+        stepNanos = SystemTime.nanos();
     }
 
     /** Queries do not count as work, since a poller sends them at rest too. */
@@ -78,7 +79,7 @@ public final class Activity {
         sinceFetch.add(step);
         if (step.role() != Role.QUERY) {
             hasPaused = step.role() == Role.COMMIT && step.isInTransaction() && isAfterPause();
-            stepNanos = System.nanoTime();
+            stepNanos = SystemTime.nanos();
             isInBatch = awaitsCommit;
         }
     }
@@ -88,7 +89,7 @@ public final class Activity {
         if (step.role() == Role.QUERY) {
             return false;
         }
-        stepNanos = System.nanoTime();
+        stepNanos = SystemTime.nanos();
         boolean isCommit = !step.isOutput() && !step.isInTransaction();
         if (isCommit) {
             awaitsCommit = false;
@@ -100,7 +101,7 @@ public final class Activity {
 
     /** Returns true if the instance has taken no step for this time. */
     public synchronized boolean isQuietFor(Duration time) {
-        return Timing.hasPassed(time, stepNanos);
+        return SystemTime.hasPassed(time, stepNanos);
     }
 
     /** Returns true if a step that begins now follows a pause. The offsets of a transaction may overtake its lingering records. */

@@ -3,6 +3,7 @@ package io.tidemark.chaos.judge.observe;
 import io.tidemark.broker.protocol.message.FetchRequest;
 import io.tidemark.chaos.gateway.Exchange;
 import io.tidemark.chaos.gateway.Gateway;
+import io.tidemark.chaos.time.SystemTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,7 @@ public final class Deliveries {
             now = new Last(partition, gateway, clientId, endOffset, -1, 0, 0);
         } else if (fromOffset < before.endOffset) {
             int rewinds = fromOffset == before.rewoundOffset ? before.rewinds + 1 : 1;
-            now = new Last(partition, gateway, clientId, endOffset, fromOffset, rewinds, System.nanoTime());
+            now = new Last(partition, gateway, clientId, endOffset, fromOffset, rewinds, SystemTime.nanos());
         } else {
             now = new Last(
                     partition, gateway, clientId, endOffset, before.rewoundOffset, before.rewinds, before.rewoundNanos);

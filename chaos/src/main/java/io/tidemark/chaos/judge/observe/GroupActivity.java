@@ -7,6 +7,7 @@ import io.tidemark.broker.protocol.message.JoinGroupResponse;
 import io.tidemark.broker.protocol.message.SyncGroupResponse;
 import io.tidemark.chaos.gateway.Exchange;
 import io.tidemark.chaos.judge.observe.Cycle.Membership;
+import io.tidemark.chaos.time.SystemTime;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -37,10 +38,10 @@ public final class GroupActivity {
     private boolean hasPolled;
     private int heartbeats;
     private int leaves;
-    private long fetchNanos = System.nanoTime();
+    private long fetchNanos = SystemTime.nanos();
 
-    private long changeNanos = System.nanoTime();
-    private long exchangeNanos = System.nanoTime();
+    private long changeNanos = SystemTime.nanos();
+    private long exchangeNanos = SystemTime.nanos();
 
     private record Member(String group, String clientId) {}
 
@@ -50,7 +51,7 @@ public final class GroupActivity {
         boolean isStable;
         boolean isJoining;
         int generation = Integer.MAX_VALUE;
-        long changeNanos = System.nanoTime();
+        long changeNanos = SystemTime.nanos();
     }
 
     GroupActivity(Predicate<String> isWorking) {
@@ -65,7 +66,7 @@ public final class GroupActivity {
     /** Returns the group in which a rebalance begins with this request or answer, if any. */
     synchronized Optional<String> on(ApiKey api, Exchange exchange) {
         hasConnected = true;
-        exchangeNanos = System.nanoTime();
+        exchangeNanos = SystemTime.nanos();
 
         if (api == ApiKey.FETCH || api == ApiKey.SHARE_FETCH) {
             hasPolled = true;
@@ -126,7 +127,7 @@ public final class GroupActivity {
             state.isStable = GroupMessages.confirms(answer);
         }
         if (!state.isStable) {
-            state.changeNanos = System.nanoTime();
+            state.changeNanos = SystemTime.nanos();
         }
         return Optional.empty();
     }
@@ -136,7 +137,7 @@ public final class GroupActivity {
         members.forEach((member, state) -> {
             if (member.group().equals(group)) {
                 state.isStable = false;
-                state.changeNanos = System.nanoTime();
+                state.changeNanos = SystemTime.nanos();
             }
         });
     }
@@ -163,12 +164,12 @@ public final class GroupActivity {
 
     /** Returns false if it has stopped fetching, because the thread that polls is busy. */
     public synchronized boolean isPolling() {
-        return !Timing.hasPassed(Timing.MOMENT.multipliedBy(2), fetchNanos);
+        return !SystemTime.hasPassed(Timing.MOMENT.multipliedBy(2), fetchNanos);
     }
 
     /** Returns true if it has asked for records, and has sent any request within this time. */
     public synchronized boolean isResponsive(Duration time) {
-        return hasPolled && !Timing.hasPassed(time, exchangeNanos);
+        return hasPolled && !SystemTime.hasPassed(time, exchangeNanos);
     }
 
     /** Returns true if its consumers have left the groups that process input. */
@@ -200,13 +201,13 @@ public final class GroupActivity {
                 .map(Map.Entry::getValue)
                 .toList();
         return states.isEmpty()
-                ? isPatient && Timing.hasPassed(Timing.REBALANCE, changeNanos)
+                ? isPatient && SystemTime.hasPassed(Timing.REBALANCE, changeNanos)
                 : states.stream()
-                        .allMatch(state ->
-                                state.isStable || (isPatient && Timing.hasPassed(Timing.REBALANCE, state.changeNanos)));
+                        .allMatch(state -> state.isStable
+                                || (isPatient && SystemTime.hasPassed(Timing.REBALANCE, state.changeNanos)));
     }
 
     synchronized boolean isSilentFor(Duration time) {
-        return hasConnected && Timing.hasPassed(time, exchangeNanos);
+        return hasConnected && SystemTime.hasPassed(time, exchangeNanos);
     }
 }

@@ -6,6 +6,7 @@ import io.tidemark.broker.protocol.message.TxnOffsetCommitRequest;
 import io.tidemark.chaos.gateway.Exchange;
 import io.tidemark.chaos.gateway.Gateway;
 import io.tidemark.chaos.judge.report.Moment;
+import io.tidemark.chaos.time.SystemTime;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -41,7 +42,7 @@ public final class Journal {
 
     /** One event. A step changes when it is answered. */
     static final class Entry {
-        final long nanos = System.nanoTime();
+        final long nanos = SystemTime.nanos();
         final int instance;
         final Moment.Kind kind;
         String text;
@@ -119,7 +120,7 @@ public final class Journal {
                 entry.commits.forEach((partition, offset) -> {
                     if (offset > committed(partition)) {
                         advances++;
-                        advancedNanos.put(partition, System.nanoTime());
+                        advancedNanos.put(partition, SystemTime.nanos());
                     }
                 });
                 committed.putAll(entry.commits);
@@ -163,7 +164,7 @@ public final class Journal {
     /** Returns true if the committed offset of a partition has risen within this time. */
     public synchronized boolean hasAdvancedWithin(String partition, Duration time) {
         Long nanos = advancedNanos.get(partition);
-        return nanos != null && !Timing.hasPassed(time, nanos);
+        return nanos != null && !SystemTime.hasPassed(time, nanos);
     }
 
     /** Returns a number that rises when records below these end offsets are first delivered, and when they are committed. */

@@ -17,8 +17,4 @@ public final class Timing {
     public static final Duration REBALANCE = Duration.ofSeconds(8);
 
     private Timing() {}
-
-    public static boolean hasPassed(Duration time, long sinceNanos) {
-        return Duration.ofNanos(System.nanoTime() - sinceNanos).compareTo(time) >= 0;
-    }
 }

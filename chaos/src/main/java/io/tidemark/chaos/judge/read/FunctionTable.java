@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.tidemark.chaos.judge.effects.Effect;
 import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.judge.effects.Write;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.effects.Fields;
 import io.tidemark.json.JsonValue;
 import io.tidemark.json.JsonValue.JsonObject;
@@ -67,7 +68,7 @@ final class FunctionTable {
      */
     Optional<Place> read(long changes, boolean isFresh) {
         if (!isTooLarge && (isFresh || pace.isDue(changes, false))) {
-            long startNanos = System.nanoTime();
+            long startNanos = SystemTime.nanos();
             Map<String, Effect> current = new HashMap<>();
             // A store may return its rows in any order.
             effects = call().stream()

@@ -1,6 +1,7 @@
 package io.tidemark.chaos.judge.read;
 
 import io.tidemark.chaos.judge.observe.Timing;
+import io.tidemark.chaos.time.SystemTime;
 import java.time.Duration;
 
 /** Decides when something is read again, so that what is slow to read leaves most of the time to the application. */
@@ -24,11 +25,11 @@ final class Pace {
     boolean isDue(long changes, boolean isFresh) {
         boolean isCheap = cost.compareTo(CHEAP) < 0;
         if (changes != changesAtRead) {
-            return isFresh || isCheap || Timing.hasPassed(cost.multipliedBy(PAUSES_AFTER_A_WRITE), endNanos);
+            return isFresh || isCheap || SystemTime.hasPassed(cost.multipliedBy(PAUSES_AFTER_A_WRITE), endNanos);
         }
         return (isFresh && (isCheap || !isSettled))
-                || (Timing.hasPassed(Timing.MOMENT, endNanos)
-                        && Timing.hasPassed(cost.multipliedBy(PAUSES_AT_REST), endNanos));
+                || (SystemTime.hasPassed(Timing.MOMENT, endNanos)
+                        && SystemTime.hasPassed(cost.multipliedBy(PAUSES_AT_REST), endNanos));
     }
 
     /** @param changes as it was before the reading began */
@@ -38,7 +39,7 @@ final class Pace {
         }
         changesAtRead = changes;
         isSettled = startNanos - changedNanos >= Timing.MOMENT.toNanos();
-        endNanos = System.nanoTime();
+        endNanos = SystemTime.nanos();
         cost = Duration.ofNanos(endNanos - startNanos);
     }
 }

@@ -3,6 +3,7 @@ package io.tidemark.chaos.judge.read;
 import io.tidemark.chaos.gateway.redis.KeyPattern;
 import io.tidemark.chaos.gateway.redis.KeyType;
 import io.tidemark.chaos.gateway.redis.RedisReader;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.effects.Table;
 import io.tidemark.effects.Table.Column;
 import io.tidemark.effects.TableScanner;
@@ -31,7 +32,7 @@ final class RedisScan implements RedisReader.Receiver {
     private final Predicate<String> isWatched;
     private final Function<String, RedisKeys> patterns;
     private final Map<HeldTable, HeldTable.Reading> readings = new HashMap<>();
-    private final long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(TableScanner.SCAN_SECONDS);
+    private final long endNanos = SystemTime.nanos() + TimeUnit.SECONDS.toNanos(TableScanner.SCAN_SECONDS);
     private long room;
     private int rowsOfLastKey;
     private String lastKey = "";
@@ -89,7 +90,7 @@ final class RedisScan implements RedisReader.Receiver {
 
     @Override
     public boolean hasEnough() {
-        return System.nanoTime() - endNanos > 0;
+        return SystemTime.nanos() - endNanos > 0;
     }
 
     /** Ends the reading of the keys of one pattern. Returns false if it has to be repeated. */

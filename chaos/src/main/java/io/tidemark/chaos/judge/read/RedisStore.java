@@ -7,6 +7,7 @@ import io.tidemark.chaos.gateway.service.ServiceRequest.Language;
 import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.judge.effects.Write;
 import io.tidemark.chaos.judge.observe.Services;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.effects.TableScanner;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ final class RedisStore implements Store {
         if (writes.isEmpty() || (writes.size() == kindsAtRead && !pace.isDue(changes, isFresh))) {
             return;
         }
-        long startNanos = System.nanoTime();
+        long startNanos = SystemTime.nanos();
         Set<String> prefixes = new TreeSet<>();
         Set<String> named = name(writes, prefixes);
         boolean isSmall = reader.size() <= MOST_UNNAMED_ROWS;

@@ -8,8 +8,8 @@ import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.judge.effects.Rounds;
 import io.tidemark.chaos.judge.effects.Write;
 import io.tidemark.chaos.judge.observe.Services;
-import io.tidemark.chaos.judge.observe.Timing;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.effects.Catalog;
 import io.tidemark.effects.TableId;
 import io.tidemark.effects.TableNames;
@@ -132,7 +132,7 @@ final class SqlStore implements Store {
                     id, first -> new SqlTable(holders, id, names.of(id), !known.isAmongFirst(id)));
             room += table.heldBytes();
             // Without a gateway, a write can have come at any time.
-            table.read(open, isUnseen && isFresh ? System.nanoTime() : changes, isFresh, named.contains(id), room);
+            table.read(open, isUnseen && isFresh ? SystemTime.nanos() : changes, isFresh, named.contains(id), room);
             room -= table.heldBytes();
         }
     }
@@ -159,13 +159,13 @@ final class SqlStore implements Store {
     /** A new kind of statement may define a table, or be the first to use one. */
     private Catalog catalog(TableScanner open, List<Services.Sent> writes) throws SQLException {
         Catalog last = catalog;
-        if (last != null && writes.size() == kindsAtCatalog && !Timing.hasPassed(CATALOG_AGE, catalogNanos)) {
+        if (last != null && writes.size() == kindsAtCatalog && !SystemTime.hasPassed(CATALOG_AGE, catalogNanos)) {
             return last;
         }
         Catalog now = open.catalog();
         catalog = now;
         firstTableCount = firstTableCount < 0 ? now.tables().size() : firstTableCount;
-        catalogNanos = System.nanoTime();
+        catalogNanos = SystemTime.nanos();
         kindsAtCatalog = writes.size();
         // A table that is not read takes its name too, so that a name does not depend on what is written.
         now.plain().forEach(names::of);

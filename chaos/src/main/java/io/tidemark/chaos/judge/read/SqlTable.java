@@ -2,6 +2,7 @@ package io.tidemark.chaos.judge.read;
 
 import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.judge.observe.Timing;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.effects.Table;
 import io.tidemark.effects.TableId;
 import io.tidemark.effects.TableScanner;
@@ -66,11 +67,11 @@ final class SqlTable {
             pace = new Pace();
         }
         wasNamed |= isNamed;
-        hasChangedAtRest |= changes == changesAtSurprise && Timing.hasPassed(Timing.MOMENT, surpriseNanos);
+        hasChangedAtRest |= changes == changesAtSurprise && SystemTime.hasPassed(Timing.MOMENT, surpriseNanos);
         if (!held.excess().isEmpty() || !(pace.isDue(changes, isFresh) || (isFresh && !failure.isEmpty()))) {
             return;
         }
-        long startNanos = System.nanoTime();
+        long startNanos = SystemTime.nanos();
         Place before = held.place();
         try {
             TableScanner.Shape now = scanner.describe(id, name);
@@ -92,7 +93,7 @@ final class SqlTable {
                 && before != null
                 && !before.equals(held.place())) {
             changesAtSurprise = changes;
-            surpriseNanos = System.nanoTime();
+            surpriseNanos = SystemTime.nanos();
         }
         changesAtScan = changes;
         pace.onRead(changes, startNanos);
@@ -101,14 +102,14 @@ final class SqlTable {
     /** Returns false if it has to be repeated. */
     private boolean scan(TableScanner scanner, Table empty, long room)
             throws SQLException, TableScanner.UnreadableException {
-        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(TableScanner.SCAN_SECONDS);
+        long endNanos = SystemTime.nanos() + TimeUnit.SECONDS.toNanos(TableScanner.SCAN_SECONDS);
         HeldTable.Reading reading = held.beginReading(
                 empty.columns().stream().map(Table.Column::name).toList(),
                 wasNamed ? Math.max(room, LEAST_ROOM) : room);
         bytes = 0;
         columnGaps = scanner.scan(id, HeldTable.MOST_ROWS + 1, row -> {
             row.forEach(cell -> bytes += EARLIER_CELL_BYTES + cell.length());
-            if (System.nanoTime() - endNanos > 0) {
+            if (SystemTime.nanos() - endNanos > 0) {
                 held.giveUp("reading it takes more than " + TableScanner.SCAN_SECONDS + " s");
             }
             return reading.add(row);

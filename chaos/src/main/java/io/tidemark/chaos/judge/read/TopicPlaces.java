@@ -4,6 +4,7 @@ import io.tidemark.Cluster;
 import io.tidemark.chaos.judge.effects.Effect;
 import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.judge.observe.Timing;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.RecordText;
@@ -83,10 +84,10 @@ final class TopicPlaces {
         Look last = looks.get(partition.name());
         if (last != null
                 && last.stableOffset() == partition.lastStableOffset().getAsLong()
-                && !Timing.hasPassed(Timing.MOMENT, last.nanos())) {
+                && !SystemTime.hasPassed(Timing.MOMENT, last.nanos())) {
             return;
         }
-        looks.put(partition.name(), new Look(partition.lastStableOffset().getAsLong(), System.nanoTime()));
+        looks.put(partition.name(), new Look(partition.lastStableOffset().getAsLong(), SystemTime.nanos()));
         List<ReplicaRecord> records;
         try {
             records =

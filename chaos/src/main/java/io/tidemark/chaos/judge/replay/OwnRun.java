@@ -2,9 +2,9 @@ package io.tidemark.chaos.judge.replay;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
-import io.tidemark.chaos.judge.observe.Timing;
 import io.tidemark.chaos.judge.restore.Checkpoint;
 import io.tidemark.chaos.judge.restore.SavedStores;
+import io.tidemark.chaos.time.SystemTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -56,13 +56,13 @@ final class OwnRun implements AutoCloseable {
     /** Runs in the thread of a broker, which appends the records afterwards. */
     private synchronized void beforeWrite(String topic) {
         Long last = lastWriteNanos.get(topic);
-        if (last == null || Timing.hasPassed(PAUSE, last)) {
+        if (last == null || SystemTime.hasPassed(PAUSE, last)) {
             if (moments.size() == MOST_MOMENTS) {
                 refuse("it and its application write to Kafka at more than " + MOST_MOMENTS + " separate moments");
             }
             attempt(any -> save());
         }
-        lastWriteNanos.put(topic, System.nanoTime());
+        lastWriteNanos.put(topic, SystemTime.nanos());
     }
 
     /** Runs in the thread of a broker, so a test that waits for the commit has not gone on yet. */
@@ -73,10 +73,10 @@ final class OwnRun implements AutoCloseable {
     }
 
     private void save() {
-        long nanos = System.nanoTime();
+        long nanos = SystemTime.nanos();
         moments.add(new Moment(nanos, cluster.clock().now(), stores.save(), atCommit));
         atCommit = Optional.empty();
-        while (!Timing.hasPassed(TICK, nanos)) {
+        while (!SystemTime.hasPassed(TICK, nanos)) {
             LockSupport.parkNanos(TICK.toNanos());
         }
     }
@@ -109,7 +109,7 @@ final class OwnRun implements AutoCloseable {
 
     /** Returns true if no client has written for this time. */
     synchronized boolean isSilentFor(Duration time) {
-        return lastWriteNanos.values().stream().allMatch(last -> Timing.hasPassed(time, last));
+        return lastWriteNanos.values().stream().allMatch(last -> SystemTime.hasPassed(time, last));
     }
 
     /** Returns the moments, the last of which is now. */

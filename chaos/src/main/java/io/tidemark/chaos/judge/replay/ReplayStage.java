@@ -8,6 +8,7 @@ import io.tidemark.chaos.judge.observe.TopicTraffic;
 import io.tidemark.chaos.judge.observe.Traffic;
 import io.tidemark.chaos.judge.recover.Look;
 import io.tidemark.chaos.judge.replay.OwnRecords.Sent;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.errors.ClusterException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -120,9 +121,9 @@ final class ReplayStage implements Stage {
                         .sum()
                 + traffic.journal().advances()
                 + traffic.services().callCount();
-        if (done != work || Timing.hasPassed(BETWEEN_LOOKS, lookNanos)) {
+        if (done != work || SystemTime.hasPassed(BETWEEN_LOOKS, lookNanos)) {
             backlog = backlogOf(now);
-            lookNanos = System.nanoTime();
+            lookNanos = SystemTime.nanos();
         }
         work = done;
         trials.onLook(traffic);

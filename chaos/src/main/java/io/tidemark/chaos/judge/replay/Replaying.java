@@ -20,6 +20,7 @@ import io.tidemark.chaos.judge.report.RunOutput;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
 import io.tidemark.chaos.judge.run.RunScope;
 import io.tidemark.chaos.judge.run.Waits;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.spi.TestReplayer;
 import io.tidemark.spi.TestReplayer.Demands;
 import io.tidemark.state.GroupState;
@@ -174,7 +175,7 @@ final class Replaying {
             return test.demands().isEmpty() && firstTests.containsKey(shape.get());
         });
         TrialLoop loop = new TrialLoop(
-                stage, () -> System.nanoTime() / 1_000_000, test.patience().toMillis(), ignored);
+                stage, () -> SystemTime.nanos() / 1_000_000, test.patience().toMillis(), ignored);
         Consumer<Boolean> conclude = isComplete -> {
             String earlier = test.demands().isEmpty() ? firstTests.getOrDefault(shape.get(), "") : "";
             ReplayHistory history = loop.history().orElse(null);

@@ -3,10 +3,10 @@ package io.tidemark.chaos.judge.replay;
 import io.tidemark.chaos.judge.effects.Effect;
 import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.judge.observe.Services;
-import io.tidemark.chaos.judge.observe.Timing;
 import io.tidemark.chaos.judge.observe.Traffic;
 import io.tidemark.chaos.judge.restore.Checkpoint;
 import io.tidemark.chaos.judge.restore.SavedStores;
+import io.tidemark.chaos.time.SystemTime;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -129,10 +129,10 @@ final class Tables {
     /** Reads the stores again only if the application may have changed them. */
     List<Place> changes() {
         long count = traffic.orElseThrow().services().allChanges();
-        if (count != changesAtRead || Timing.hasPassed(STALE, readNanos)) {
+        if (count != changesAtRead || SystemTime.hasPassed(STALE, readNanos)) {
             changesAtRead = count;
             changes = between(Objects.requireNonNull(begin), stores.save());
-            readNanos = System.nanoTime();
+            readNanos = SystemTime.nanos();
         }
         return changes;
     }

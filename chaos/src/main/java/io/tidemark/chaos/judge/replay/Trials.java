@@ -20,6 +20,7 @@ import io.tidemark.chaos.judge.report.Moment;
 import io.tidemark.chaos.judge.report.Report;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.TrialResult.Outcome;
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.requests.ClientFault;
 import io.tidemark.state.PartitionState;
 import java.time.Duration;
@@ -94,7 +95,7 @@ final class Trials {
         if (isFirst && isRepetition.test(shape())) {
             return Optional.empty();
         }
-        openNanos = System.nanoTime();
+        openNanos = SystemTime.nanos();
         trial = plan.next(false);
         while (trial.filter(one -> one.fault().needsFurtherInput()).isPresent()) {
             coverage.notTried(trial.get().name(), "needs more input than a test sends");
@@ -131,7 +132,7 @@ final class Trials {
 
     /** Returns true while the other records must wait for that fault. An application that commits by count never comes to it. */
     boolean awaitsFirstCommit() {
-        return splitsInput && !hasBegun() && !Timing.hasPassed(Timing.COMMIT_INTERVAL.plus(latency), inputNanos);
+        return splitsInput && !hasBegun() && !SystemTime.hasPassed(Timing.COMMIT_INTERVAL.plus(latency), inputNanos);
     }
 
     /** Returns what two bursts must have in common to show the same. */
@@ -172,7 +173,7 @@ final class Trials {
     }
 
     void onInput() {
-        inputNanos = System.nanoTime();
+        inputNanos = SystemTime.nanos();
     }
 
     /** Measures how long the application takes for its first writes. A poller writes on and on. */
@@ -180,7 +181,7 @@ final class Trials {
         if (trial.isEmpty() && inputNanos != 0) {
             Map<Step, Integer> now = traffic.answeredOutputs();
             if (!now.keySet().equals(outputs.keySet())) {
-                latency = Duration.ofNanos(System.nanoTime() - inputNanos);
+                latency = SystemTime.since(inputNanos);
             }
             outputs = now;
         }

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.judge.report;
 
+import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.requests.ClientFault;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +62,7 @@ public record TrialResult(Label label, Outcome outcome, String story, Duration t
     }
 
     public TrialResult since(long startNanos) {
-        return new TrialResult(label, outcome, story, Duration.ofNanos(System.nanoTime() - startNanos));
+        return new TrialResult(label, outcome, story, SystemTime.since(startNanos));
     }
 
     public boolean wasInjected() {

@@ -5,6 +5,7 @@ import io.tidemark.chaos.gateway.Gateway;
 import io.tidemark.chaos.gateway.InstanceThreads;
 import io.tidemark.chaos.judge.report.Coverage;
 import io.tidemark.chaos.judge.report.Question;
+import io.tidemark.chaos.time.SystemTime;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -59,7 +60,7 @@ public final class Bypasses implements RunScope.Part {
         /** How the names of the threads of its HTTP clients begin. */
         private final List<String> httpClients = new ArrayList<>();
 
-        private final Instant created = Instant.now();
+        private final Instant created = SystemTime.now();
         private volatile long starterId = -1;
         /** The recorder dates the start of a thread when it first runs, which may be after the instance has started. */
         private volatile List<String> threadsAtStart = List.of();
@@ -73,13 +74,13 @@ public final class Bypasses implements RunScope.Part {
 
         public void onStarted() {
             starterId = Thread.currentThread().getId();
-            from = Instant.now();
+            from = SystemTime.now();
             threadsAtStart =
                     Stream.of(InstanceThreads.allThreads()).map(Thread::getName).toList();
         }
 
         public void onEnding() {
-            until = Instant.now();
+            until = SystemTime.now();
             if (gateway.threads().members().stream().map(Thread::getName).anyMatch(UNSEEN_THREADS.asMatchPredicate())) {
                 unseen.add("those of Reactor and of Netty's native transports are not seen");
             }
