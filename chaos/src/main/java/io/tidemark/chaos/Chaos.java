@@ -189,6 +189,23 @@ public final class Chaos implements AutoCloseable {
     }
 
     /**
+     * Silences the connections that clients have open now, as a load balancer does that has lost its state. New connections
+     * work. {@link RequestRule#forgetConnections()} has the details, and can select clients and brokers.
+     */
+    public RequestFault forgetConnections() {
+        return requests().forgetConnections();
+    }
+
+    /**
+     * Silences each connection of a client once it has been idle for a time, as a load balancer with an idle timeout does. New
+     * connections work. A client that closes its idle connections in time never triggers the fault, so a test with only such
+     * clients needs {@link RequestFault#maybe()}. See {@link RequestRule#forgetIdleConnections}.
+     */
+    public RequestFault forgetIdleConnections(Duration idle) {
+        return requests().forgetIdleConnections(idle);
+    }
+
+    /**
      * Cuts the connections between one client and the given brokers, in both directions. Other clients are not
      * affected.
      */

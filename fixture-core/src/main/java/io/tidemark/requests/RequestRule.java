@@ -290,6 +290,30 @@ public final class RequestRule {
     }
 
     /**
+     * Silences the connections that are open now, as a load balancer or NAT gateway does that has lost its state. Neither
+     * requests nor responses pass, and the client gets no error. New connections work. The fault is triggered by the first
+     * request or response that a connection loses. Healing it resets these connections.
+     */
+    public RequestFault forgetConnections() {
+        return declare("forget the open connections", new ConnectionAction.Forget(0));
+    }
+
+    /**
+     * Silences each connection like {@link #forgetConnections()} once it has had no request and no response for a time, as a
+     * load balancer with an idle timeout does. Idle time before this call counts; time by which the test advances the clock
+     * does not, because clients do not see it. A client that closes its idle connections in time never triggers the fault.
+     *
+     * @throws IllegalArgumentException if the time is less than 1 ms
+     */
+    public RequestFault forgetIdleConnections(Duration idle) {
+        if (idle.toMillis() < 1) {
+            throw new IllegalArgumentException("Connections cannot be forgotten after [" + idle
+                    + "]: give 1 ms or more, or use forgetConnections() for all that are open now");
+        }
+        return declare("forget connections idle for " + idle, new ConnectionAction.Forget(idle.toMillis()));
+    }
+
+    /**
      * Drops the request, as a network that loses its packets. The connection is reset after the given time, in which
      * TCP would retransmit in vain.
      */

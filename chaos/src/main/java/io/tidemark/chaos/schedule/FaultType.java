@@ -372,6 +372,17 @@ public enum FaultType {
             true,
             context -> context.chaos().disk(context.number(0)).slowColdReads(context.time(1)),
             ArgumentType.NODE,
+            ArgumentType.TIME),
+
+    /** Silences the connections that clients have open. New ones work. */
+    FORGET_CONNECTIONS("forgetConnections", FaultSeverity.PASSING, true, context -> limited(context)
+            .forgetConnections()),
+    /** Silences each connection of a client once it has been idle for a time. New ones work. */
+    FORGET_IDLE_CONNECTIONS(
+            "forgetIdleConnections",
+            FaultSeverity.PASSING,
+            true,
+            context -> limited(context).forgetIdleConnections(context.time(0)),
             ArgumentType.TIME);
 
     private final String text;
@@ -396,9 +407,11 @@ public enum FaultType {
     }
 
     private static RequestRule some(ActionContext context) {
-        return RequestLimit.limit(context.chaos().requests(), context.arguments())
-                .on(context.argument(0))
-                .times(context.number(1));
+        return limited(context).on(context.argument(0)).times(context.number(1));
+    }
+
+    private static RequestRule limited(ActionContext context) {
+        return RequestLimit.limit(context.chaos().requests(), context.arguments());
     }
 
     void act(ActionContext context) {
@@ -425,7 +438,9 @@ public enum FaultType {
 
     /** Returns true for a request fault, which can be limited by a {@link RequestLimit}. */
     boolean isOfRequests() {
-        return argumentTypes.contains(ArgumentType.API);
+        return argumentTypes.contains(ArgumentType.API)
+                || this == FORGET_CONNECTIONS
+                || this == FORGET_IDLE_CONNECTIONS;
     }
 
     List<ArgumentType> argumentTypes() {

@@ -99,7 +99,7 @@ public final class RandomSchedule {
     /**
      * Chooses every action that must be survived. Actions on topics, groups and transactional ids are included only if
      * one was added before this call. So that a seed keeps its schedule in every release, only {@link #with} chooses
-     * {@link FaultType#SLOW_LOG_DIRECTORY}, {@link FaultType#SLOW_READS} and {@link FaultType#SLOW_COLD_READS}.
+     * the actions that {@link FaultType} lists after {@link FaultType#HEAL}, such as {@link FaultType#SLOW_READS}.
      */
     public RandomSchedule withAll() {
         return with(EnumSet.range(FaultType.KILL, FaultType.HEAL).stream()

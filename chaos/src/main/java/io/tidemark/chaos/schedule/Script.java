@@ -266,6 +266,16 @@ public final class Script {
             return add(FaultType.CLOSE_CONNECTION, api.name(), times);
         }
 
+        /** Silences the connections that clients have open. New ones work. */
+        public Script forgetConnections() {
+            return add(FaultType.FORGET_CONNECTIONS);
+        }
+
+        /** Silences each connection of a client once it has been idle for a time. New ones work. */
+        public Script forgetIdleConnections(Duration idle) {
+            return add(FaultType.FORGET_IDLE_CONNECTIONS, ms(idle));
+        }
+
         /** Drops the segments of a partition from the page cache of a broker. */
         public Script evict(int broker, String topic, int partition) {
             return add(FaultType.EVICT, broker, topic, partition);

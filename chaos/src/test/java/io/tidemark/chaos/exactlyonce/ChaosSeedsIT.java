@@ -84,7 +84,9 @@ class ChaosSeedsIT {
                 .filter(faultType ->
                         faultType.severity() == FaultSeverity.PASSING || faultType.severity() == FaultSeverity.BROKER)
                 // Only an eviction of unread records on the same broker triggers it, which is too rare.
-                .filter(faultType -> faultType != FaultType.SLOW_COLD_READS)
+                // The faults of connections and addresses after it cost a client its timeouts, which a seed does not
+                // last.
+                .filter(faultType -> faultType.compareTo(FaultType.SLOW_COLD_READS) < 0)
                 .filter(faultType -> !triggerCounts.containsKey(faultType))
                 .forEach(missing::add);
         return missing;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tidemark.Cluster;
 import io.tidemark.OpenTransaction;
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.chaos.RawClient;
 import io.tidemark.state.NodeState;
 import java.time.Duration;
 import java.util.List;
@@ -124,6 +125,8 @@ final class FaultTable {
                     trial.chaos().heal();
                     assertThat(trial.clockAhead()).isLessThan(Duration.ofMinutes(5));
                 });
+            case FORGET_CONNECTIONS -> trial -> onlyTheOldConnectionIsSilent(trial, fault);
+            case FORGET_IDLE_CONNECTIONS -> trial -> onlyTheOldConnectionIsSilent(trial, fault + " 1000ms client=old");
             case HEAL_LINKS ->
                 after("stallReplication 3; stallPartition 2 orders 0; healLinks", FaultTrial::onlyBroker3Replicates);
             case HEAL -> after("kill 1; stallReplication 3; heal", FaultTrial::isHealed);
@@ -142,6 +145,21 @@ final class FaultTable {
         int before = coordinator.applyAsInt(trial.cluster());
         trial.play(step);
         assertThat(coordinator.applyAsInt(trial.cluster())).isNotEqualTo(before);
+    }
+
+    private static void onlyTheOldConnectionIsSilent(FaultTrial trial, String step) {
+        String address = trial.cluster().broker(1).address();
+        try (RawClient old = new RawClient(address, "old")) {
+            assertThat(old.isAnswered()).isTrue();
+            trial.play(step);
+            old.idle(Duration.ofSeconds(step.contains("Idle") ? 1 : 0));
+            old.send();
+            trial.awaitTriggered();
+            trial.leads(1);
+            assertThat(old.isSilent()).isTrue();
+            trial.chaos().heal();
+            assertThat(old.receives()).isFalse();
+        }
     }
 
     private static void writeIsDelayed(FaultTrial trial) {

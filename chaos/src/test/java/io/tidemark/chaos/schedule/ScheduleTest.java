@@ -215,7 +215,8 @@ class ScheduleTest {
         all.removeIf(faultType ->
                 faultType.severity() == FaultSeverity.NONE || faultType.severity() == FaultSeverity.DATA_LOSS);
         all.add(FaultType.HEAL);
-        FaultType[] onlyByName = {FaultType.SLOW_LOG_DIRECTORY, FaultType.SLOW_READS, FaultType.SLOW_COLD_READS};
+        FaultType[] onlyByName = EnumSet.complementOf(EnumSet.range(FaultType.KILL, FaultType.HEAL))
+                .toArray(FaultType[]::new);
         assertThat(drawnBy(Schedule.random(1, 1, 2, 3).with(onlyByName))).contains(onlyByName);
         all.removeAll(Set.of(onlyByName));
         assertThat(drawnBy(ofEverything(1))).isEqualTo(all);

@@ -63,7 +63,7 @@ public final class NodeFaults {
         this.clock = new SkewedClock(clusterClock, skewMs);
         this.disk = disk;
         this.listener = listener;
-        this.requests = new NodeRequestFaults(listener, topicNameOf);
+        this.requests = new NodeRequestFaults(clock, listener, topicNameOf);
         disk.onTriggered((how, operation) -> listener.onEvent(new DiskFaultTriggered(how, operation)));
     }
 

@@ -26,18 +26,38 @@ final class InterceptedLink implements Link {
     private final FrameHandler handler;
     private final RequestFaults faults;
     private final LinkActivity activity = new LinkActivity();
+    private final long id;
     private final LinkReport report;
     private @Nullable InterceptedRequest current;
     private @Nullable Object attachment;
     private boolean isWanted = true;
     private boolean isMute;
+    private long lastFrameMs;
+    private long idleMs;
 
     InterceptedLink(InterceptingHost host, Link real, FrameHandler handler, RequestFaults faults) {
         this.host = host;
         this.real = real;
         this.handler = handler;
         this.faults = faults;
-        this.report = new LinkReport(host.nextLinkId(), faults::onMessage);
+        this.id = host.nextLinkId();
+        this.report = new LinkReport(id, faults::onMessage);
+        this.lastFrameMs = faults.elapsedMs();
+    }
+
+    long id() {
+        return id;
+    }
+
+    /** Returns for how long the link was idle before its latest request or response. */
+    long idleMs() {
+        return idleMs;
+    }
+
+    void endIdleTime() {
+        long nowMs = faults.elapsedMs();
+        idleMs = nowMs - lastFrameMs;
+        lastFrameMs = nowMs;
     }
 
     void onFrame(ByteBuf frame) {
@@ -49,6 +69,7 @@ final class InterceptedLink implements Link {
             return;
         }
         current = request;
+        endIdleTime();
         if (activity.onRequest(request)) {
             host.changes.add(request);
         }
@@ -116,6 +137,7 @@ final class InterceptedLink implements Link {
         }
         current = null;
         if (answer != null) {
+            lastFrameMs = faults.elapsedMs();
             real.send(answer);
         }
         apply();

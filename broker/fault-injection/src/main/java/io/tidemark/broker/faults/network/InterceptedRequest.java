@@ -89,6 +89,16 @@ public final class InterceptedRequest {
         return link.loop();
     }
 
+    /** Returns the id of the request's link, see {@link InterceptingHost#lastLinkId}. */
+    public long linkId() {
+        return link.id();
+    }
+
+    /** Returns for how long the link was idle before this request, or before its response once there is one. */
+    public long idleMs() {
+        return link.idleMs();
+    }
+
     /** Returns whether the client still waits for a response. */
     public boolean isOpen() {
         return link.isCurrent(this);
@@ -197,6 +207,7 @@ public final class InterceptedRequest {
     void answered(@Nullable OutboundFrame given) {
         isInHand = false;
         answer = given;
+        link.endIdleTime();
         if (substitute != null && given != null) {
             ApiMessage response = bodyOf(given);
             substitute.changeAnswer().accept(response);

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +32,8 @@ public final class InterceptingHost extends ForwardingHost implements Network {
     private final SenderNames names;
     private final List<InterceptedListener> listeners = new ArrayList<>();
     final ClientChanges changes = new ClientChanges();
+    private final AtomicLong lastLinkId = new AtomicLong();
     private boolean isRefusing;
-    private long lastLinkId;
 
     public InterceptingHost(int nodeId, NodeHost real, RequestFaults faults, SenderNames names) {
         super(real);
@@ -47,7 +48,12 @@ public final class InterceptingHost extends ForwardingHost implements Network {
     }
 
     long nextLinkId() {
-        return ++lastLinkId;
+        return lastLinkId.incrementAndGet();
+    }
+
+    /** Returns the id of the link that was accepted last. Later links have greater ids. From any thread. */
+    public long lastLinkId() {
+        return lastLinkId.get();
     }
 
     /** Returns the client id by which faults select the requests of a link. */

@@ -18,6 +18,11 @@ public interface RequestFaults {
     /** Gets the messages that the fixture keeps account of. */
     default void onMessage(ClientMessage message) {}
 
+    /** Returns the time by which idle links are measured. It leaves out what a test adds to the clock, as clients do. */
+    default long elapsedMs() {
+        return 0;
+    }
+
     /** Returns false if every request passes, so that requests need not be decoded. */
     boolean isActive();
 

@@ -20,6 +20,8 @@ final class ActiveFault {
     private final RequestFaultSpec spec;
     private final NodeListener listener;
     private final SplittableRandom random;
+    /** The id of the last link that the node had accepted when the fault was declared. */
+    private final long lastLinkId;
     /** The requests that wait, by the id with which they can be released. */
     private final Map<Long, Parked> held = new LinkedHashMap<>();
 
@@ -34,7 +36,8 @@ final class ActiveFault {
         }
     }
 
-    ActiveFault(RequestFaultSpec spec, NodeListener listener) {
+    ActiveFault(RequestFaultSpec spec, NodeListener listener, long lastLinkId) {
+        this.lastLinkId = lastLinkId;
         this.spec = spec;
         this.listener = listener;
         this.random = new SplittableRandom(spec.trigger().seed());
@@ -60,6 +63,7 @@ final class ActiveFault {
                 && (!scope().asksForContent()
                         || isReadLater
                         || scope().coversContent(pipeline.facts(), pipeline.topicNames()))
+                && (!action().sparesNewLinks() || pipeline.request().linkId() <= lastLinkId)
                 && action().canApply(pipeline);
     }
 

@@ -55,6 +55,45 @@ public sealed interface ConnectionAction extends RequestAction {
         }
     }
 
+    /**
+     * Silently stops all traffic on a connection that a load balancer has forgotten, from its next request or answer on.
+     *
+     * @param idleMs the time without traffic after which a connection is forgotten; 0 for the connections that are open when
+     *     the fault is declared
+     */
+    record Forget(long idleMs) implements ConnectionAction {
+        @Override
+        public boolean canApply(FaultPipeline pipeline) {
+            return idleMs == 0 || pipeline.request().idleMs() >= idleMs;
+        }
+
+        @Override
+        public boolean sparesNewLinks() {
+            return idleMs == 0;
+        }
+
+        @Override
+        public boolean isOfLink() {
+            return true;
+        }
+
+        @Override
+        public boolean decidesAgainAtAnswer() {
+            return idleMs > 0;
+        }
+
+        @Override
+        public boolean before(FaultPipeline pipeline, ActiveFault fault) {
+            Mute.mute(pipeline, fault);
+            return true;
+        }
+
+        @Override
+        public boolean after(FaultPipeline pipeline, ActiveFault fault) {
+            return before(pipeline, fault);
+        }
+    }
+
     /** Drops the request, and resets the connection after a time, as TCP does when it gives up. */
     record Drop(long giveUpMs) implements ConnectionAction {
         @Override

@@ -171,7 +171,9 @@ final class FaultPipeline {
         answer = given;
         nextTriggered = 0;
         laterFaults = allFaults.stream()
-                .filter(fault -> fault.action().isOfLink() && !knows(fault))
+                .filter(fault -> knows(fault)
+                        ? fault.action().decidesAgainAtAnswer()
+                        : fault.action().isOfLink())
                 .toList()
                 .iterator();
         beginLater();

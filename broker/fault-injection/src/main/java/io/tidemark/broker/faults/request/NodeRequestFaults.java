@@ -7,6 +7,7 @@ import io.tidemark.broker.faults.network.InterceptedRequest;
 import io.tidemark.broker.faults.network.InterceptingHost;
 import io.tidemark.broker.faults.network.RequestFaults;
 import io.tidemark.broker.protocol.OutboundFrame;
+import io.tidemark.broker.time.Clock;
 import io.tidemark.broker.types.Uuid;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class NodeRequestFaults implements RequestFaults {
+    private final Clock clock;
     private final NodeListener listener;
     private final TopicNames topicNames;
     private final RefusedFirstBatches firstBatches = new RefusedFirstBatches();
@@ -32,7 +34,8 @@ public final class NodeRequestFaults implements RequestFaults {
     /**
      * @param topicNameOf returns the name of a topic that the node knows, or null; called on the node's loop
      */
-    public NodeRequestFaults(NodeListener listener, Function<Uuid, @Nullable String> topicNameOf) {
+    public NodeRequestFaults(Clock clock, NodeListener listener, Function<Uuid, @Nullable String> topicNameOf) {
+        this.clock = clock;
         this.listener = listener;
         this.topicNames = new TopicNames(topicNameOf);
     }
@@ -42,7 +45,8 @@ public final class NodeRequestFaults implements RequestFaults {
         if (stalledFollowers == null && spec.action() instanceof FetchAction.WithholdRecords) {
             stalledFollowers = new StalledFollowers(topicNames);
         }
-        faults.add(new ActiveFault(spec, listener));
+        InterceptingHost attached = host;
+        faults.add(new ActiveFault(spec, listener, attached == null ? 0 : attached.lastLinkId()));
     }
 
     /** Ends a fault: it is not applied any more, and the requests that it holds continue. */
@@ -125,6 +129,11 @@ public final class NodeRequestFaults implements RequestFaults {
     /** Returns whether the node refuses connections. */
     public boolean isRefusing() {
         return isRefusing.get();
+    }
+
+    @Override
+    public long elapsedMs() {
+        return clock.elapsedMs();
     }
 
     @Override

@@ -56,6 +56,16 @@ public sealed interface RequestAction
         return false;
     }
 
+    /** Returns true if the action may apply to the answer of a request that it could not apply to. */
+    default boolean decidesAgainAtAnswer() {
+        return false;
+    }
+
+    /** Returns true if the action applies only to the links that were open when the fault was declared. */
+    default boolean sparesNewLinks() {
+        return false;
+    }
+
     /** Returns true if the action needs the offsets of a fetch, also those that only its session has. */
     default boolean needsFetchOffsets() {
         return false;

@@ -13,6 +13,7 @@ import io.tidemark.broker.faults.request.AnswerAction.Answer;
 import io.tidemark.broker.faults.request.AnswerAction.Duplicate;
 import io.tidemark.broker.faults.request.ConnectionAction.Close;
 import io.tidemark.broker.faults.request.ConnectionAction.Drop;
+import io.tidemark.broker.faults.request.ConnectionAction.Forget;
 import io.tidemark.broker.faults.request.ConnectionAction.LoseAnswer;
 import io.tidemark.broker.faults.request.ConnectionAction.Mute;
 import io.tidemark.broker.faults.request.DeliveryAction;
@@ -132,7 +133,11 @@ final class RequestFaultEncoding {
                                 out.writeBoolean(hold.isBefore());
                                 out.writeBoolean(hold.isAfter());
                             },
-                            in -> new Hold(BOOLEAN.read(in), BOOLEAN.read(in)))));
+                            in -> new Hold(BOOLEAN.read(in), BOOLEAN.read(in))),
+                    variant(
+                            Forget.class,
+                            (out, forget) -> out.writeLong(forget.idleMs()),
+                            in -> new Forget(LONG.read(in)))));
 
     static final Encoding<RequestFaultSpec> SPEC = Encoding.of(
             (out, fault) -> {

@@ -87,6 +87,7 @@ class WireEncodingTest {
                 new AnswerAction.Duplicate(),
                 new ConnectionAction.LoseAnswer(),
                 new ConnectionAction.Mute(true),
+                new ConnectionAction.Forget(350_000),
                 new ConnectionAction.Drop(1_500),
                 new ConnectionAction.Close(true),
                 new FetchAction.WithholdRecords(77),
