@@ -1,17 +1,20 @@
 # shellcheck shell=bash
-# The parts of the gate that do not always run. The part whose turn it is runs in any case. A part whose files have changed runs if it
-# fits into the gate's 45 minutes; otherwise the report lists it as not run.
-#   BASE   the commit that the checkout is compared with. The default is where the branch has left origin/main, or on main itself,
-#          the newest release.
+# The parts of the gate that do not always run. They are chosen in this order:
+#   1. Each part whose files the change touches runs, however long that takes. The change is the branch since it has left origin/main,
+#      or on main itself the last commit, and in both cases what is not committed yet.
+#   2. The part whose turn it is runs if it fits into the gate's 45 minutes, and in any case if it is the only one so far.
+#   3. On main, each other part whose files have changed since the newest release runs if it fits. All parts together do not fit.
+# The report lists a chosen part that has not fitted as not run.
+#   BASE   the commit at which the change begins. Nothing before it counts.
 #   TURN   chooses the part that runs unchanged, and the shares of tests. The default is the number of commits.
 #   PARTS  replaces the choice: "all", "none", or names such as "gallery pages". These run however long they take.
 
 # Each line has a part, the minutes that it takes in a lane, and its files as pathspecs of Git.
 part_files='
 gallery      5  .ci/verdicts chaos/gallery/src chaos/gallery/pom.xml chaos/src/main/*/judge/* chaos/src/main/*/exactlyonce/*
-java25       4  pom.xml .mvn
+java25       5  pom.xml .mvn
 java25_junit 4  fixture-junit5/src/main/*/nested/* fixture-junit5/drop-in/src/main/*/patch/*
-services     3  .ci/services chaos/src/*/gateway/* chaos/src/*Postgres* chaos/src/*MariaDb* chaos/src/*Redis* chaos/src/*/judge/restore/*
+services     4  .ci/services chaos/src/*/gateway/* chaos/src/*Postgres* chaos/src/*MariaDb* chaos/src/*Redis* chaos/src/*/judge/restore/*
 systems      4  .ci/systems .gitattributes broker/*/disk/* broker/src/main/*/network/* */PortReservation.java
 conformance  2  .ci/conformance broker/conformance broker/src/main
 pages        3  .ci/pages fixture-core/standalone/src/browser */src/main/*.css */src/main/*.js */src/main/*/html/* */src/main/*/page/*
@@ -61,19 +64,32 @@ part_names() {
   awk 'NF { print $1 }' <<< "$part_files"
 }
 
-default_base() {
+branch_point() {
   local fork
-  if fork=$(git merge-base HEAD origin/main 2> /dev/null) && [ "$fork" != "$(git rev-parse HEAD)" ]; then
-    echo "$fork"
-  else
-    # Several commits may have arrived on main at once, so the parent commit would hide changes.
-    basename -s .zip .ci/released/*.zip | git rev-list --no-walk --max-count=1 --stdin 2> /dev/null || echo "the newest release"
-  fi
+  fork=$(git merge-base HEAD origin/main 2> /dev/null) && [ "$fork" != "$(git rev-parse HEAD)" ] && echo "$fork"
 }
 
-# has_time_for PART
-has_time_for() {
-  [ -n "${PARTS:-}" ] || [ $((SECONDS + 60 * $(awk -v part="$1" '$1 == part { print $2 }' <<< "$part_files"))) -le $((44 * 60)) ]
+newest_release() {
+  basename -s .zip .ci/released/*.zip | git rev-list --no-walk --max-count=1 --stdin 2> /dev/null || echo "the newest release"
+}
+
+# may_start PART
+may_start() {
+  [[ " ${required[*]} " == *" $1 "* ]] \
+    || [ $((SECONDS + 60 * $(awk -v part="$1" '$1 == part { print $2 }' <<< "$part_files"))) -le $((44 * 60)) ]
+}
+
+# start_parts PART...
+start_parts() {
+  local part
+  for part; do
+    await_free_lane
+    if may_start "$part"; then
+      in_lane "The part $part" in_built_copy "part_$part"
+    else
+      not_run+=("the part $part, which this change does not touch: no time was left. Run it with: .ci/full gate-$part")
+    fi
+  done
 }
 
 # has_changed BASE PART
@@ -83,30 +99,46 @@ has_changed() {
   ! git diff --quiet "$1" -- "${row[@]:2}" || [ -n "$(git ls-files --others --exclude-standard -- "${row[@]:2}")" ]
 }
 
-# Sets turn and chosen, and prints the choice. The order moves on with the turn, so that no part is always the last.
+# Sets turn, required and chosen, which begins with the required parts, and prints the choice. The order of the others moves on with
+# the turn, so that no part is always the last.
 choose_parts() {
-  local base names first part
+  local base earlier commit names first part others=()
   turn=${TURN:-$(git rev-list --count HEAD)}
   # With TURN, the scripts would run a share of their short forms.
   unset TURN
-  chosen=()
+  required=()
   case ${PARTS:-} in
-    all) mapfile -t chosen < <(part_names) ;;
+    all) mapfile -t required < <(part_names) ;;
     none) ;;
     '')
-      base=${BASE:-$(default_base)}
-      git cat-file -e "$base^{commit}" 2> /dev/null \
-        || fail "this clone has no commit [$base] to compare with. Set BASE or PARTS, or run \"git fetch --unshallow\""
+      if base=${BASE:-$(branch_point)}; then
+        earlier=$base
+      else
+        # Several commits may have arrived on main at once, so the parent commit alone would hide changes.
+        base=HEAD~ earlier=$(newest_release)
+      fi
+      for commit in "$base" "$earlier"; do
+        git cat-file -e "$commit^{commit}" 2> /dev/null \
+          || fail "this clone has no commit [$commit] to compare with. Set BASE or PARTS, or run \"git fetch --unshallow\""
+      done
       mapfile -t names < <(part_names)
       first=$((turn % ${#names[@]}))
-      chosen=("${names[first]}")
-      for part in "${names[@]:first+1}" "${names[@]:0:first}"; do
-        if has_changed "$base" "$part"; then chosen+=("$part"); fi
+      for part in "${names[@]:first}" "${names[@]:0:first}"; do
+        if has_changed "$base" "$part"; then
+          required+=("$part")
+        elif [ "$part" = "${names[first]}" ] || has_changed "$earlier" "$part"; then
+          others+=("$part")
+        fi
       done
-      echo "Compared with $(git rev-parse --short "$base"). It is the turn of ${chosen[0]}."
+      echo "The change since $(git rev-parse --short "$base") touches [${required[*]}]. It is the turn of ${names[first]}."
+      if [ ${#required[@]} = 0 ]; then
+        required=("${others[0]}")
+        others=("${others[@]:1}")
+      fi
       ;;
-    *) read -ra chosen <<< "$PARTS" ;;
+    *) read -ra required <<< "$PARTS" ;;
   esac
+  chosen=("${required[@]}" "${others[@]}")
   for part in "${chosen[@]}"; do
     grep -qxF -- "$part" <(part_names) || fail "there is no part [$part]. The parts are: $(part_names | xargs)"
   done
