@@ -3,6 +3,7 @@ import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.model.AccessModifier;
 import japicmp.model.JApiBehavior;
+import japicmp.model.JApiChangeStatus;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiMethod;
@@ -48,8 +49,13 @@ final class ApiComparison {
         List<String> oldJars = List.of(release);
         Map<String, ClassFile> oldClasses = classesIn(oldJars);
         Properties api = new Properties();
+        Properties artifacts = new Properties();
         try (JarFile stored = new JarFile(release)) {
             api.load(stored.getInputStream(stored.getEntry("types.txt")));
+            // The first four releases were stored without it.
+            if (stored.getEntry("artifacts.txt") != null) {
+                artifacts.load(stored.getInputStream(stored.getEntry("artifacts.txt")));
+            }
         }
 
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
@@ -66,6 +72,14 @@ final class ApiComparison {
             Set<String> lost = librarySupertypes(name, oldClasses);
             lost.removeAll(librarySupertypes(name, newClasses));
             lost.forEach(supertype -> breaks.add(supertype + ": SUPERTYPE_REMOVED"));
+            if (newClasses.containsKey(name) && newClasses.get(name).isAbstract()) {
+                Set<String> gained = librarySupertypes(name, newClasses);
+                gained.removeAll(librarySupertypes(name, oldClasses));
+                gained.forEach(supertype -> breaks.add(supertype + ": SUPERTYPE_MAY_ADD_ABSTRACT_METHODS"));
+            }
+            if (artifacts.containsKey(name) && !isIn(artifacts.getProperty(name), name, newJars)) {
+                breaks.add("the type: NO_LONGER_IN " + artifacts.getProperty(name));
+            }
             if (newClasses.containsKey(name) && !keepsComponents(oldClasses.get(name), newClasses.get(name))) {
                 breaks.add("the type: RECORD_COMPONENTS_CHANGED");
             }
@@ -78,6 +92,18 @@ final class ApiComparison {
         System.out.println(
                 release + ": " + (compared.size() - broken) + " of " + compared.size() + " types are compatible");
         return broken == 0 && !compared.isEmpty();
+    }
+
+    /** A build names artifacts, so a type that moves to another one may be missing there. */
+    private static boolean isIn(String artifact, String type, List<String> jars) throws IOException {
+        for (String file : jars) {
+            if (new File(file).getName().matches(artifact + "-\\d.*")) {
+                try (JarFile jar = new JarFile(file)) {
+                    return jar.getEntry(type.replace('.', '/') + ".class") != null;
+                }
+            }
+        }
+        return false;
     }
 
     /** Returns the nearest supertypes from other libraries, which japicmp ignores because it does not have their jars. */
@@ -139,6 +165,13 @@ final class ApiComparison {
                 .collect(Collectors.joining(", ", member.getName() + "(", ")"));
         add(breaks, name, member);
         member.getParameters().forEach(parameter -> add(breaks, name, parameter));
+        if (member.getChangeStatus() != JApiChangeStatus.NEW) {
+            // Without the jar of its library, japicmp takes an exception for unchecked.
+            member.getExceptions().stream()
+                    .filter(thrown -> thrown.getChangeStatus() != JApiChangeStatus.UNCHANGED)
+                    .filter(thrown -> !thrown.getName().matches("(java|io\\.tidemark)\\..*"))
+                    .forEach(thrown -> breaks.add(name + ": THROWS_CHANGED " + thrown.getName()));
+        }
     }
 
     private static void add(Set<String> breaks, String name, JApiCompatibility element) {

@@ -28,38 +28,51 @@ import org.objectweb.asm.ClassWriter;
 
 /**
  * Stores the API of a release, and all types that its signatures reach, as class files without code. The entry
- * {@code types.txt} says why each type is API. {@code .ci/api store} runs it.
+ * {@code types.txt} says why each type is API, and {@code artifacts.txt} which artifact has each listed type.
+ * {@code .ci/api store} runs it.
  *
- * <p>Arguments: the release's pom, the folder of its classes, and the zip file to write.
+ * <p>Arguments: the release's {@code versions.md}, a folder with the classes of each artifact in a folder of its name, and
+ * the zip file to write.
  */
 final class ApiSignatures {
-    private static final Pattern LISTED = Pattern.compile("<include>(io\\.tidemark.*)</include>");
+    private static final String IS_LISTED = "listed as API";
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| (?:packages|single types) \\|(.*)");
+    private static final Pattern NAME = Pattern.compile("`(.+?)`");
     private static final Pattern TYPE = Pattern.compile("L(io/tidemark/[\\w/$]+)");
 
     public static void main(String[] arguments) throws IOException {
         Path folder = Path.of(arguments[1]);
         Map<String, ClassFile> classes = new TreeMap<>();
+        Map<String, Path> sources = new TreeMap<>();
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file :
                     files.filter(each -> each.toString().endsWith(".class")).toList()) {
                 ClassFile type = new ClassFile(new DataInputStream(new ByteArrayInputStream(Files.readAllBytes(file))));
                 classes.put(type.getName(), type);
+                sources.put(type.getName(), file);
             }
         }
-        Map<String, String> api = reached(classes, all(LISTED, Files.readString(Path.of(arguments[0]))));
+        String table = String.join("\n", all(ROW, Files.readString(Path.of(arguments[0]))));
+        Map<String, String> api = reached(classes, all(NAME, table));
         if (api.isEmpty()) {
-            throw new IllegalArgumentException("The profile api of the release's pom lists none of its classes");
+            throw new IllegalArgumentException(arguments[0] + " lists none of the release's classes as API");
         }
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(Path.of(arguments[2])))) {
             StringBuilder list = new StringBuilder();
+            StringBuilder artifacts = new StringBuilder();
             for (String type : api.keySet()) {
                 String file = type.replace('.', '/') + ".class";
                 ClassWriter signatures = new ClassWriter(0);
-                new ClassReader(Files.readAllBytes(folder.resolve(file)))
+                new ClassReader(Files.readAllBytes(sources.get(type)))
                         .accept(signatures, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
                 add(zip, file, signatures.toByteArray());
                 list.append(type).append(": ").append(api.get(type)).append('\n');
+                if (api.get(type).equals(IS_LISTED)) {
+                    Path artifact = folder.relativize(sources.get(type)).getName(0);
+                    artifacts.append(type).append(": ").append(artifact).append('\n');
+                }
             }
+            add(zip, "artifacts.txt", artifacts.toString().getBytes(StandardCharsets.UTF_8));
             add(zip, "types.txt", list.toString().getBytes(StandardCharsets.UTF_8));
         }
     }
@@ -79,7 +92,7 @@ final class ApiSignatures {
             boolean isListed =
                     listed.contains(name.split("\\$")[0]) || listed.contains(name.substring(0, name.lastIndexOf('.')));
             if (isListed && canBeNamed(name, classes)) {
-                reached.put(name, "listed as API");
+                reached.put(name, IS_LISTED);
             }
         }
         Deque<String> open = new ArrayDeque<>(reached.keySet());

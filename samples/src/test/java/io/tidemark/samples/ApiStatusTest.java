@@ -59,7 +59,7 @@ class ApiStatusTest {
             TierState -> broker.types.TierSnapshot
             """;
 
-    /** The API as the root pom lists it: packages and single types. */
+    /** The API as {@code docs/versions.md} lists it: packages and single types. */
     private static final List<String> LISTED = new ArrayList<>();
     /** The public top-level types of the API, by their full names. */
     private static final Map<String, ApiType> TYPES = new TreeMap<>();
@@ -77,7 +77,10 @@ class ApiStatusTest {
     @BeforeAll
     static void parseTheApi() throws IOException {
         String pom = Files.readString(DocsTest.ROOT.resolve("pom.xml"));
-        LISTED.addAll(all("<include>(io\\.tidemark.*)</include>", pom));
+        String page = Files.readString(Path.of("docs", "versions.md"));
+        for (String row : all("(?m)^\\| (?:packages|single types) \\|(.*)", page)) {
+            LISTED.addAll(all("`(.+?)`", row));
+        }
         Set<Path> sources = new TreeSet<>();
         for (String module : all("<module>(.+)</module>", pom)) {
             for (String name : LISTED) {

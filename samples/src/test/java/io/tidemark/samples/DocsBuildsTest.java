@@ -51,16 +51,6 @@ class DocsBuildsTest {
     }
 
     @Test
-    void documentedApiIsTheOneThatIsComparedWithARelease() throws IOException {
-        String table =
-                String.join("\n", all("(?m)^\\| (?:packages|single types) \\|(.*)", read("samples/docs/versions.md")));
-
-        assertThat(all("`(.+?)`", table))
-                .isNotEmpty()
-                .containsExactlyInAnyOrderElementsOf(all("<include>(io\\.tidemark.*)</include>", read("pom.xml")));
-    }
-
-    @Test
     void moduleNamesAreTheDocumentedOnes() throws IOException {
         String page = read("samples/docs/versions.md");
         for (String pom : publishedPoms()) {
