@@ -9,10 +9,12 @@ import io.tidemark.inspection.GroupSurvey;
 import io.tidemark.inspection.SubscribedGroup;
 import io.tidemark.logged.ErrorBook;
 import io.tidemark.state.ClusterState;
+import io.tidemark.timeline.Period;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Gives the fixture's other packages what they need to explain the traffic of a cluster. Thread-safe.
@@ -92,6 +94,11 @@ public final class ClusterAccount {
     /** Returns the errors that the applications of a cluster have logged in this JVM. */
     public static ErrorBook errors(Cluster cluster) {
         return cluster.journal().errors();
+    }
+
+    /** Begins a period in the history of a cluster, which ends when the result is called. */
+    public static Supplier<Period> periodFromNow(Cluster cluster) {
+        return Period.fromNow(cluster.members());
     }
 
     /** Returns the state of all nodes and partitions at once, without waiting for work that is under way. */

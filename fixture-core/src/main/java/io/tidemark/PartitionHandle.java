@@ -62,7 +62,26 @@ public final class PartitionHandle {
      * @throws IllegalStateException if the partition has no leader
      */
     public int leader() {
+        return leaderIn(inspection.state());
+    }
+
+    /**
+     * Returns the ids of the brokers that have a replica and do not lead, in ascending order. They need not run or be in
+     * the ISR.
+     *
+     * <pre>{@code
+     * chaos.stallReplication(cluster.partition("orders", 0).followers().get(0));
+     * }</pre>
+     *
+     * @throws IllegalStateException if the partition has no leader
+     */
+    public List<Integer> followers() {
         PartitionState state = inspection.state();
+        leaderIn(state);
+        return state.followers();
+    }
+
+    private int leaderIn(PartitionState state) {
         return state.leader()
                 .orElseThrow(() -> new IllegalStateException("No broker leads " + this
                         + " now; wait for one with assertThat(partition).eventually().hasLeader(id).\n" + state));

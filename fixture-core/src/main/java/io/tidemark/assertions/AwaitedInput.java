@@ -61,7 +61,7 @@ record AwaitedInput(List<String> topics, List<String> groups) {
      * @param awaited the least weight of that other work
      * @return true if there is work that it has not waited for
      */
-    boolean await(TopicAssert topic, RecordSelection selection, Eventually patience, Weight awaited) {
+    boolean await(TopicAssert topic, RecordSelection selection, Patience patience, Weight awaited) {
         TopicHandle output = topic.handle();
         List<Obstacle> last = new ArrayList<>();
         Subject<Gaps> subject = new Subject<>(

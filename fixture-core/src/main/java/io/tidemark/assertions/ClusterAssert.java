@@ -36,12 +36,12 @@ public final class ClusterAssert extends WaitingAssert<ClusterAssert, Cluster> {
     /** Longer than usual, because each check asks for the state of all groups. */
     private static final Duration QUIET_INTERVAL = Duration.ofMillis(10);
 
-    ClusterAssert(Cluster cluster, @Nullable Eventually eventually) {
-        super(cluster, ClusterAssert.class, eventually);
+    ClusterAssert(Cluster cluster, @Nullable Patience patience) {
+        super(cluster, ClusterAssert.class, patience);
     }
 
     @Override
-    ClusterAssert waiting(@Nullable Eventually patience) {
+    ClusterAssert waiting(@Nullable Patience patience) {
         return new ClusterAssert(actual, patience);
     }
 
@@ -159,7 +159,7 @@ public final class ClusterAssert extends WaitingAssert<ClusterAssert, Cluster> {
                 () -> Optional.of(new Work(actual.unfinishedWork())),
                 Absence.UNEXPLAINED,
                 seen -> null);
-        Eventually patience = patience();
+        Patience patience = patience();
         return check(
                 subject,
                 new Expectation<Work>(
@@ -202,13 +202,14 @@ public final class ClusterAssert extends WaitingAssert<ClusterAssert, Cluster> {
             String what, List<Integer> needed, Object expected, Function<ClusterState, Object> actualOf) {
         isNotNull();
         return check(
-                new Subject<>(
-                        "the cluster",
-                        "cluster",
-                        actual,
-                        () -> Optional.of(actual.snapshot()),
-                        Absence.UNEXPLAINED,
-                        seen -> null),
+                new Subject<ClusterState>(
+                                "the cluster",
+                                "cluster",
+                                actual,
+                                () -> Optional.of(actual.snapshot()),
+                                Absence.UNEXPLAINED,
+                                seen -> null)
+                        .recalling((period, first, last) -> period.of(first)),
                 new Expectation<>(what, expected.toString(), state -> {
                     Object seen = actualOf.apply(state);
                     if (seen.equals(expected)) {

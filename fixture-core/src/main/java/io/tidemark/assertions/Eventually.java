@@ -4,14 +4,13 @@ import io.tidemark.assertions.Subject.Look;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.MetSoFar;
 import io.tidemark.assertions.Verdict.Never;
-import io.tidemark.assertions.Verdict.NotYet;
 import io.tidemark.waiting.Wait;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Checks an expectation repeatedly until it is met, can never be met, or the time is up. */
-final class Eventually {
+final class Eventually implements Patience {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(3);
 
     private final Duration timeout;
@@ -26,14 +25,13 @@ final class Eventually {
         this.pollInterval = pollInterval;
     }
 
-    /** Returns the same patience with a longer interval, for a state that is expensive to read. */
-    Eventually every(Duration interval) {
+    @Override
+    public Eventually every(Duration interval) {
         return new Eventually(timeout, interval);
     }
 
-    /** Returns null if the expectation was met, and a description of the failure otherwise. */
-    @Nullable
-    <S> UnmetExpectation await(Subject<S> subject, Expectation<S> expectation) {
+    @Override
+    public <S> @Nullable UnmetExpectation await(Subject<S> subject, Expectation<S> expectation) {
         AtomicReference<S> seen = new AtomicReference<>();
         Look<S> look = Wait.upTo(timeout, expectation.what() + " of " + subject.name())
                 .every(pollInterval)
@@ -64,7 +62,7 @@ final class Eventually {
                     "and it never will be: " + never.reason() + ".",
                     state);
         }
-        String actual = subject.shown((NotYet) verdict);
+        String actual = subject.shown(verdict);
         return new UnmetExpectation(subject.name(), expectation, actual, "after " + timeout.toMillis() + " ms.", state);
     }
 }

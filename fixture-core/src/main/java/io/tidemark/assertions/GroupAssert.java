@@ -45,12 +45,12 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
 
     private static final List<String> TYPES = List.of("classic", "consumer", "share", "streams");
 
-    GroupAssert(GroupHandle group, @Nullable Eventually eventually) {
-        super(group, GroupAssert.class, eventually);
+    GroupAssert(GroupHandle group, @Nullable Patience patience) {
+        super(group, GroupAssert.class, patience);
     }
 
     @Override
-    GroupAssert waiting(@Nullable Eventually patience) {
+    GroupAssert waiting(@Nullable Patience patience) {
         return new GroupAssert(actual, patience);
     }
 
@@ -235,12 +235,14 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
         isNotNull();
         GroupLag lag = new GroupLag(actual);
         Expectation<Lag> none = GroupLag.is("lag", 0, Lag::sum);
-        Eventually patience = patience();
-        if (patience == null) {
-            check(lag.committed(), none);
-            patience = lag.untilNextFetch();
+        Patience patience = patience();
+        if (!(patience instanceof Eventually)) {
+            check(lag.committed(), none, null);
+            check(lag.whole(), none, lag.untilNextFetch());
         }
-        check(lag.whole(), none, patience);
+        if (patience != null) {
+            check(lag.whole(), none, patience);
+        }
         lag.warnOfMissingCommits();
         return this;
     }
@@ -383,7 +385,7 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
             Function<GroupState, @Nullable Mismatch> mismatch) {
         isNotNull();
         return check(
-                Subject.of(actual, actual::snapshotIfPresent),
+                Subject.of(actual, actual::snapshotIfPresent).recalling((period, first, last) -> period.of(first)),
                 new Expectation<GroupState>(what, expected.toString(), group -> {
                             Object seen = actualOf.apply(group);
                             return seen.equals(expected) ? new Met() : new NotYet(seen.toString());

@@ -9,10 +9,12 @@ import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.NotYet;
 import io.tidemark.quiet.FirstLag;
 import io.tidemark.state.GroupState;
+import io.tidemark.timeline.Period;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,11 +59,25 @@ final class GroupLag {
 
     /** Returns the lag in the partitions that have a committed offset. */
     Subject<Lag> committed() {
-        return Subject.of(group, () -> group.snapshotIfPresent().map(state -> new Lag(state, group.lag())));
+        return Subject.of(group, () -> group.snapshotIfPresent().map(state -> new Lag(state, group.lag())))
+                .recalling(GroupLag::between);
     }
 
     Subject<Lag> whole() {
-        return Subject.of(group, () -> group.snapshotIfPresent().map(this::readWhole));
+        return Subject.of(group, () -> group.snapshotIfPresent().map(this::readWhole))
+                .recalling(GroupLag::between);
+    }
+
+    /** A record adds to the lag before the group can commit it, so each partition with a new one had another lag. */
+    private static List<Lag> between(Period period, Lag first, Lag last) {
+        SortedMap<String, Long> higher = new TreeMap<>(first.by());
+        first.by()
+                .forEach((name, lag) -> period.forEachNewRecord(name, record -> {
+                    if (record.offset() >= first.state().committed().getOrDefault(name, 0L)) {
+                        higher.put(name, lag + 1);
+                    }
+                }));
+        return List.of(new Lag(first.state(), higher));
     }
 
     private Lag readWhole(GroupState state) {

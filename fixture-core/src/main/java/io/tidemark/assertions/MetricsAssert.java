@@ -34,12 +34,12 @@ public final class MetricsAssert extends WaitingAssert<MetricsAssert, ClusterMet
     /** Every check reads all metrics of all nodes. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-    MetricsAssert(ClusterMetrics metrics, @Nullable Eventually eventually) {
-        super(metrics, MetricsAssert.class, eventually);
+    MetricsAssert(ClusterMetrics metrics, @Nullable Patience patience) {
+        super(metrics, MetricsAssert.class, patience);
     }
 
     @Override
-    MetricsAssert waiting(@Nullable Eventually patience) {
+    MetricsAssert waiting(@Nullable Patience patience) {
         return new MetricsAssert(actual, patience == null ? null : patience.every(POLL_INTERVAL));
     }
 

@@ -22,12 +22,12 @@ public final class PartitionAssert extends WaitingAssert<PartitionAssert, Partit
     private static final String LED = "partition, or it has no leader that is ready";
     private static final String ASKED = LED + ", or a transaction coordinator does not answer";
 
-    PartitionAssert(PartitionHandle partition, @Nullable Eventually eventually) {
-        super(partition, PartitionAssert.class, eventually);
+    PartitionAssert(PartitionHandle partition, @Nullable Patience patience) {
+        super(partition, PartitionAssert.class, patience);
     }
 
     @Override
-    PartitionAssert waiting(@Nullable Eventually patience) {
+    PartitionAssert waiting(@Nullable Patience patience) {
         return new PartitionAssert(actual, patience);
     }
 
@@ -36,7 +36,7 @@ public final class PartitionAssert extends WaitingAssert<PartitionAssert, Partit
      * replica.
      */
     public PartitionAssert hasLeader(int brokerId) {
-        return check(Expectation.leader(brokerId));
+        return checkDecision(Expectation.leader(brokerId));
     }
 
     /**
@@ -44,7 +44,7 @@ public final class PartitionAssert extends WaitingAssert<PartitionAssert, Partit
      * {@link #eventually()}, fails early if the epoch is already higher.
      */
     public PartitionAssert hasLeaderEpoch(int leaderEpoch) {
-        return check(Expectation.leaderEpoch(leaderEpoch));
+        return checkDecision(Expectation.leaderEpoch(leaderEpoch));
     }
 
     /**
@@ -53,7 +53,7 @@ public final class PartitionAssert extends WaitingAssert<PartitionAssert, Partit
      * broker has no replica.
      */
     public PartitionAssert hasIsr(int... brokerIds) {
-        return check(Expectation.isr(brokerIds));
+        return checkDecision(Expectation.isr(brokerIds));
     }
 
     /**
@@ -62,12 +62,12 @@ public final class PartitionAssert extends WaitingAssert<PartitionAssert, Partit
      * remain in it. With {@link #eventually()}, fails early if a broker has no replica.
      */
     public PartitionAssert hasElr(int... brokerIds) {
-        return check(Expectation.elr(brokerIds));
+        return checkDecision(Expectation.elr(brokerIds));
     }
 
     /** Verifies that all replicas of the partition are in the ISR. */
     public PartitionAssert hasFullIsr() {
-        return check(Expectation.fullIsr());
+        return checkDecision(Expectation.fullIsr());
     }
 
     /**
@@ -106,7 +106,7 @@ public final class PartitionAssert extends WaitingAssert<PartitionAssert, Partit
 
     /** Verifies that the partition has no leader, for example because all its replicas are down. */
     public PartitionAssert hasNoLeader() {
-        return check(Expectation.noLeader());
+        return checkDecision(Expectation.noLeader());
     }
 
     /** Verifies that the partition is offline. The same as {@link #hasNoLeader()}. */
@@ -116,7 +116,7 @@ public final class PartitionAssert extends WaitingAssert<PartitionAssert, Partit
 
     /** Verifies that at least one replica is not in the ISR. */
     public PartitionAssert isUnderReplicated() {
-        return check(Expectation.underReplicated());
+        return checkDecision(Expectation.underReplicated());
     }
 
     /**
@@ -155,7 +155,9 @@ public final class PartitionAssert extends WaitingAssert<PartitionAssert, Partit
 
     /** Verifies the number of open transactions in the partition. */
     public PartitionAssert hasOpenTransactions(int count) {
-        return checkProducers(PartitionProducers.openTransactions("open transactions", count));
+        return check(
+                producers().recalling(PartitionProducers::openBetween),
+                PartitionProducers.openTransactions("open transactions", count));
     }
 
     /**
@@ -183,13 +185,25 @@ public final class PartitionAssert extends WaitingAssert<PartitionAssert, Partit
     }
 
     private PartitionAssert checkProducers(Expectation<PartitionProducers> expectation) {
+        return check(producers(), expectation);
+    }
+
+    private Subject<PartitionProducers> producers() {
         isNotNull();
-        return check(
-                Subject.of(actual, LED, () -> PartitionProducers.of(actual), PartitionProducers::state), expectation);
+        return Subject.of(actual, LED, () -> PartitionProducers.of(actual), PartitionProducers::state);
+    }
+
+    /** Checks what the controller decides. The metadata log has each of its values. */
+    private PartitionAssert checkDecision(Expectation<PartitionState> expectation) {
+        return check(partition().recalling((period, first, last) -> period.of(first)), expectation);
     }
 
     private PartitionAssert check(Expectation<PartitionState> expectation) {
+        return check(partition(), expectation);
+    }
+
+    private Subject<PartitionState> partition() {
         isNotNull();
-        return check(Subject.of(actual, "partition", actual::snapshotIfPresent, state -> state), expectation);
+        return Subject.of(actual, "partition", actual::snapshotIfPresent, state -> state);
     }
 }

@@ -6,6 +6,9 @@ import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ProducerState;
+import io.tidemark.state.TransactionOutcome;
+import io.tidemark.timeline.Period;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -99,6 +102,29 @@ record PartitionProducers(PartitionState state, List<ProducerState> all) {
                                     Long.toString(actual.getAsLong()),
                                     "a later transaction of the producer is open already");
                 });
+    }
+
+    /** Returns the open transactions without each one that has ended in a period, and with the first that has begun. */
+    static List<PartitionProducers> openBetween(Period period, PartitionProducers first, PartitionProducers last) {
+        List<ProducerState> lasting = first.open().stream()
+                .filter(before -> last.open().stream()
+                        .anyMatch(now -> now.transactionStartOffset().equals(before.transactionStartOffset())))
+                .toList();
+        List<ProducerState> more = new ArrayList<>(lasting);
+        period.forEachNewRecord(first.state().name(), record -> {
+            if (more.size() == lasting.size()
+                    && record.transactionOutcome() != TransactionOutcome.PLAIN
+                    && lasting.stream().noneMatch(open -> open.producerId() == record.producerId())) {
+                more.add(new ProducerState(
+                        record.producerId(),
+                        record.producerEpoch(),
+                        -1,
+                        record.timestampMs(),
+                        -1,
+                        OptionalLong.of(record.offset())));
+            }
+        });
+        return List.of(new PartitionProducers(first.state(), lasting), new PartitionProducers(first.state(), more));
     }
 
     private List<ProducerState> open() {

@@ -82,7 +82,7 @@ final class RecordCheck<K, V> {
         this.topic = topic;
         this.reading = reading;
         this.claim = claim;
-        this.mustSettle = claim.isAboutAll() && topic.patience() != null && !topic.awaitsProof();
+        this.mustSettle = claim.isAboutAll() && topic.patience() instanceof Eventually && !topic.awaitsProof();
     }
 
     /** Throws an {@link AssertionError} unless the claim holds. Closes the reading. */
@@ -93,7 +93,7 @@ final class RecordCheck<K, V> {
     }
 
     private void verify() {
-        Eventually patience = topic.patience();
+        Patience patience = topic.patience();
         try {
             topic.check(
                     topic.subject(this::look),

@@ -33,12 +33,12 @@ import org.jspecify.annotations.Nullable;
  */
 @ApiStatus.Stable
 public final class SegmentsAssert extends WaitingAssert<SegmentsAssert, ReplicaSegments> {
-    SegmentsAssert(ReplicaSegments segments, @Nullable Eventually eventually) {
-        super(segments, SegmentsAssert.class, eventually);
+    SegmentsAssert(ReplicaSegments segments, @Nullable Patience patience) {
+        super(segments, SegmentsAssert.class, patience);
     }
 
     @Override
-    SegmentsAssert waiting(@Nullable Eventually patience) {
+    SegmentsAssert waiting(@Nullable Patience patience) {
         return new SegmentsAssert(actual, patience);
     }
 

@@ -6,6 +6,8 @@ import io.tidemark.PartitionHandle;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
 import io.tidemark.state.PartitionState;
+import io.tidemark.timeline.Period;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -22,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param goneSince given the last state seen, returns the reason why the object will never exist again, or null if it
  *     may
  * @param topic the topic to which the object belongs; empty for none
+ * @param past reconstructs the states that no look has seen
  */
 record Subject<S>(
         String name,
@@ -30,8 +33,25 @@ record Subject<S>(
         Supplier<Optional<S>> look,
         Absence absence,
         Function<S, @Nullable String> goneSince,
-        String topic) {
+        String topic,
+        Past<S> past) {
     private static final String UNKNOWN = "unknown";
+
+    /** Returns states that the object had in a period, given those at its start and at its end. */
+    interface Past<S> {
+        List<S> between(Period period, S first, S last);
+    }
+
+    Subject(
+            String name,
+            String kind,
+            Cluster cluster,
+            Supplier<Optional<S>> look,
+            Absence absence,
+            Function<S, @Nullable String> goneSince,
+            String topic) {
+        this(name, kind, cluster, look, absence, goneSince, topic, (period, first, last) -> List.of());
+    }
 
     Subject(
             String name,
@@ -41,6 +61,11 @@ record Subject<S>(
             Absence absence,
             Function<S, @Nullable String> goneSince) {
         this(name, kind, cluster, look, absence, goneSince, "");
+    }
+
+    /** Returns the same subject for a value that can change and change back. */
+    Subject<S> recalling(Past<S> states) {
+        return new Subject<>(name, kind, cluster, look, absence, goneSince, topic, states);
     }
 
     /** The verdict on one state, and that state. */
@@ -109,27 +134,28 @@ record Subject<S>(
      * Returns the actual value for the message of a failure. If the subject does not exist, this includes the names
      * that do.
      */
-    String shown(NotYet verdict) {
-        return verdict.actual() + (verdict.equals(absent()) ? absence.hint() : "");
+    String shown(Verdict verdict) {
+        if (verdict instanceof Never never) {
+            return never.actual() + " (" + never.reason() + ")";
+        }
+        return ((NotYet) verdict).actual() + (verdict.equals(absent()) ? absence.hint() : "");
     }
 
     private static <S> Look<S> closed(@Nullable S before) {
         return new Look<>(new Never(UNKNOWN, "the cluster is closed"), before);
     }
 
-    /** Returns null if the expectation is met, immediately or, with {@code eventually}, in time. */
+    /** Returns null if the expectation is met, immediately or, with patience, over its time. */
     @Nullable
-    UnmetExpectation unmet(Expectation<S> expectation, @Nullable Eventually eventually) {
-        if (eventually != null) {
-            return eventually.await(this, expectation);
+    UnmetExpectation unmet(Expectation<S> expectation, @Nullable Patience patience) {
+        if (patience != null) {
+            return patience.await(this, expectation);
         }
         Look<S> once = judgedBy(expectation, null);
         Verdict verdict = once.verdict();
         if (verdict instanceof Verdict.Met) {
             return null;
         }
-        String seen =
-                verdict instanceof Never never ? never.actual() + " (" + never.reason() + ")" : shown((NotYet) verdict);
-        return new UnmetExpectation(name, expectation, seen, null, once.state());
+        return new UnmetExpectation(name, expectation, shown(verdict), null, once.state());
     }
 }

@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
  */
 @ApiStatus.Stable
 public final class TiersAssert extends WaitingAssert<TiersAssert, PartitionTiers> {
-    TiersAssert(PartitionTiers tiers, @Nullable Eventually eventually) {
-        super(tiers, TiersAssert.class, eventually);
+    TiersAssert(PartitionTiers tiers, @Nullable Patience patience) {
+        super(tiers, TiersAssert.class, patience);
     }
 
     @Override
-    TiersAssert waiting(@Nullable Eventually patience) {
+    TiersAssert waiting(@Nullable Patience patience) {
         return new TiersAssert(actual, patience);
     }
 

@@ -57,22 +57,19 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
     private final RecordSelection selection;
     private final @Nullable AwaitedInput input;
 
-    TopicAssert(TopicHandle topic, RecordSelection selection, @Nullable Eventually eventually) {
-        this(topic, selection, eventually, null);
+    TopicAssert(TopicHandle topic, RecordSelection selection, @Nullable Patience patience) {
+        this(topic, selection, patience, null);
     }
 
     private TopicAssert(
-            TopicHandle topic,
-            RecordSelection selection,
-            @Nullable Eventually eventually,
-            @Nullable AwaitedInput input) {
-        super(topic, TopicAssert.class, eventually);
+            TopicHandle topic, RecordSelection selection, @Nullable Patience patience, @Nullable AwaitedInput input) {
+        super(topic, TopicAssert.class, patience);
         this.selection = selection;
         this.input = input;
     }
 
     @Override
-    TopicAssert waiting(@Nullable Eventually patience) {
+    TopicAssert waiting(@Nullable Patience patience) {
         return new TopicAssert(actual, selection, patience, input);
     }
 
@@ -141,22 +138,23 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
     }
 
     @Override
-    <S> TopicAssert check(Subject<S> subject, Expectation<S> expectation, @Nullable Eventually patience) {
+    <S> TopicAssert check(Subject<S> subject, Expectation<S> expectation, @Nullable Patience patience) {
         if (input == null) {
             return super.check(subject, expectation, patience);
         }
-        Eventually limit = patience == null ? new Eventually(PATIENCE) : patience;
+        Patience limit = patience instanceof Eventually ? patience : new Eventually(PATIENCE);
+        Patience afterwards = patience instanceof Eventually ? null : patience;
         if (input.await(this, selection, limit, Weight.BESIDE)) {
             if (subject.unmet(expectation, null) == null) {
-                return this;
+                return afterwards == null ? this : super.check(subject, expectation, afterwards);
             }
             // The test may expect a result of work that was there before it began.
             input.await(this, selection, limit, Weight.LEFT_OVER);
         }
-        return super.check(subject, expectation, null);
+        return super.check(subject, expectation, afterwards);
     }
 
-    <S> void checkWithoutProof(Subject<S> subject, Expectation<S> expectation, Eventually patience) {
+    <S> void checkWithoutProof(Subject<S> subject, Expectation<S> expectation, Patience patience) {
         super.check(subject, expectation, patience);
     }
 

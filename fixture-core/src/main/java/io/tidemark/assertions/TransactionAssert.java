@@ -30,12 +30,12 @@ public final class TransactionAssert extends WaitingAssert<TransactionAssert, Tr
     private static final List<String> STATES =
             List.of("Empty", "Ongoing", "PrepareCommit", "PrepareAbort", "CompleteCommit", "CompleteAbort");
 
-    TransactionAssert(TransactionHandle transaction, @Nullable Eventually eventually) {
-        super(transaction, TransactionAssert.class, eventually);
+    TransactionAssert(TransactionHandle transaction, @Nullable Patience patience) {
+        super(transaction, TransactionAssert.class, patience);
     }
 
     @Override
-    TransactionAssert waiting(@Nullable Eventually patience) {
+    TransactionAssert waiting(@Nullable Patience patience) {
         return new TransactionAssert(actual, patience);
     }
 
@@ -130,22 +130,25 @@ public final class TransactionAssert extends WaitingAssert<TransactionAssert, Tr
     }
 
     private TransactionAssert check(String what, Object expected, Function<TransactionSnapshot, Object> actualOf) {
-        return check(new Expectation<>(what, expected.toString(), seen -> {
+        Subject<TransactionSnapshot> subject = subject().recalling((period, first, last) -> period.of(first));
+        return check(subject, new Expectation<>(what, expected.toString(), seen -> {
             Object value = actualOf.apply(seen);
             return value.equals(expected) ? new Met() : new NotYet(value.toString());
         }));
     }
 
     private TransactionAssert check(Expectation<TransactionSnapshot> expectation) {
+        return check(subject(), expectation);
+    }
+
+    private Subject<TransactionSnapshot> subject() {
         isNotNull();
-        return check(
-                new Subject<>(
-                        actual.toString(),
-                        "transactional id, or no coordinator that answers",
-                        actual.cluster(),
-                        actual::snapshotIfPresent,
-                        Absence.ofTransaction(actual),
-                        seen -> null),
-                expectation);
+        return new Subject<>(
+                actual.toString(),
+                "transactional id, or no coordinator that answers",
+                actual.cluster(),
+                actual::snapshotIfPresent,
+                Absence.ofTransaction(actual),
+                seen -> null);
     }
 }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the object that was checked, for example {@code orders-0}
  * @param expectation the expectation that was not met
+ * @param relation what was expected of the value, for example {@code to be}
  * @param actual the last value that was seen
  * @param ending why the wait ended; null if there was no wait
  * @param state the last state that was seen; null if there was none
@@ -18,15 +19,21 @@ import org.jspecify.annotations.Nullable;
 record UnmetExpectation(
         String name,
         Expectation<?> expectation,
+        String relation,
         String actual,
         @Nullable String ending,
         @Nullable Object state) {
+    UnmetExpectation(
+            String name, Expectation<?> expectation, String actual, @Nullable String ending, @Nullable Object state) {
+        this(name, expectation, ending == null ? "to be" : "eventually to be", actual, ending, state);
+    }
+
     String message() {
         StringBuilder text = new StringBuilder("\nExpecting ")
                 .append(expectation.what())
                 .append(" of ")
                 .append(name)
-                .append(ending == null ? " to be:\n  " : " eventually to be:\n  ")
+                .append(" " + relation + ":\n  ")
                 .append(expectation.expected())
                 .append("\nbut it was:\n  ")
                 .append(actual);

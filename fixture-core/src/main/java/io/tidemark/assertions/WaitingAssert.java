@@ -14,11 +14,13 @@ import org.jspecify.annotations.Nullable;
  * Base class of all assertions on a cluster. An assertion checks the current state once. After {@link #eventually()} it
  * is repeated until it holds, the time is up, or it can no longer become true: the cluster is closed, the topic is
  * deleted, or a value that only rises is already higher than expected. A stopped node does not end the wait, because a
- * test may restart it. One that has {@linkplain io.tidemark.Cluster#requireNoHalt() halted by itself} does.
+ * test may restart it. One that has {@linkplain io.tidemark.Cluster#requireNoHalt() halted by itself} does. After
+ * {@link #throughout} an assertion must hold now, and for a time.
  *
  * <pre>{@code
  * assertThat(cluster.partition("orders", 0)).eventually().hasHighWatermark(3);                      // 20 s at most
  * assertThat(cluster.group("billing")).eventually(Duration.ofMinutes(1)).hasNoLag();
+ * assertThat(cluster.group("billing")).throughout(Duration.ofSeconds(2)).hasState("Stable");
  * }</pre>
  *
  * @param <A> the type of the assertions
@@ -28,11 +30,12 @@ import org.jspecify.annotations.Nullable;
 public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends AbstractAssert<A, T> {
     static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    private final @Nullable Eventually eventually;
+    private final @Nullable Patience patience;
+    private boolean hasChecked;
 
-    WaitingAssert(T actual, Class<A> type, @Nullable Eventually eventually) {
+    WaitingAssert(T actual, Class<A> type, @Nullable Patience patience) {
         super(actual, type);
-        this.eventually = eventually;
+        this.patience = patience;
     }
 
     /** Makes each of the following assertions wait until it holds, for at most 20 seconds each. */
@@ -46,25 +49,68 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Ab
      * @param timeout how long each assertion waits at most
      */
     public A eventually(Duration timeout) {
+        if (patience instanceof Throughout && !hasChecked) {
+            throw new IllegalStateException(
+                    "No assertion stands between throughout(...) and eventually(), so nothing would"
+                            + " be checked for that time. Write for example eventually().hasLeader(1).throughout(time).hasLeader(1)");
+        }
+        return with(new Eventually(timeout));
+    }
+
+    /**
+     * Makes each of the following assertions check that it holds now, and stays true for a time. It fails as soon as it
+     * is seen to be false, or if the value cannot be seen, for example because a partition has no leader.
+     *
+     * <pre>{@code
+     * assertThat(cluster.partition("orders", 0)).throughout(Duration.ofSeconds(1)).hasLastStableOffset(0);
+     * }</pre>
+     *
+     * <p>The state is read every 10 ms. A shorter change is found in the logs of the cluster at the end of the time, if the
+     * backend can read them. This covers:
+     *
+     * <ul>
+     *   <li>leaders, ISRs, ELRs, open transactions, the active controller, running nodes, and topics that come or go;
+     *   <li>the state, the members, the assignment, the committed offsets and the lag of a group. A new generation or
+     *       group epoch means that the group was not {@code Stable}, unless it is a share group. Of a streams group,
+     *       members and tasks are only read;
+     *   <li>the state and the partitions of a transaction.
+     * </ul>
+     *
+     * <p>Other values, such as metrics, are only read. That misses no change of a value that only rises, such as a high
+     * watermark.
+     *
+     * @param time how long each assertion is checked, one after the other. It is real time, which
+     *     {@linkplain io.tidemark.ClusterClock#advance advancing the clock} does not shorten.
+     * @throws IllegalArgumentException if the time is shorter than a millisecond
+     */
+    public A throughout(Duration time) {
+        if (time.compareTo(Duration.ofMillis(1)) < 0) {
+            throw new IllegalArgumentException("Cannot check an assertion throughout [" + time + "]: use 1 ms or more");
+        }
+        return with(new Throughout(time));
+    }
+
+    private A with(Patience other) {
         isNotNull();
-        A waiting = waiting(new Eventually(timeout));
+        A waiting = waiting(other);
         waiting.info.description(info.description());
         return waiting;
     }
 
     /** Returns the same assertions on the same object, with another patience. */
-    abstract A waiting(@Nullable Eventually patience);
+    abstract A waiting(@Nullable Patience patience);
 
     @Nullable
-    Eventually patience() {
-        return eventually;
+    Patience patience() {
+        return patience;
     }
 
     <S> A check(Subject<S> subject, Expectation<S> expectation) {
-        return check(subject, expectation, eventually);
+        return check(subject, expectation, patience);
     }
 
-    <S> A check(Subject<S> subject, Expectation<S> expectation, @Nullable Eventually patience) {
+    <S> A check(Subject<S> subject, Expectation<S> expectation, @Nullable Patience patience) {
+        hasChecked = true;
         UnmetExpectation unmet = subject.unmet(expectation, patience);
         if (unmet != null) {
             String message = RecordText.legible(unmet.message());
@@ -77,9 +123,11 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Ab
                                     + "\nSecrets were compared, and are hidden here. The difference may be in one of them.");
             @SuppressWarnings("unchecked") // The subject has read it.
             S state = (S) unmet.state();
+            @SuppressWarnings("unchecked") // It was made from the given one.
+            Expectation<S> failed = (Expectation<S>) unmet.expectation();
             Mismatch found = state == null
                     ? new Mismatch.Absent(subject.topic())
-                    : expectation.mismatch().apply(state);
+                    : failed.mismatch().apply(state);
             throw FailedAssertions.note(
                     subject.cluster(), error, found == null ? new Mismatch.State(subject.topic()) : found);
         }

@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +72,7 @@ public final class Node {
     private volatile @Nullable FaultListener listener;
 
     private volatile NodeState state = NodeState.STARTING;
+    private final AtomicInteger outages = new AtomicInteger();
     private volatile BackendNode current;
     private volatile boolean hadFlippedBit;
     private volatile @Nullable Thread endedBy;
@@ -304,6 +306,19 @@ public final class Node {
         return left.isUp() && current.fault() != null ? NodeState.FAILED : left;
     }
 
+    /** Returns how often the node was killed, stopped or paused while it ran. */
+    public int outages() {
+        return outages.get();
+    }
+
+    private void leaveFor(NodeState next) {
+        // Counted first, so that nobody sees the new state, and the count only later.
+        if (state() == NodeState.RUNNING) {
+            outages.incrementAndGet();
+        }
+        state = next;
+    }
+
     /** Throws the reason if the node has halted by itself, and not after a disk fault of the test. */
     public void requireNoHalt() {
         BackendNode run = current;
@@ -344,7 +359,7 @@ public final class Node {
             throw refused("kill", "restart it first");
         }
         endedBy = Thread.currentThread();
-        state = NodeState.KILLED;
+        leaveFor(NodeState.KILLED);
         current.kill();
         control.onNodeEnded(id);
         recordAction(how);
@@ -357,7 +372,7 @@ public final class Node {
             throw refused("cut the power of", "restart it first");
         }
         endedBy = Thread.currentThread();
-        state = NodeState.KILLED;
+        leaveFor(NodeState.KILLED);
         current.losePower(seed);
         control.onNodeEnded(id);
         control.reportCrash(id);
@@ -391,7 +406,7 @@ public final class Node {
             }
             throw e;
         }
-        state = NodeState.STOPPED;
+        leaveFor(NodeState.STOPPED);
         control.onNodeEnded(id);
         recordAction("stopped");
     }
@@ -475,7 +490,7 @@ public final class Node {
         if (state() != NodeState.RUNNING) {
             throw refused("pause", state() == NodeState.PAUSED ? "resume it first" : "restart it first");
         }
-        state = NodeState.PAUSED;
+        leaveFor(NodeState.PAUSED);
         listenerChange = CompletableFuture.allOf();
         current.pause();
         recordAction("paused");

@@ -129,6 +129,14 @@ public record PartitionState(
         return replicas.stream().map(ReplicaState::brokerId).toList();
     }
 
+    /** Returns the ids of the brokers that have a replica and do not lead, in ascending order. Empty without a leader. */
+    public List<Integer> followers() {
+        return replicaIds().stream()
+                .filter(id -> id != leader.orElse(id))
+                .sorted()
+                .toList();
+    }
+
     /** Returns the topic and the partition number as Kafka writes them, for example {@code orders-0}. */
     public String name() {
         return topic + "-" + partition;

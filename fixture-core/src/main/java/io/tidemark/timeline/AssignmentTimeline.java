@@ -1,5 +1,7 @@
 package io.tidemark.timeline;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.tidemark.broker.protocol.group.ConsumerGroupCurrentMemberAssignmentKey;
 import io.tidemark.broker.protocol.group.ConsumerGroupCurrentMemberAssignmentValue;
 import io.tidemark.broker.protocol.group.ConsumerGroupMemberMetadataKey;
@@ -8,11 +10,14 @@ import io.tidemark.broker.protocol.group.ShareGroupCurrentMemberAssignmentKey;
 import io.tidemark.broker.protocol.group.ShareGroupCurrentMemberAssignmentValue;
 import io.tidemark.broker.protocol.group.ShareGroupMemberMetadataKey;
 import io.tidemark.broker.protocol.group.ShareGroupMemberMetadataValue;
+import io.tidemark.state.GroupState.Member;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TimelineEvent.Kind;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -27,21 +32,45 @@ final class AssignmentTimeline {
 
     private final TopicNames topics;
     private final Map<String, String> clientIds = new HashMap<>();
-    private final KeptEvents events;
 
-    AssignmentTimeline(TopicNames topics, KeptEvents events) {
-        this.topics = topics;
-        this.events = events;
-    }
-
-    void read(ReplicaRecord record) {
-        CoordinatorRecord coordinator = CoordinatorRecord.of(record);
-        if (coordinator != null) {
-            add(record.timestampMs(), coordinator);
+    /** The partitions that a member has from a time on. */
+    record Assignment(long timestampMs, String groupId, Member member) {
+        TimelineEvent event() {
+            return new TimelineEvent(
+                    timestampMs,
+                    Kind.ASSIGNMENT,
+                    groupId,
+                    member.clientId() + " has " + member.assigned() + " in epoch " + member.epoch());
         }
     }
 
-    private void add(long timestampMs, CoordinatorRecord record) {
+    AssignmentTimeline(TopicNames topics) {
+        this.topics = topics;
+    }
+
+    /** Returns the id of the member whose assignment a tombstone removes. */
+    static Optional<String> leaver(ReplicaRecord record) {
+        byte[] key = record.key();
+        if (key == null || record.value() != null) {
+            return Optional.empty();
+        }
+        ByteBuf typed = Unpooled.wrappedBuffer(key);
+        CoordinatorRecord tombstone = new CoordinatorRecord(typed.readShort(), typed, Unpooled.EMPTY_BUFFER);
+        // Both types of keys have the same fields.
+        return tombstone.type() == CONSUMER_ASSIGNMENT || tombstone.type() == SHARE_ASSIGNMENT
+                ? Optional.of(tombstone
+                        .key(new ConsumerGroupCurrentMemberAssignmentKey())
+                        .memberId())
+                : Optional.empty();
+    }
+
+    /** Takes the next record of the log, and returns the assignment that it has. */
+    Optional<Assignment> read(ReplicaRecord record) {
+        CoordinatorRecord coordinator = CoordinatorRecord.of(record);
+        return coordinator == null ? Optional.empty() : read(record.timestampMs(), coordinator);
+    }
+
+    private Optional<Assignment> read(long timestampMs, CoordinatorRecord record) {
         switch (record.type()) {
             case CONSUMER_MEMBER ->
                 clientIds.put(
@@ -55,7 +84,7 @@ final class AssignmentTimeline {
                 ConsumerGroupCurrentMemberAssignmentKey key = record.key(new ConsumerGroupCurrentMemberAssignmentKey());
                 ConsumerGroupCurrentMemberAssignmentValue value =
                         record.value(new ConsumerGroupCurrentMemberAssignmentValue());
-                add(
+                return of(
                         timestampMs,
                         key.groupId(),
                         key.memberId(),
@@ -67,7 +96,7 @@ final class AssignmentTimeline {
                 ShareGroupCurrentMemberAssignmentKey key = record.key(new ShareGroupCurrentMemberAssignmentKey());
                 ShareGroupCurrentMemberAssignmentValue value =
                         record.value(new ShareGroupCurrentMemberAssignmentValue());
-                add(
+                return of(
                         timestampMs,
                         key.groupId(),
                         key.memberId(),
@@ -77,14 +106,15 @@ final class AssignmentTimeline {
             }
             default -> {}
         }
+        return Optional.empty();
     }
 
-    private void add(long timestampMs, String groupId, String memberId, int epoch, Stream<String> partitions) {
-        events.add(new TimelineEvent(
+    private Optional<Assignment> of(
+            long timestampMs, String groupId, String memberId, int epoch, Stream<String> partitions) {
+        List<String> names = partitions.toList();
+        return Optional.of(new Assignment(
                 timestampMs,
-                Kind.ASSIGNMENT,
                 groupId,
-                clientIds.getOrDefault(memberId, memberId) + " has "
-                        + partitions.sorted().toList() + " in epoch " + epoch));
+                new Member(memberId, clientIds.getOrDefault(memberId, memberId), epoch, names, names)));
     }
 }

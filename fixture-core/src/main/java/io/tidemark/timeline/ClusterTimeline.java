@@ -51,9 +51,12 @@ public final class ClusterTimeline {
     private static void addCoordinators(ClusterNodes nodes, KeptEvents events) {
         ClusterView view = nodes.view();
         TopicNames topics = TopicNames.of(view.metadata());
+        AssignmentTimeline assignments = new AssignmentTimeline(topics);
         Map<String, Consumer<ReplicaRecord>> readers = Map.of(
                 InternalTopics.CONSUMER_OFFSETS,
-                        reader(GroupTimeline::eventOf, events).andThen(new AssignmentTimeline(topics, events)::read),
+                        reader(GroupTimeline::eventOf, events)
+                                .andThen(
+                                        record -> assignments.read(record).ifPresent(each -> events.add(each.event()))),
                 InternalTopics.SHARE_GROUP_STATE, reader(record -> DeliveryTimeline.eventOf(record, topics), events),
                 InternalTopics.TRANSACTION_STATE, reader(TransactionTimeline::eventOf, events));
         for (PartitionState partition : view.partitions()) {

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the history of groups from the records of {@code __consumer_offsets}. */
 public final class GroupTimeline {
     private static final short OFFSET_KEY = 1;
-    private static final short GROUP_KEY = 2;
+    static final short GROUP_KEY = 2;
     private static final short CONSUMER_GROUP_KEY = 3;
     private static final short SHARE_GROUP_KEY = 11;
     private static final short STREAMS_GROUP_KEY = 17;
@@ -59,7 +59,7 @@ public final class GroupTimeline {
     }
 
     /** Returns the generation of a classic group, or the group epoch of another group. */
-    private static int generation(CoordinatorRecord record) {
+    static int generation(CoordinatorRecord record) {
         return switch (record.type()) {
             case GROUP_KEY -> record.value(new GroupMetadataValue()).generation();
             case SHARE_GROUP_KEY -> record.value(new ShareGroupMetadataValue()).epoch();
@@ -70,7 +70,7 @@ public final class GroupTimeline {
     }
 
     /** Returns the group id in the key of a group's record, also of a tombstone; null for other types of keys. */
-    private static @Nullable String groupOf(byte @Nullable [] key) {
+    static @Nullable String groupOf(byte @Nullable [] key) {
         ByteBuf typed = Unpooled.wrappedBuffer(key == null ? new byte[Short.BYTES] : key);
         short type = typed.readShort();
         if (type != GROUP_KEY && type != CONSUMER_GROUP_KEY && type != SHARE_GROUP_KEY && type != STREAMS_GROUP_KEY) {

@@ -17,6 +17,9 @@ import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.types.Uuid;
 import io.tidemark.files.ReplicaFiles;
 import io.tidemark.secrets.SecretRule;
+import io.tidemark.state.NodeState;
+import io.tidemark.state.PartitionState;
+import io.tidemark.state.ReplicaState;
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TimelineEvent.Kind;
 import java.nio.file.Path;
@@ -24,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 
 /**
@@ -127,6 +131,28 @@ final class MetadataTimeline {
                         isElection ? before.leaderEpoch() + 1 : before.leaderEpoch(),
                         isr),
                 isElection);
+    }
+
+    /** Returns a partition with the leader, the ISR and the ELR that it has after a change. */
+    static PartitionState changed(PartitionState before, PartitionChangeRecord change) {
+        boolean isElection = change.leader() != LEADER_UNCHANGED;
+        OptionalInt elected = change.leader() < 0 ? OptionalInt.empty() : OptionalInt.of(change.leader());
+        List<Integer> replicas = Objects.requireNonNullElse(change.replicas(), before.replicaIds());
+        return new PartitionState(
+                before.topic(),
+                before.partition(),
+                before.topicId(),
+                isElection ? elected : before.leader(),
+                before.leaderEpoch() + (isElection ? 1 : 0),
+                before.partitionEpoch() + 1,
+                Objects.requireNonNullElse(change.isr(), before.isr()),
+                Objects.requireNonNullElse(change.eligibleLeaderReplicas(), before.elr()),
+                replicas.stream()
+                        .map(id -> new ReplicaState(id, NodeState.RUNNING, null))
+                        .toList(),
+                before.uncleanElection(),
+                before.metadataOffset(),
+                before.seed());
     }
 
     private void change(long timestampMs, String name, Partition now, boolean isElection) {

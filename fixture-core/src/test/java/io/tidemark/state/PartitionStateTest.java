@@ -32,6 +32,13 @@ class PartitionStateTest {
     }
 
     @Test
+    void aReplicaThatIsDownIsAFollowerToo() {
+        PartitionState state = state(2, 1, Replicas.leader(1, 0, 5, 4, 4), Replicas.follower(1, 0, 5, 3, 3));
+
+        assertThat(state.followers()).containsExactly(1, 3);
+    }
+
+    @Test
     void showsEveryReplica() {
         PartitionState state = state(2, 1, Replicas.leader(1, 0, 5, 4, 4), Replicas.follower(1, 2, 5, 3, 3));
 

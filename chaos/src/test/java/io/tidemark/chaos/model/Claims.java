@@ -8,6 +8,7 @@ import io.tidemark.assertions.PartitionAssert;
 import io.tidemark.assertions.TopicAssert;
 import io.tidemark.assertions.WaitingAssert;
 import io.tidemark.chaos.model.Tally.Result;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class Claims {
     /** How many claims of a kind are drawn after a call. All are checked at the end of a sequence. */
     private static final int PER_CALL = Integer.getInteger("tidemark.model.claims", 6);
+
+    /** One in so many claims beside applications is also checked for a time. They stand still between two calls. */
+    private static final int PER_LASTING = 8;
 
     private final Trial trial;
     private final List<Runnable> checks = new ArrayList<>();
@@ -83,14 +87,25 @@ final class Claims {
 
         @Override
         void passesIf(boolean holds, String java, Consumer<A> assertion) {
+            boolean isLasting = trial.applications != null && !mayBeLate && checks.size() % PER_LASTING == 0;
             checks.add(() -> {
-                if (holds) {
-                    requirePass(java, assertion);
-                } else {
-                    requireFailure(java, catchThrowable(() -> assertion.accept(start.get())));
+                check(holds, java, assertion);
+                if (isLasting) {
+                    check(
+                            holds,
+                            "throughout(Duration.ofMillis(1))." + java,
+                            it -> assertion.accept(it.throughout(Duration.ofMillis(1))));
                 }
-                count(java, holds ? Result.TRUE_AND_PASSED : Result.FALSE_AND_REJECTED);
             });
+        }
+
+        private void check(boolean holds, String java, Consumer<A> assertion) {
+            if (holds) {
+                requirePass(java, assertion);
+            } else {
+                requireFailure(java, catchThrowable(() -> assertion.accept(start.get())));
+            }
+            count(java, holds ? Result.TRUE_AND_PASSED : Result.FALSE_AND_REJECTED);
         }
 
         /** Claims that an assertion takes its argument for a mistake in the test. */

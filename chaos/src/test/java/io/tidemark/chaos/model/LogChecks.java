@@ -3,6 +3,7 @@ package io.tidemark.chaos.model;
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static io.tidemark.chaos.model.Topics.INPUT;
 import static io.tidemark.chaos.model.Transcript.arguments;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.assertions.PartitionAssert;
 import io.tidemark.assertions.TopicAssert;
@@ -44,6 +45,12 @@ final class LogChecks {
         var metadata = Wire.metadata(trial.cluster, topic, number);
         int leader = metadata.leaderId();
         partition.passesOnlyFor(leader, "hasLeader", PartitionAssert::hasLeader);
+        assertThat(trial.cluster.partition(topic, number).followers())
+                .as("the followers of %s-%s", topic, number)
+                .isEqualTo(metadata.replicaNodes().stream()
+                        .filter(id -> id != leader)
+                        .sorted()
+                        .toList());
         partition.passesOnlyFor(metadata.leaderEpoch(), "hasLeaderEpoch", PartitionAssert::hasLeaderEpoch);
         partition.passes("hasElr()", it -> it.hasElr());
         partition.fails("hasElr(" + leader + ")", it -> it.hasElr(leader));

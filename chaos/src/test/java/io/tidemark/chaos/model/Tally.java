@@ -42,7 +42,7 @@ final class Tally {
                 .filter(method -> Modifier.isPublic(method.getModifiers()))
                 .<Class<?>>map(Method::getReturnType)
                 .filter(type -> type != ClusterAssert.class && type != MetricsAssert.class)
-                .flatMap(type -> methodsOf(type)
+                .flatMap(type -> Stream.concat(methodsOf(type), Stream.of("throughout"))
                         .flatMap(method -> Stream.of(Result.TRUE_AND_PASSED, Result.FALSE_AND_REJECTED)
                                 .map(result -> name(type, method, result))))
                 .filter(name -> !seen.contains(name))

@@ -1,0 +1,84 @@
+package io.tidemark.assertions;
+
+import io.tidemark.ClusterAccount;
+import io.tidemark.assertions.Subject.Look;
+import io.tidemark.assertions.Verdict.Met;
+import io.tidemark.timeline.Period;
+import io.tidemark.waiting.Wait;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that an expectation is met now and stays met for a time. It looks repeatedly, and then also judges the states
+ * between its looks, as far as the logs of the cluster have them.
+ */
+record Throughout(Duration time, Duration pollInterval) implements Patience {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+
+    Throughout(Duration time) {
+        this(time, POLL_INTERVAL);
+    }
+
+    @Override
+    public Throughout every(Duration interval) {
+        return new Throughout(time, interval);
+    }
+
+    @Override
+    public <S> @Nullable UnmetExpectation await(Subject<S> subject, Expectation<S> expectation) {
+        // This look waits for what earlier calls have left under way, which is no change within the time.
+        Look<S> start = subject.judgedBy(expectation, null);
+        if (!(start.verdict() instanceof Met)) {
+            return unmet(
+                    subject, expectation, start, "from the start. To wait until it holds, use eventually() first.");
+        }
+        Supplier<Period> sinceStart = ClusterAccount.periodFromNow(subject.cluster());
+        long startNanos = System.nanoTime();
+        Supplier<Look<S>> look = () -> subject.judgedBy(expectation, start.state());
+        Look<S> first = look.get();
+        Look<S> last = first;
+        if (first.verdict() instanceof Met) {
+            last = Wait.upTo(time, expectation.what() + " of " + subject.name())
+                    .every(pollInterval)
+                    .failingOn(() -> subject.cluster().requireNoHalt())
+                    .until(look, seen -> !(seen.verdict() instanceof Met));
+        }
+        if (last.verdict() instanceof Met) {
+            // A slow look may have read its state long before the time was up.
+            last = look.get();
+        }
+        if (!(last.verdict() instanceof Met)) {
+            long passedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+            return unmet(subject, expectation, last, "after " + passedMs + " of " + time.toMillis() + " ms.");
+        }
+        S now = Objects.requireNonNull(last.state());
+        List<Verdict> between = new ArrayList<>();
+        Period period = sinceStart.get();
+        if (period.createsOrDeletes(subject.topic())) {
+            between.add(new Verdict.NotYet("different, as topic " + subject.topic() + " was created or deleted"));
+        }
+        subject.past()
+                .between(period, Objects.requireNonNull(first.state()), now)
+                .forEach(state -> between.add(expectation.check().apply(state)));
+        return between.stream()
+                .filter(verdict -> !(verdict instanceof Met))
+                .findFirst()
+                .map(verdict -> unmet(
+                        subject,
+                        expectation.reporting(state -> null),
+                        new Look<>(verdict, now),
+                        "for a moment within " + time.toMillis() + " ms; see cluster.timeline(). The state now is:"))
+                .orElse(null);
+    }
+
+    private static <S> UnmetExpectation unmet(
+            Subject<S> subject, Expectation<S> expectation, Look<S> look, String when) {
+        return new UnmetExpectation(
+                subject.name(), expectation, "to stay", subject.shown(look.verdict()), when, look.state());
+    }
+}
