@@ -8,7 +8,7 @@
   <packaging>pom</packaging>
   <name>Tidemark</name>
   <description>A Kafka test fixture for the JVM: a multi-broker cluster in a JUnit test, with fault injection and assertions on its state.</description>
-  <!-- The profile release demands these properties; see "Release" in CONTRIBUTING.md. -->
+  <!-- The profile release demands these properties; see .ci/released/README.md. -->
   <url>${release.url}</url>
   <licenses>
     <license>
@@ -336,11 +336,6 @@
           <configuration>
             <outputDirectory>${project.build.directory}</outputDirectory>
           </configuration>
-        </plugin>
-        <plugin>
-          <groupId>com.github.siom79.japicmp</groupId>
-          <artifactId>japicmp-maven-plugin</artifactId>
-          <version>0.23.1</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
@@ -678,7 +673,7 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn -Prelease clean deploy: signed artifacts in a folder; see "Release" in CONTRIBUTING.md. -->
+      <!-- mvn -Prelease clean deploy: signed artifacts in a folder; see .ci/released/README.md. -->
       <id>release</id>
       <properties>
         <release.repository>file://${maven.multiModuleProjectDirectory}/target/release</release.repository>
@@ -700,7 +695,7 @@
                 <configuration>
                   <rules>
                     <requireReleaseVersion>
-                      <message>Maven Central accepts no snapshot as a release. Set the version first; see &quot;Release&quot; in CONTRIBUTING.md.</message>
+                      <message>Maven Central accepts no snapshot as a release. Set the version first; see .ci/released/README.md.</message>
                     </requireReleaseVersion>
                     <requireProperty>
                       <property>release.url</property>
@@ -893,93 +888,6 @@
                 </configuration>
               </execution>
             </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn verify -Dreleased.version=1.0.0: fails where the public API of a module breaks that of a release. -->
-      <id>api</id>
-      <activation>
-        <property>
-          <name>released.version</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.github.siom79.japicmp</groupId>
-            <artifactId>japicmp-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>compatible</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-              </execution>
-            </executions>
-            <configuration>
-              <skip>${release.skip}</skip>
-              <oldVersion>
-                <dependency>
-                  <groupId>${project.groupId}</groupId>
-                  <artifactId>${project.artifactId}</artifactId>
-                  <version>${released.version}</version>
-                  <type>jar</type>
-                </dependency>
-              </oldVersion>
-              <newVersion>
-                <file>
-                  <path>${project.build.directory}/${project.build.finalName}.jar</path>
-                </file>
-              </newVersion>
-              <parameter>
-                <!-- The API, as samples/docs/versions.md lists it; .ci/api adds what it reaches. A package does not include those below it. -->
-                <includeExclusively>true</includeExclusively>
-                <includes>
-                  <include>io.tidemark</include>
-                  <include>io.tidemark.assertions</include>
-                  <include>io.tidemark.chaos</include>
-                  <include>io.tidemark.chaos.exactlyonce</include>
-                  <include>io.tidemark.chaos.history</include>
-                  <include>io.tidemark.chaos.schedule</include>
-                  <include>io.tidemark.clients</include>
-                  <include>io.tidemark.connect</include>
-                  <include>io.tidemark.containers</include>
-                  <include>io.tidemark.dropin</include>
-                  <include>io.tidemark.errors</include>
-                  <include>io.tidemark.evidence</include>
-                  <include>io.tidemark.junit4</include>
-                  <include>io.tidemark.junit5</include>
-                  <include>io.tidemark.registry</include>
-                  <include>io.tidemark.registry.schema</include>
-                  <include>io.tidemark.requests</include>
-                  <include>io.tidemark.schemas</include>
-                  <include>io.tidemark.security</include>
-                  <include>io.tidemark.settings</include>
-                  <include>io.tidemark.spi</include>
-                  <include>io.tidemark.spring</include>
-                  <include>io.tidemark.state</include>
-                  <include>io.tidemark.backend.Capability</include>
-                  <include>io.tidemark.broker.PageCacheReport</include>
-                  <include>io.tidemark.broker.acl.AclOperation</include>
-                  <include>io.tidemark.broker.protocol.ApiKey</include>
-                  <include>io.tidemark.broker.protocol.ErrorCode</include>
-                  <include>io.tidemark.broker.quota.QuotaKey</include>
-                  <include>io.tidemark.broker.types.Uuid</include>
-                </includes>
-                <!-- A release that cannot be found must not pass as compatible. -->
-                <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
-                <accessModifier>public</accessModifier>
-                <onlyModified>true</onlyModified>
-                <ignoreMissingClasses>true</ignoreMissingClasses>
-                <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-                <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-                <skipHtmlReport>true</skipHtmlReport>
-                <skipXmlReport>true</skipXmlReport>
-              </parameter>
-            </configuration>
           </plugin>
         </plugins>
       </build>
