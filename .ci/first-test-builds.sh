@@ -118,7 +118,7 @@ gradle_forks() {
 }
 
 gradle_apache_kafka() {
-  block samples/docs/backends.md kotlin 1 >> "$folder/build.gradle.kts"
+  block samples/docs/apache-kafka.md kotlin 1 >> "$folder/build.gradle.kts"
   add_test ApacheTest 'assertNotEquals(0, ProcessHandle.current().children().count(), "the processes of the nodes");'
   gradle_test SUCCESSFUL --tests '*ApacheTest' -Dtidemark.backend=apache-kafka
   shows 1 ' PASSED$'

@@ -22,6 +22,7 @@ class TieredStorageFaultIT extends TieredOrders {
     void localSegmentsStayWhileCopiesFail() throws Exception {
         start(1, "local.retention.ms", "1000");
         try (Chaos chaos = Chaos.on(cluster)) {
+            // docs: failed copies
             ServiceFault fault = chaos.service(TieredStorage.class).failCopies();
             write(3);
             cluster.clock().advance(Duration.ofMinutes(1));
@@ -30,6 +31,7 @@ class TieredStorageFaultIT extends TieredOrders {
             tiers.evictLocal();
 
             assertThat(tiers).hasOnlyLocal(0);
+            // docs: end
             assertThat(tiers.snapshot().leader().unfinishedCopies()).isGreaterThanOrEqualTo(3);
             assertThat(tiers.snapshot().toString()).contains("the store is not available");
             assertAllAreRead();
@@ -66,9 +68,15 @@ class TieredStorageFaultIT extends TieredOrders {
         tiers.awaitTiered(write(3));
         write(1);
         try (Chaos chaos = Chaos.on(cluster)) {
+            // docs: failed reads of the store
             TieredStorage.Faults store = chaos.service(TieredStorage.class);
-            for (Supplier<ServiceFault> inject : List.<Supplier<ServiceFault>>of(
-                    store::fail, store::failReads, () -> store.slow(Duration.ofHours(1)))) {
+            List<Supplier<ServiceFault>> faults = List.of(
+                    () -> store.fail(),
+                    () -> store.failReads(),
+                    () -> store.slow(Duration.ofHours(1)),
+                    () -> store.loseCopy(orders, 0));
+            // docs: end
+            for (Supplier<ServiceFault> inject : faults) {
                 ServiceFault fault = inject.get();
                 assertThat(orders.committedRecords()).hasSize(4);
                 assertThat(read(consumerAt(3), 1)).isEqualTo(written.subList(3, 4));

@@ -37,10 +37,9 @@ class RunPropertiesTest {
 
     @Test
     void theDocsListEachSetting() throws IOException {
-        String page = Files.readString(ROOT.resolve("samples/docs/settings.md"));
+        String page = Files.readString(ROOT.resolve("samples/docs/run-settings.md"));
 
-        assertThat(found("(?<=\\n\\| `)tidemark[^`]+", page.substring(page.indexOf("## Settings of the test run"))))
-                .containsExactlyInAnyOrderElementsOf(RunProperties.NAMES);
+        assertThat(found("(?<=\\n\\| `)tidemark[^`]+", page)).containsExactlyInAnyOrderElementsOf(RunProperties.NAMES);
     }
 
     @Test
@@ -52,7 +51,7 @@ class RunPropertiesTest {
 
         assertThat(names)
                 .filteredOn(name -> !name.matches(OTHERS) && BrokerConfigs.DEFINITION.key(name) == null)
-                .as("add a new name to RunProperties.NAMES and settings.md, or to OTHERS")
+                .as("add a new name to RunProperties.NAMES and run-settings.md, or to OTHERS")
                 .containsExactlyInAnyOrderElementsOf(RunProperties.NAMES);
     }
 

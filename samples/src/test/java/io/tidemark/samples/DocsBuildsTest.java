@@ -52,7 +52,7 @@ class DocsBuildsTest {
 
     @Test
     void moduleNamesAreTheDocumentedOnes() throws IOException {
-        String page = read("samples/docs/versions.md");
+        String page = read("samples/docs/dependencies.md");
         for (String pom : publishedPoms()) {
             for (String name : all("<module.name>(.+)</module.name>", pom)) {
                 assertThat(page).contains("| `" + artifact(pom) + "` | `" + name + "` |");

@@ -8,6 +8,7 @@ import io.tidemark.Cluster;
 import io.tidemark.ClusterNode;
 import io.tidemark.GroupHandle;
 import io.tidemark.OpenTransaction;
+import io.tidemark.PartitionHandle;
 import io.tidemark.ReplicaPageCache;
 import io.tidemark.TopicHandle;
 import io.tidemark.broker.protocol.ErrorCode;
@@ -297,6 +298,17 @@ class DocsFeaturesIT {
         assertThat(cluster.transaction("billing")).eventually().hasState("CompleteAbort");
         // docs: end
         assertThat(billing.firstOffset()).isZero();
+    }
+
+    @Test
+    @KafkaCluster(topics = @Topic(name = "orders"))
+    void lastStableOffsetStays(Cluster cluster, Chaos chaos) {
+        // docs: throughout
+        PartitionHandle orders = cluster.partition("orders", 0);
+        chaos.openTransaction("billing", orders, "one");
+
+        assertThat(orders).throughout(Duration.ofMillis(500)).hasLastStableOffset(0);
+        // docs: end
     }
 
     @Test

@@ -63,8 +63,8 @@ class DocsLinksTest {
         for (String page : List.of("ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md")) {
             pages.add(DocsTest.ROOT.resolve(page));
         }
-        for (String folder :
-                List.of(".ci", ".ci/released", "broker", "broker/code-rules", "chaos", "fixture-core", "samples/site")) {
+        for (String folder : List.of(
+                ".ci", ".ci/released", "broker", "broker/code-rules", "chaos", "fixture-core", "samples/site")) {
             pages.add(DocsTest.ROOT.resolve(folder).resolve("README.md"));
         }
         List<String> broken = new ArrayList<>();

@@ -30,7 +30,6 @@ class ExactlyOnceSourceIT {
     @Test
     @KafkaCluster(topics = @Topic(name = "orders"))
     void holdsWithExactlyOnceSupport(Cluster cluster) throws Exception {
-        // docs: connect-exactly-once
         Connect worker =
                 Connect.distributed(1).plugins(LineSource.class).config("exactly.once.source.support", "enabled");
 
@@ -41,7 +40,6 @@ class ExactlyOnceSourceIT {
                 .pipeline(1, worker.pipeline(cluster, "orders", config))
                 .verdict()
                 .assertHolds();
-        // docs: end
 
         assertThat(verdict.killsAtWork()).isEqualTo(2);
         assertThat(verdict.questions())
