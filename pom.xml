@@ -41,8 +41,8 @@
     <module>fixture-core/bom</module>
     <module>fixture-core/containers</module>
     <module>fixture-core/schema-registry</module>
-    <module>fixture-core/standalone</module>
     <module>chaos</module>
+    <module>fixture-core/standalone</module>
     <module>fixture-junit5</module>
     <module>fixture-junit5/spring</module>
     <module>fixture-junit5/drop-in</module>

@@ -19,15 +19,18 @@ final class ClusterApi {
     private static final String POST = "POST";
     private static final String REQUESTS = "GET /, GET /brokers/{id}, POST /brokers/{id}/{action},"
             + " GET /clients/{user}, GET /controllers/{id}, POST /controllers/{id}/{action}, GET /partitions/{topic}/{partition},"
-            + " POST /clock/advance?ms={ms}, POST /heal, POST /reset";
+            + " POST /clock/advance?ms={ms}, POST /heal, POST /reset,"
+            + " GET /faults, POST /faults, GET /faults/{id}, POST /faults/{id}/heal";
 
     private final Cluster cluster;
     private final String clientListener;
+    private final InjectedFaults faults;
 
     /** @param clientListener the listener of brokers whose addresses are returned; empty for the default one */
     ClusterApi(Cluster cluster, String clientListener) {
         this.cluster = cluster;
         this.clientListener = clientListener;
+        this.faults = new InjectedFaults(cluster);
     }
 
     /**
@@ -49,6 +52,7 @@ final class ClusterApi {
                 request.requireMethod(GET);
                 yield clientConfig(request);
             }
+            case "faults" -> onFaults(request);
             case "clock", "heal", "reset" -> onCluster(request);
             default -> throw unknown(request);
         };
@@ -86,8 +90,25 @@ final class ClusterApi {
             case "resume" -> node.resume();
             default ->
                 throw RequestException.notFound("The action in " + request.pathText() + " is [" + action
-                        + "]; expected kill, stop, start, pause or resume");
+                        + "]; expected kill, stop, start, pause or resume. For other faults, POST their text to /faults,"
+                        + " for example [isolate " + node.id() + "]");
         }
+    }
+
+    private Object onFaults(Request request) {
+        int parts = request.path().size();
+        if (parts == 1 && request.method().equals(POST)) {
+            return faults.inject(request.text());
+        }
+        if (parts == 3 && request.path().get(2).equals("heal")) {
+            request.requireMethod(POST);
+            return faults.heal(request.number(1, "fault id"));
+        }
+        if (parts > 2) {
+            throw unknown(request);
+        }
+        request.requireMethod(GET);
+        return parts == 1 ? faults.list() : faults.get(request.number(1, "fault id"));
     }
 
     private Object onPartitions(Request request) {
@@ -132,11 +153,11 @@ final class ClusterApi {
         switch (String.join("/", request.path())) {
             case "heal" -> {
                 request.requireMethod(POST);
-                cluster.heal();
+                faults.healAll();
             }
             case "reset" -> {
                 request.requireMethod(POST);
-                cluster.reset();
+                faults.reset();
             }
             case "clock/advance" -> {
                 request.requireMethod(POST);

@@ -32,6 +32,7 @@ record ClusterJson(String bootstrapServers, String clusterId, List<NodeJson> bro
      * A partition.
      *
      * @param leader null if the partition has no leader
+     * @param followers empty if the partition has no leader
      * @param highWatermark null if no leader is ready
      * @param lastStableOffset null if no leader is ready
      */
@@ -40,6 +41,7 @@ record ClusterJson(String bootstrapServers, String clusterId, List<NodeJson> bro
             int partition,
             @Nullable Integer leader,
             int leaderEpoch,
+            List<Integer> followers,
             List<Integer> isr,
             @Nullable Long highWatermark,
             @Nullable Long lastStableOffset,
@@ -50,6 +52,7 @@ record ClusterJson(String bootstrapServers, String clusterId, List<NodeJson> bro
                     state.partition(),
                     state.leader().isPresent() ? state.leader().getAsInt() : null,
                     state.leaderEpoch(),
+                    state.followers(),
                     state.isr(),
                     orNull(state.highWatermark()),
                     orNull(state.lastStableOffset()),

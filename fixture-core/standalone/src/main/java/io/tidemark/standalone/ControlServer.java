@@ -68,7 +68,8 @@ final class ControlServer {
             int status;
             Object answer;
             try {
-                answer = api.execute(Request.of(exchange.getRequestMethod(), exchange.getRequestURI()));
+                answer = api.execute(
+                        Request.of(exchange.getRequestMethod(), exchange.getRequestURI(), exchange.getRequestBody()));
                 status = OK;
             } catch (RequestException e) {
                 status = e.status();

@@ -1,5 +1,8 @@
 package io.tidemark.standalone;
 
+import io.tidemark.broker.text.UserText;
+import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -13,9 +16,12 @@ import java.util.TreeMap;
  *
  * @param path the parts of its path between the slashes
  * @param parameters the parameters in its query
+ * @param body is read only by a request that has a text
  */
-record Request(String method, List<String> path, SortedMap<String, String> parameters) {
-    static Request of(String method, URI uri) {
+record Request(String method, List<String> path, SortedMap<String, String> parameters, InputStream body) {
+    private static final int MOST_BYTES = 8_192;
+
+    static Request of(String method, URI uri, InputStream body) {
         SortedMap<String, String> parameters = new TreeMap<>();
         String query = uri.getRawQuery();
         if (query != null) {
@@ -27,7 +33,7 @@ record Request(String method, List<String> path, SortedMap<String, String> param
         List<String> path = Arrays.stream(uri.getPath().split("/"))
                 .filter(part -> !part.isEmpty())
                 .toList();
-        return new Request(method, path, parameters);
+        return new Request(method, path, parameters, body);
     }
 
     private static String decoded(String text) {
@@ -35,6 +41,20 @@ record Request(String method, List<String> path, SortedMap<String, String> param
             return URLDecoder.decode(text, StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
             throw RequestException.invalid("The query has [" + text + "], which is no valid encoding of a text");
+        }
+    }
+
+    /** Reads the body. */
+    String text() {
+        try {
+            byte[] bytes = body.readNBytes(MOST_BYTES + 1);
+            if (bytes.length > MOST_BYTES) {
+                throw new IOException("it has more than " + MOST_BYTES + " bytes");
+            }
+            return UserText.decode(bytes);
+        } catch (IOException e) {
+            throw RequestException.invalid(
+                    "Cannot read the body of " + method + " " + pathText() + ": " + e.getMessage());
         }
     }
 

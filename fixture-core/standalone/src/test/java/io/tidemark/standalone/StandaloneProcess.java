@@ -64,8 +64,13 @@ final class StandaloneProcess implements AutoCloseable {
 
     /** Sends a request to the HTTP control interface. */
     HttpResponse<String> send(String httpMethod, String path) throws IOException, InterruptedException {
+        return send(httpMethod, path, BodyPublishers.noBody());
+    }
+
+    HttpResponse<String> send(String httpMethod, String path, HttpRequest.BodyPublisher body)
+            throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(lines.get("control.url") + path));
-        request.method(httpMethod, BodyPublishers.noBody());
+        request.method(httpMethod, body);
         return http.send(request.build(), BodyHandlers.ofString());
     }
 
