@@ -22,7 +22,7 @@ async function startCluster(...options) {
       return {
         bootstrapServers: value.split(','),
         schemaRegistryUrl: addresses['schema.registry.url'],
-        send: (method, path) => send(method, addresses['control.url'] + path),
+        send: (method, path, body) => send(method, addresses['control.url'] + path, body),
         stop: () => stop(program),
       };
     }
@@ -30,8 +30,8 @@ async function startCluster(...options) {
   throw new Error('The cluster did not start');
 }
 
-async function send(method, url) {
-  const response = await fetch(url, { method });
+async function send(method, url, body) {
+  const response = await fetch(url, { method, body });
   const answer = await response.json();
   if (!response.ok) {
     throw new Error(answer.error);
