@@ -7,6 +7,7 @@ import io.tidemark.clients.TargetCluster;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.lifecycle.RunningCluster;
 import io.tidemark.requests.RequestRule;
+import io.tidemark.requests.StallHints;
 import io.tidemark.security.Security;
 import io.tidemark.settings.ClusterSettings;
 import io.tidemark.settings.ClusterSpec;
@@ -303,7 +304,12 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      */
     public RequestRule requests() {
         running.requireOpen();
-        return new RequestRule(running.control().requestFaults(), this::node, faultLog(), seed());
+        return new RequestRule(running.control().requestFaults(), this::node, faultLog(), seed())
+                .whenDeclared(fault -> stallHints().onDeclared(fault));
+    }
+
+    StallHints stallHints() {
+        return new StallHints(this::partitionsNow, faultLog()::warn);
     }
 
     /**

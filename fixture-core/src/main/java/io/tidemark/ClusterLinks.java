@@ -113,6 +113,7 @@ public final class ClusterLinks {
     public LinkFault stallReplication(int brokerId) {
         SortedSet<Integer> follower =
                 new TreeSet<>(List.of(cluster.broker(brokerId).id()));
+        cluster.stallHints().onStall(brokerId);
         return hold(
                 "stallReplication(" + brokerId + ")",
                 LinkScope.between(follower, List.of()).on(LinkPurpose.REPLICA_FETCHER));

@@ -22,7 +22,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A broker or controller of a cluster. Its address and its files stay the same when it is killed and restarted. Methods
+ * A broker or controller of a cluster. Its address and its files stay the same when it is killed and restarted; only
+ * {@code chaos.moveBroker} changes the address. Methods
  * that cause a fault return when the fault is in effect. They throw at once if the node's state does not allow it or
  * the backend does not support it. Thread-safe.
  *

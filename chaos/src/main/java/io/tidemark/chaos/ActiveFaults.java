@@ -10,6 +10,7 @@ import io.tidemark.NodeDisk;
 import io.tidemark.SecurityChange;
 import io.tidemark.ServiceFault;
 import io.tidemark.chaos.time.SystemTime;
+import io.tidemark.lifecycle.AddressFaults.AddressFault;
 import io.tidemark.node.FaultClaims;
 import io.tidemark.requests.RequestFault;
 import io.tidemark.state.NodeState;
@@ -151,6 +152,20 @@ final class ActiveFaults {
         linkFaults.add(fault);
         toHeal.addFault(this::healLinks);
         remember(kind, target);
+    }
+
+    void declared(AddressFault fault) {
+        toHeal.addFault(fault::heal);
+        declared.add(DeclaredFault.of(fault.toString(), fault::triggerCount));
+        remember("addresses", fault.toString());
+    }
+
+    /** Returns a listener for a move, which leaves its brokers down if it fails halfway. */
+    Consumer<AddressFault> moveOf(List<Integer> brokerIds) {
+        return fault -> {
+            brokerIds.forEach(toHeal::addNode);
+            declared(fault);
+        };
     }
 
     void declared(RequestFault fault) {

@@ -2,6 +2,7 @@ package io.tidemark.chaos;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccess;
+import io.tidemark.ClusterAddresses;
 import io.tidemark.ClusterCertificates;
 import io.tidemark.ClusterLinks;
 import io.tidemark.ClusterNode;
@@ -14,6 +15,7 @@ import io.tidemark.LinkFault;
 import io.tidemark.OpenTransaction;
 import io.tidemark.PartitionHandle;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.lifecycle.AddressFaults;
 import io.tidemark.requests.ReplicationRule;
 import io.tidemark.requests.RequestFault;
 import io.tidemark.requests.RequestRule;
@@ -206,6 +208,92 @@ public final class Chaos implements AutoCloseable {
     }
 
     /**
+     * Lets each new connection to a broker go unanswered, as a firewall does that drops packets: a connect neither succeeds nor
+     * is refused. Open connections work. The fault outlasts a {@link #kill}, so the two together are a host that has vanished.
+     *
+     * <p>It applies to the broker's listeners for clients. Unless these have a login or TLS, other brokers use them too, and
+     * cannot open new links. The fault is triggered by a connect that is seen waiting; one that gives up within about 100 ms
+     * may be missed.
+     *
+     * @throws IllegalStateException if the broker is paused, or has this fault already
+     * @throws io.tidemark.errors.UnsupportedByBackendException on Windows, and for nodes in containers
+     */
+    public Chaos dropConnects(int brokerId) {
+        addresses().dropConnects(brokerId, activeFaults::declared);
+        return this;
+    }
+
+    /**
+     * Restarts a broker at another address, as a pod returns with another IP address. A running broker is {@linkplain #stop shut
+     * down} first. It keeps its id and its data, and gets other ports; the old ones refuse connections. On return it is ready as
+     * after {@link #restart}, and {@link Cluster#bootstrapServers()} has the new address.
+     *
+     * <p>{@link #heal()} restarts the broker at its first address, so that a shared cluster keeps its addresses. If another fault
+     * prevents that restart, the heal of that fault does it. A move counts as triggered if any client has connected to the cluster.
+     *
+     * @throws IllegalStateException if the broker is paused, or advertises the port of a proxy
+     */
+    public Chaos moveBroker(int brokerId) {
+        addresses().move(List.of(brokerId), activeFaults.moveOf(List.of(brokerId)));
+        return this;
+    }
+
+    /**
+     * Moves all brokers at once, see {@link #moveBroker}: all are down before the first one starts. No address that a client
+     * has learned works any more, except the {@link #bootstrapAddress()}.
+     */
+    public Chaos moveAllBrokers() {
+        List<Integer> ids = brokerIds();
+        addresses().move(ids, activeFaults.moveOf(ids));
+        return this;
+    }
+
+    /**
+     * Moves all brokers one after the other, see {@link #moveBroker}. Each one moves when every replica is in sync again.
+     *
+     * @param pause the further time between two moves, in which clients can learn the new address; a move takes only milliseconds
+     * @throws IllegalStateException if a node does not run
+     */
+    public Chaos moveAllBrokersInTurn(Duration pause) {
+        List<Integer> ids = brokerIds();
+        addresses().moveInTurn(ids, pause, activeFaults.moveOf(ids));
+        return this;
+    }
+
+    /**
+     * Returns one {@code host:port} for {@code bootstrap.servers} that stands for all brokers, like a Kubernetes service. It passes
+     * each new connection to the next running broker, wherever that has moved. Clients then connect to the addresses that the
+     * brokers advertise.
+     *
+     * <p>The address stays the same until the cluster is closed. The test fails if nothing connects to it between this call and
+     * the heal, unless {@link #maybe()} follows.
+     */
+    public String bootstrapAddress() {
+        return addresses().bootstrapAddress(activeFaults::declared);
+    }
+
+    /**
+     * Lets the {@link #bootstrapAddress()} lead only to one broker, as a stale DNS record or a load balancer without health checks
+     * does, and returns that address. While the broker is down, each connection is accepted and closed at once. The fault is
+     * triggered by a new connection to the address.
+     *
+     * <pre>{@code
+     * String address = chaos.kill(1).pinBootstrapAddress(1);
+     * }</pre>
+     */
+    public String pinBootstrapAddress(int brokerId) {
+        return addresses().pinBootstrapAddress(brokerId, activeFaults::declared);
+    }
+
+    private AddressFaults addresses() {
+        return ClusterAddresses.faultsOf(cluster);
+    }
+
+    private List<Integer> brokerIds() {
+        return cluster.brokers().stream().map(ClusterNode::id).toList();
+    }
+
+    /**
      * Cuts the connections between one client and the given brokers, in both directions. Other clients are not
      * affected.
      */
@@ -296,7 +384,7 @@ public final class Chaos implements AutoCloseable {
     /**
      * Marks the fault that was declared last as optional: it does not fail the test if it is never triggered.
      *
-     * <p>Faults of requests and of services must be triggered. A fault that only sets a condition need not be: a cut
+     * <p>Faults of requests, of addresses and of services must be triggered. A fault that only sets a condition need not be: a cut
      * between nodes, stalled replication, held markers, a slow node or link, or a faulty disk. There are two
      * exceptions, which catch mistakes in a test. Such a fault must be triggered if it names a partition that does not
      * exist yet, because the topic may be mistyped. And {@link ChaosDisk#slowColdReads} must be triggered if nothing

@@ -1,6 +1,7 @@
 package io.tidemark.chaos;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
@@ -14,6 +15,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import org.junit.jupiter.api.condition.OS;
 
 /** One connection to a broker, without the retries with which a client hides what happens to it. */
 public final class RawClient implements AutoCloseable {
@@ -37,6 +39,10 @@ public final class RawClient implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    public static void assumeThatConnectsCanBeDropped() {
+        assumeFalse(OS.WINDOWS.isCurrentOs(), "Windows answers every connect to the loopback address");
     }
 
     public static Connect connect(String address, Duration timeout) {

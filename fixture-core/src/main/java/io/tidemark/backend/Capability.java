@@ -58,5 +58,8 @@ public enum Capability {
     TIERED_STORAGE,
 
     /** Restart a node as another release of Kafka, by changing its config {@code tidemark.kafka.release}. */
-    CHANGE_RELEASE
+    CHANGE_RELEASE,
+
+    /** Restart a broker at another address, and drop the connects to an address. */
+    ADDRESS_FAULTS
 }

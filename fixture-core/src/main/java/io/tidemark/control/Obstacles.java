@@ -6,6 +6,7 @@ import io.tidemark.broker.faults.control.FaultCommand.DeclareRequestFault;
 import io.tidemark.broker.faults.control.FaultCommand.HoldLinks;
 import io.tidemark.broker.faults.control.FaultCommand.InjectDiskFault;
 import io.tidemark.broker.faults.control.FaultCommand.RefuseConnections;
+import io.tidemark.broker.faults.control.FaultCommand.YieldPorts;
 import io.tidemark.broker.faults.disk.DiskFault;
 import io.tidemark.broker.faults.request.ObserveAction;
 import io.tidemark.broker.faults.request.RequestFaultSpec;
@@ -59,6 +60,7 @@ public final class Obstacles {
         return commands.lastingOn(nodeId).stream()
                 .anyMatch(fault -> fault instanceof HoldLinks
                         || fault instanceof RefuseConnections
+                        || fault instanceof YieldPorts
                         || fault instanceof InjectDiskFault
                         || (fault instanceof DeclareRequestFault declared && disturbsNodes(declared.fault())));
     }
@@ -82,7 +84,9 @@ public final class Obstacles {
     }
 
     private static boolean hasUncertainEffect(FaultCommand fault) {
+        // Other brokers keep their links to a port that drops connects, but cannot open new ones.
         return fault instanceof InjectDiskFault
+                || fault instanceof YieldPorts
                 || (fault instanceof DeclareRequestFault declared && disturbsNodes(declared.fault()));
     }
 

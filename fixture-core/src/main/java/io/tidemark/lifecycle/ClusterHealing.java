@@ -19,10 +19,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Ends all faults of a cluster, or some of them, and brings its nodes back. Thread-safe. */
 public final class ClusterHealing {
@@ -31,6 +33,7 @@ public final class ClusterHealing {
     private final Supplier<Failover> failover;
     private final SessionRenewal sessions;
     private final BiConsumer<String, String> warnings;
+    private final AtomicReference<@Nullable AddressFaults> addressFaults;
     private final Queue<Runnable> postponed = new ConcurrentLinkedQueue<>();
 
     /** The undos of heals that found no quorum. */
@@ -41,7 +44,9 @@ public final class ClusterHealing {
             ClusterControl control,
             Supplier<Failover> failover,
             SessionRenewal sessions,
-            BiConsumer<String, String> warnings) {
+            BiConsumer<String, String> warnings,
+            AtomicReference<@Nullable AddressFaults> addressFaults) {
+        this.addressFaults = addressFaults;
         this.warnings = warnings;
         this.sessions = sessions;
         this.failover = failover;
@@ -54,6 +59,10 @@ public final class ClusterHealing {
         awaitElections();
         nodes.all().forEach(node -> node.claims().clear());
         Set<Capability> capabilities = control.capabilities();
+        AddressFaults ofAddresses = addressFaults.get();
+        if (ofAddresses != null) {
+            ofAddresses.healAll();
+        }
         if (capabilities.contains(Capability.CUT_LINKS)) {
             control.links().releaseAll();
         }
@@ -70,6 +79,7 @@ public final class ClusterHealing {
             nodes.all().forEach(node -> control.skewClock(node.id(), 0));
         }
         recover(nodes.all(), false, nodes.timeoutMs(), node -> {});
+        returnMovedBrokers(nodes.timeoutMs());
         runAll(dueUndos);
         runAll(postponed);
     }
@@ -116,6 +126,7 @@ public final class ClusterHealing {
         if (recovers) {
             recover(nodeIds, timeout, listener);
             steps.nodeIds.removeAll(nodeIds);
+            returnMovedBrokers(timeout.toMillis());
             for (Runnable undo = steps.undos.poll(); undo != null; undo = steps.undos.poll()) {
                 dueUndos.add(undo);
             }
@@ -128,6 +139,13 @@ public final class ClusterHealing {
         }
         steps.isRecoveryDue = false;
         return recovers;
+    }
+
+    private void returnMovedBrokers(long timeoutMs) {
+        AddressFaults ofAddresses = addressFaults.get();
+        if (ofAddresses != null) {
+            ofAddresses.returnHealedBrokers(() -> recover(List.of(), true, timeoutMs, node -> {}));
+        }
     }
 
     /** Runs a task that needs working nodes: now, or else after the next heal of all faults. */

@@ -43,6 +43,9 @@ final class ClusterLayout implements AutoCloseable {
     private final SortedSet<Integer> firstVoterIds;
     private final ClusterPorts ports = new ClusterPorts();
     private final SortedMap<Integer, ClusterListeners> brokers = new TreeMap<>();
+    /** The listeners of brokers that have moved. They replace those in {@link #brokers}. */
+    private final SortedMap<Integer, ClusterListeners> moved = new TreeMap<>();
+
     private final SortedMap<Integer, Integer> controllerPorts = new TreeMap<>();
     private final SortedSet<Integer> voterIds = new TreeSet<>();
 
@@ -128,6 +131,7 @@ final class ClusterLayout implements AutoCloseable {
 
     synchronized Node createBroker(ClusterControl control, int id) {
         usedIds.add(id);
+        moved.remove(id);
         return new Node(
                 control,
                 () -> {
@@ -153,6 +157,24 @@ final class ClusterLayout implements AutoCloseable {
 
     private ClusterListeners reserveBroker(int id) {
         return brokers.computeIfAbsent(id, addresses::reserve);
+    }
+
+    /** Returns the listeners with which a broker has started. */
+    synchronized ClusterListeners firstListeners(int id) {
+        return reserveBroker(id);
+    }
+
+    synchronized int reservePort() {
+        return ports.reserve(0);
+    }
+
+    synchronized ClusterListeners reserveOtherPorts(ClusterListeners listeners) {
+        return listeners.atPorts(this::reservePort);
+    }
+
+    /** Sets the listeners for the next starts of a broker. */
+    synchronized void assign(int id, ClusterListeners listeners) {
+        moved.put(id, listeners);
     }
 
     /** Returns the port at which other nodes reach a controller. */
@@ -200,7 +222,7 @@ final class ClusterLayout implements AutoCloseable {
 
     /** Returns the configuration for the next start of a node, with these static configs and the current voters. */
     synchronized NodeSpec specOf(int id, SortedMap<String, String> config) {
-        ClusterListeners listeners = brokers.get(id);
+        ClusterListeners listeners = moved.getOrDefault(id, brokers.get(id));
         Integer controllerPort = controllerPorts.get(id);
         List<String> roles = new ArrayList<>();
         List<String> bound = new ArrayList<>();

@@ -325,7 +325,7 @@ public final class NodeRestarts {
     }
 
     /** Waits for an active controller, for all nodes to have its metadata, and for every replica to be in its ISR. */
-    private void awaitWhole(String failure) {
+    void awaitWhole(String failure) {
         Readiness.awaitNothing(
                 nodes,
                 () -> {

@@ -40,6 +40,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +70,9 @@ public final class RunningCluster {
     private final MetricReader metrics;
     private final PrometheusEndpoint metricsEndpoint;
     private final AtomicBoolean closed = new AtomicBoolean();
+
+    /** Exists from the first fault of an address on. */
+    private final AtomicReference<@Nullable AddressFaults> addressFaults = new AtomicReference<>();
 
     /** The topics that exist after the start and after each reset, all with names. */
     private List<TopicSpec> declared = List.of();
@@ -112,7 +116,8 @@ public final class RunningCluster {
                 control,
                 this::failover,
                 new SessionRenewal(nodes, control, faultLog, this::controllerConfig),
-                faultLog::warn);
+                faultLog::warn,
+                addressFaults);
         this.metrics = new MetricReader(nodes);
         this.metricsEndpoint = new PrometheusEndpoint(metrics::all);
     }
@@ -335,6 +340,12 @@ public final class RunningCluster {
         return restarts;
     }
 
+    public AddressFaults addressFaults() {
+        requireManaged();
+        return Objects.requireNonNull(addressFaults.updateAndGet(
+                present -> present == null ? new AddressFaults(this, layout, restarts) : present));
+    }
+
     /** Returns the static configs of a node that are not the declared ones. */
     public SortedMap<String, String> changedConfigs(Node node) {
         return layout.configs().changesIn(layout.configs().of(node.id()));
@@ -493,6 +504,10 @@ public final class RunningCluster {
         Closing closing = new Closing();
         closing.run(clients);
         closing.run(metricsEndpoint);
+        AddressFaults ofAddresses = addressFaults.get();
+        if (ofAddresses != null) {
+            closing.run(ofAddresses);
+        }
         if (existing != null && !nodes.all().isEmpty()) {
             closing.run(this::deleteTopics);
         }

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -33,13 +34,29 @@ public record ClusterListeners(String main, SortedMap<String, String> bound, Sor
 
     /** @throws IllegalArgumentException if no client could connect to the address */
     public static String checkedAddress(String address, String listener, int brokerId) {
-        if (!ADDRESS.matcher(address).matches()
-                || Integer.parseInt(address.substring(address.lastIndexOf(':') + 1)) > MAX_PORT) {
+        if (!ADDRESS.matcher(address).matches() || portOf(address) > MAX_PORT) {
             throw new IllegalArgumentException("Listener [" + listener + "] of broker " + brokerId
                     + " cannot advertise [" + address + "]: give a host and a port from 1 to " + MAX_PORT
                     + ", for example [localhost:19092]");
         }
         return address;
+    }
+
+    /** Returns the port of a {@code host:port}. */
+    public static int portOf(String address) {
+        return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
+    }
+
+    /** Returns listeners with the same hosts, each of which binds and advertises the next of some ports. */
+    public ClusterListeners atPorts(IntSupplier ports) {
+        SortedMap<String, String> newBound = new TreeMap<>();
+        SortedMap<String, String> newAdvertised = new TreeMap<>();
+        advertised.forEach((name, address) -> {
+            int port = ports.getAsInt();
+            newBound.put(name, HOST + ":" + port);
+            newAdvertised.put(name, address.substring(0, address.lastIndexOf(':') + 1) + port);
+        });
+        return new ClusterListeners(main, newBound, newAdvertised);
     }
 
     /** Returns the hosts that the node advertises. */

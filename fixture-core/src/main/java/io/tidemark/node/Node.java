@@ -34,9 +34,11 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -46,7 +48,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of a cluster over all its runs: its id, addresses and files stay the same when it is killed and restarted.
+ * A node of a cluster over all its runs: its id and files, and its addresses unless it is moved, stay the same when it restarts.
  * Methods that cause a fault return when the fault is in effect. They throw at once if the state of the node does not
  * allow it or the backend does not support it. Thread-safe.
  */
@@ -58,7 +60,10 @@ public final class Node {
 
     private final boolean broker;
     private final boolean isTiered;
-    private final ClusterListeners listeners;
+    private volatile ClusterListeners listeners;
+
+    /** The ports at which the fixture listens in its place. */
+    private final Set<Integer> yielded = new HashSet<>();
 
     private final Path directory;
     private final List<Path> logDirectories;
@@ -144,6 +149,15 @@ public final class Node {
     /** Returns true if the node has the broker role, so that clients may connect to it. */
     public boolean isBroker() {
         return broker;
+    }
+
+    public ClusterListeners listeners() {
+        return listeners;
+    }
+
+    /** Notes the addresses that the node has from its next start on. */
+    public void moveTo(ClusterListeners newListeners) {
+        listeners = newListeners;
     }
 
     /** Returns the {@code host:port} for clients, or that of a separate controller for other nodes. */
@@ -522,7 +536,25 @@ public final class Node {
 
     private void refuse(boolean isRefused, String what) {
         require(Capability.REQUEST_FAULTS);
-        CompletableFuture<Void> change = control.requestFaults().refuse(id, isRefused);
+        changeListeners(control.requestFaults().refuse(id, isRefused), what);
+    }
+
+    /** Makes the node stop listening on some ports, also after a restart. Its connections stay open. */
+    public synchronized void yieldPorts(Set<Integer> ports) {
+        if (state() == NodeState.PAUSED) {
+            throw refused("drop the connects to", "resume it first, or pause it afterwards");
+        }
+        yielded.addAll(ports);
+        changeListeners(control.requestFaults().yieldPorts(id, yielded), "take the ports of");
+    }
+
+    public synchronized void takePortsBack(Set<Integer> ports) {
+        if (yielded.removeAll(ports)) {
+            changeListeners(control.requestFaults().yieldPorts(id, yielded), "give the ports back to");
+        }
+    }
+
+    private void changeListeners(CompletableFuture<Void> change, String what) {
         if (state() == NodeState.PAUSED) {
             listenerChange = CompletableFuture.allOf(listenerChange, change);
         } else {

@@ -6,6 +6,7 @@ import io.tidemark.broker.faults.control.FaultCommand.DeclareRequestFault;
 import io.tidemark.broker.faults.control.FaultCommand.HealRequestFault;
 import io.tidemark.broker.faults.control.FaultCommand.RefuseConnections;
 import io.tidemark.broker.faults.control.FaultCommand.ReleaseRequest;
+import io.tidemark.broker.faults.control.FaultCommand.YieldPorts;
 import io.tidemark.broker.faults.event.NodeEvent.MessageObserved;
 import io.tidemark.broker.faults.event.NodeEvent.RequestFaultTriggered;
 import io.tidemark.broker.faults.request.ObserveAction;
@@ -36,6 +37,7 @@ import java.util.concurrent.atomic.AtomicLong;
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class RequestFaultRegistry {
     private static final String REFUSAL = "refusal of connections";
+    private static final String YIELD = "yielded ports";
 
     private final ClusterCommands commands;
     /** The faults that are not healed, by id, in the order in which they were declared. */
@@ -161,6 +163,13 @@ public final class RequestFaultRegistry {
         }
         refusing.remove(nodeId);
         return commands.end(nodeId, List.of(REFUSAL), new RefuseConnections(false));
+    }
+
+    /** Sets the ports on which a node must not listen. The result completes when this is in effect. */
+    public CompletableFuture<Void> yieldPorts(int nodeId, Set<Integer> ports) {
+        return ports.isEmpty()
+                ? commands.end(nodeId, List.of(YIELD), new YieldPorts(ports))
+                : commands.begin(nodeId, YIELD, new YieldPorts(ports));
     }
 
     /** Returns the ids of the nodes that refuse connections. */

@@ -81,6 +81,10 @@ class SamplesOnEachBackend {
                 Element sample = (Element) samples.item(i);
                 NodeList skipped = sample.getElementsByTagName("skipped");
                 String reason = skipped.getLength() == 0 ? "" : reason((Element) skipped.item(0));
+                if (backend.endsWith("containers") && reason.equals("`ADDRESS_FAULTS`")) {
+                    // The engine holds the ports, whichever broker runs in the container.
+                    continue;
+                }
                 // A sample that runs several times has one row.
                 reasons.merge(name(sample), reason, (one, other) -> one.isEmpty() ? other : one);
             }

@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The network door on Netty's NIO transport. Channels are registered without Netty's bootstraps, which would load a
@@ -72,7 +73,7 @@ final class NettyNetwork implements Network {
         if (loopback instanceof Inet6Address && address.host().equals("127.0.0.1")) {
             try {
                 BoundListener second = bind(address, new InetSocketAddress(loopback, listener.port()), handler);
-                listener.server.closeFuture().addListener(closed -> second.close());
+                listener.second = second;
             } catch (IOException e) {
                 LOG.warn(
                         "Listener {} is not reachable at [::1]:{}; connect to 127.0.0.1",
@@ -186,6 +187,8 @@ final class NettyNetwork implements Network {
     private static final class BoundListener implements Listener {
         private final NodeServerChannel server;
         private final AcceptedLinks links;
+        /** The listener at the same port of ::1, if there is one. */
+        private @Nullable BoundListener second;
 
         BoundListener(NodeServerChannel server, AcceptedLinks links) {
             this.server = server;
@@ -198,9 +201,20 @@ final class NettyNetwork implements Network {
         }
 
         @Override
+        public void stopAccepting() {
+            server.close();
+            if (second != null) {
+                second.stopAccepting();
+            }
+        }
+
+        @Override
         public void close() {
             server.close();
             links.close();
+            if (second != null) {
+                second.close();
+            }
         }
     }
 

@@ -383,7 +383,38 @@ public enum FaultType {
             FaultSeverity.PASSING,
             true,
             context -> limited(context).forgetIdleConnections(context.time(0)),
-            ArgumentType.TIME);
+            ArgumentType.TIME),
+    /** Lets each new connection to a broker go unanswered. */
+    DROP_CONNECTS(
+            "dropConnects",
+            FaultSeverity.BROKER,
+            true,
+            context -> context.chaos().dropConnects(context.number(0)),
+            ArgumentType.NODE),
+    /** Restarts a broker at another address. */
+    MOVE_BROKER(
+            "moveBroker",
+            FaultSeverity.BROKER,
+            true,
+            context -> context.chaos().moveBroker(context.number(0)),
+            ArgumentType.NODE),
+    /** Stops all brokers, and starts them at other addresses. */
+    MOVE_ALL_BROKERS("moveAllBrokers", FaultSeverity.BROKER, true, context -> context.chaos()
+            .moveAllBrokers()),
+    /** Restarts all brokers at other addresses, one after the other, with a pause between them. */
+    MOVE_ALL_BROKERS_IN_TURN(
+            "moveAllBrokersInTurn",
+            FaultSeverity.BROKER,
+            true,
+            context -> context.chaos().moveAllBrokersInTurn(context.time(0)),
+            ArgumentType.TIME),
+    /** Lets the one bootstrap address lead only to this broker, also while it is down. */
+    PIN_BOOTSTRAP_ADDRESS(
+            "pinBootstrapAddress",
+            FaultSeverity.PASSING,
+            true,
+            context -> context.chaos().pinBootstrapAddress(context.number(0)),
+            ArgumentType.NODE);
 
     private final String text;
     private final FaultSeverity severity;

@@ -276,6 +276,31 @@ public final class Script {
             return add(FaultType.FORGET_IDLE_CONNECTIONS, ms(idle));
         }
 
+        /** Lets each new connection to a broker go unanswered. */
+        public Script dropConnects(int broker) {
+            return add(FaultType.DROP_CONNECTS, broker);
+        }
+
+        /** Restarts a broker at another address. */
+        public Script moveBroker(int broker) {
+            return add(FaultType.MOVE_BROKER, broker);
+        }
+
+        /** Stops all brokers, and starts them at other addresses. */
+        public Script moveAllBrokers() {
+            return add(FaultType.MOVE_ALL_BROKERS);
+        }
+
+        /** Restarts all brokers at other addresses, one after the other, with a pause between them. */
+        public Script moveAllBrokersInTurn(Duration pause) {
+            return add(FaultType.MOVE_ALL_BROKERS_IN_TURN, ms(pause));
+        }
+
+        /** Lets the one bootstrap address lead only to this broker, also while it is down. */
+        public Script pinBootstrapAddress(int broker) {
+            return add(FaultType.PIN_BOOTSTRAP_ADDRESS, broker);
+        }
+
         /** Drops the segments of a partition from the page cache of a broker. */
         public Script evict(int broker, String topic, int partition) {
             return add(FaultType.EVICT, broker, topic, partition);

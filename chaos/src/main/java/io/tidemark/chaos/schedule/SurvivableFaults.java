@@ -101,6 +101,10 @@ final class SurvivableFaults {
     }
 
     private void look(Step step) {
+        if (step.faultType() == FaultType.MOVE_ALL_BROKERS || step.faultType() == FaultType.MOVE_ALL_BROKERS_IN_TURN) {
+            excesses.add(step + ": a client may be left without the address of any broker");
+            return;
+        }
         switch (step.faultType().severity()) {
             case NONE -> {}
             case PASSING -> {

@@ -27,6 +27,7 @@ final class ClusterChecks {
     static void check(Trial trial) {
         Model model = trial.model;
         nodes(trial);
+        AddressCalls.check(trial);
         Claims claims = new Claims(trial);
         claims.topic("orders").fails("doesNotExist()", TopicAssert::doesNotExist);
         claims.topic("mistyped").fails("hasNoRecords()", TopicAssert::hasNoRecords);
@@ -69,6 +70,7 @@ final class ClusterChecks {
                     .as("the state of node %s", id)
                     .isIn(allowed);
             if (model.brokers().contains(id)
+                    && !model.has(Kind.DROPPED_CONNECTS, id)
                     && (!expected.isUp()
                             || (expected == NodeState.RUNNING && model.has(Kind.REFUSED_CONNECTIONS, id)))) {
                 assertThat(Wire.probe(trial.cluster, id).error())

@@ -73,7 +73,7 @@ final class NodeCalls {
         trial.injected(Kind.DOWN, id);
     }
 
-    private static void up(Trial trial, int id) {
+    static void up(Trial trial, int id) {
         trial.model.end(fault -> fault.kind() == Kind.DOWN && fault.nodeId() == id);
     }
 

@@ -56,6 +56,7 @@ final class RecordCalls {
         // Any number of brokers may take themselves for the leader. One that waits for a quorum does not answer yet.
         for (int broker : model.brokers()) {
             if (!model.behind.contains(broker)
+                    && !model.has(Model.Kind.DROPPED_CONNECTS, broker)
                     && send(trial, broker, partition, model.serves() ? -1 : 1, value) == ErrorCode.NONE) {
                 return;
             }

@@ -127,6 +127,17 @@ final class FaultTable {
                 });
             case FORGET_CONNECTIONS -> trial -> onlyTheOldConnectionIsSilent(trial, fault);
             case FORGET_IDLE_CONNECTIONS -> trial -> onlyTheOldConnectionIsSilent(trial, fault + " 1000ms client=old");
+            case DROP_CONNECTS -> FaultTable::connectsAreDropped;
+            case MOVE_BROKER -> trial -> broker1Moves(trial, fault + " 1");
+            case MOVE_ALL_BROKERS -> trial -> broker1Moves(trial, fault);
+            case MOVE_ALL_BROKERS_IN_TURN -> trial -> broker1Moves(trial, fault + " 1ms");
+            case PIN_BOOTSTRAP_ADDRESS ->
+                after("kill 1; pinBootstrapAddress 1", trial -> {
+                    String address = trial.chaos().bootstrapAddress();
+                    assertThat(RawClient.isAnsweredAt(address)).isFalse();
+                    trial.chaos().heal();
+                    assertThat(RawClient.isAnsweredAt(address)).isTrue();
+                });
             case HEAL_LINKS ->
                 after("stallReplication 3; stallPartition 2 orders 0; healLinks", FaultTrial::onlyBroker3Replicates);
             case HEAL -> after("kill 1; stallReplication 3; heal", FaultTrial::isHealed);
@@ -160,6 +171,29 @@ final class FaultTable {
             trial.chaos().heal();
             assertThat(old.receives()).isFalse();
         }
+    }
+
+    private static void connectsAreDropped(FaultTrial trial) {
+        String address = trial.cluster().broker(1).address();
+        RawClient.assumeThatConnectsCanBeDropped();
+        try (RawClient old = new RawClient(address, "old")) {
+            assertThat(old.isAnswered()).isTrue();
+            trial.play("dropConnects 1");
+            assertThat(RawClient.connect(address, Duration.ofSeconds(1))).isEqualTo(RawClient.Connect.NO_ANSWER);
+            assertThat(old.isAnswered()).isTrue();
+        }
+    }
+
+    private static void broker1Moves(FaultTrial trial, String step) {
+        String first = trial.cluster().broker(1).address();
+        trial.play(step);
+        assertThat(RawClient.connect(first, FaultTrial.SOON)).isEqualTo(RawClient.Connect.REFUSED);
+        assertThat(RawClient.isAnsweredAt(trial.cluster().broker(1).address())).isTrue();
+        trial.cluster().awaitHealthy(FaultTrial.SOON);
+        trial.chaos().leadership().elect("orders", 0, 1);
+        trial.commit("moved");
+        trial.chaos().heal();
+        assertThat(trial.cluster().broker(1).address()).isEqualTo(first);
     }
 
     private static void writeIsDelayed(FaultTrial trial) {

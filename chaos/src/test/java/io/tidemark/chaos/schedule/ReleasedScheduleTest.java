@@ -61,6 +61,21 @@ class ReleasedScheduleTest {
         }
     }
 
+    @Test
+    void textWithFaultsOfConnectionsAndAddressesParsesToTheSameSteps() throws IOException {
+        Script script = Schedule.script();
+        script.at(ofMillis(10)).forgetConnections();
+        script.at(ofMillis(20)).fromClient("app").toBroker(2).forgetIdleConnections(ofMillis(350_000));
+        script.at(ofMillis(30)).maybe().dropConnects(1);
+        script.at(ofMillis(40)).moveBroker(2);
+        script.at(ofMillis(50)).moveAllBrokers();
+        script.at(ofMillis(60)).moveAllBrokersInTurn(ofMillis(500));
+        script.at(ofMillis(70)).pinBootstrapAddress(3);
+        try (InputStream file = getClass().getResourceAsStream("/released/schedule-cloud-networks.txt")) {
+            assertThat(Schedule.parse(new String(file.readAllBytes(), UTF_8))).isEqualTo(script.build());
+        }
+    }
+
     /** Commit 975964a3 wrote the file. */
     @Test
     void aSeedGeneratesTheSameScheduleOfAllFaults() throws IOException {

@@ -71,6 +71,8 @@ public final class ContainerBackend implements Backend {
     public Set<Capability> capabilities() {
         Set<Capability> all =
                 options.isApacheKafka() ? EnumSet.copyOf(ofApacheKafka.all()) : EnumSet.allOf(Capability.class);
+        // The engine holds the ports.
+        all.remove(Capability.ADDRESS_FAULTS);
         if (copiesFiles()) {
             all.remove(Capability.FILES);
         }

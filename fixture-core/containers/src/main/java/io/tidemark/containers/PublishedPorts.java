@@ -6,6 +6,7 @@ import com.github.dockerjava.api.model.Ports;
 import com.github.dockerjava.api.model.Ports.Binding;
 import io.tidemark.broker.network.PortReservation;
 import io.tidemark.node.ClusterListeners;
+import io.tidemark.ports.PortRelay;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -80,7 +81,8 @@ final class PublishedPorts implements Closeable {
         }
         all().forEach(port -> published.put(port, started.getMappedPort(port)));
         for (int port : ofListeners) {
-            relays.add(new PortRelay(port, new InetSocketAddress(host.address(), started.getMappedPort(port))));
+            InetSocketAddress target = new InetSocketAddress(host.address(), started.getMappedPort(port));
+            relays.add(new PortRelay(port, () -> target));
         }
     }
 

@@ -85,6 +85,7 @@ class CapabilityTableTest {
             case RECORD -> "save a recording of the cluster";
             case TIERED_STORAGE -> "see and move tiered segments, cause faults of the remote store";
             case CHANGE_RELEASE -> "restart a node as another release of Kafka";
+            case ADDRESS_FAULTS -> "restart a broker at another address, drop the connects to it";
             case REPLACE_CONTROLLERS -> "remove the last of the first controllers";
         };
     }

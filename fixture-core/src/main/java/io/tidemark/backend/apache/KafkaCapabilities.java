@@ -39,6 +39,7 @@ public final class KafkaCapabilities {
                 Capability.FILES,
                 Capability.MANAGE,
                 Capability.CUT_LINKS,
+                Capability.ADDRESS_FAULTS,
                 Capability.LOSE_POWER);
         if (canPause) {
             capabilities.add(Capability.PAUSE);

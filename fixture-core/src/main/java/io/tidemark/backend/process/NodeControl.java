@@ -3,6 +3,7 @@ package io.tidemark.backend.process;
 import io.tidemark.broker.faults.control.BrokerCommand.NoticeCrash;
 import io.tidemark.broker.faults.control.FaultCommand;
 import io.tidemark.broker.faults.control.FaultCommand.RefuseConnections;
+import io.tidemark.broker.faults.control.FaultCommand.YieldPorts;
 import io.tidemark.broker.faults.control.NodeCommand;
 import io.tidemark.broker.faults.event.NodeListener;
 import io.tidemark.broker.faults.event.TriggerQuestion;
@@ -102,7 +103,9 @@ final class NodeControl {
                 sent.result().complete(null);
                 return sent.result();
             }
-            if (isHolding && sent.isFault() && !(command instanceof RefuseConnections)) {
+            if (isHolding
+                    && sent.isFault()
+                    && !(command instanceof RefuseConnections || command instanceof YieldPorts)) {
                 sent.result().complete(null);
             }
             exchange(id, frame, sent);

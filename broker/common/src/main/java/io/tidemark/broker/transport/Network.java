@@ -36,6 +36,11 @@ public interface Network {
         /** Returns the bound port. */
         int port();
 
+        /** Stops listening. The accepted links stay open until {@link #close}, if the network supports that. */
+        default void stopAccepting() {
+            close();
+        }
+
         /** Stops listening and closes every accepted link. */
         void close();
     }

@@ -63,6 +63,21 @@ public sealed interface FaultCommand extends NodeCommand<Void> {
         }
     }
 
+    /**
+     * Makes the node leave exactly these of its ports to the fixture. The connections that it has accepted there stay open. The
+     * reply of a paused node comes when it is resumed.
+     */
+    record YieldPorts(Set<Integer> ports) implements FaultCommand {
+        public YieldPorts {
+            ports = Set.copyOf(ports);
+        }
+
+        @Override
+        public CompletableFuture<Void> applyTo(NodeFaults faults) {
+            return faults.requests().yieldPorts(ports);
+        }
+    }
+
     /** Names a node of the cluster and the ports at which it listens, so that links to it can be held. */
     record IntroduceNode(int nodeId, Set<Integer> ports) implements FaultCommand {
         public IntroduceNode {

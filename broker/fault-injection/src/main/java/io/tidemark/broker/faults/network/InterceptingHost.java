@@ -74,7 +74,9 @@ public final class InterceptingHost extends ForwardingHost implements Network {
     @Override
     public Listener listen(Endpoint address, FrameHandler handler) throws IOException {
         InterceptedListener listener = new InterceptedListener(address, handler);
-        listener.open();
+        if (!faults.isYielded(address.port())) {
+            listener.open();
+        }
         listeners.add(listener);
         if (isRefusing) {
             listener.shut();
@@ -110,6 +112,17 @@ public final class InterceptingHost extends ForwardingHost implements Network {
      */
     public CompletableFuture<Void> acceptConnections() {
         isRefusing = false;
+        return updateListeners();
+    }
+
+    /**
+     * Stops listening on the ports that are {@linkplain RequestFaults#isYielded yielded}, whose accepted links stay open, and
+     * listens on the others like {@link #acceptConnections}, unless the node refuses connections. On the loop only.
+     */
+    public CompletableFuture<Void> updateListeners() {
+        listeners.stream()
+                .filter(listener -> faults.isYielded(listener.port()))
+                .forEach(InterceptedListener::stopAccepting);
         CompletableFuture<Void> done = new CompletableFuture<>();
         openAgain(done, MOST_TRIES);
         return done;
@@ -153,6 +166,9 @@ public final class InterceptingHost extends ForwardingHost implements Network {
     private final class InterceptedListener implements Listener, FrameHandler {
         final Map<Link, InterceptedLink> links = new LinkedHashMap<>();
         private final FrameHandler handler;
+        /** The listeners that accept no more, and whose links are still open. */
+        private final List<Listener> former = new ArrayList<>();
+
         private Endpoint address;
         private @Nullable Listener listening;
         private boolean isClosed;
@@ -169,15 +185,26 @@ public final class InterceptingHost extends ForwardingHost implements Network {
             address = new Endpoint(address.listener(), address.host(), opened.port(), address.securityProtocol());
         }
 
+        @Override
+        public void stopAccepting() {
+            if (listening != null) {
+                listening.stopAccepting();
+                former.add(listening);
+                listening = null;
+            }
+        }
+
         void shut() {
             if (listening != null) {
                 listening.close();
                 listening = null;
             }
+            former.forEach(Listener::close);
+            former.clear();
         }
 
         void openAgain() {
-            if (listening == null && !isClosed) {
+            if (listening == null && !isClosed && !faults.isYielded(port())) {
                 try {
                     open();
                 } catch (IOException e) {

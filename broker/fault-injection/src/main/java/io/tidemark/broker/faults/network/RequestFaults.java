@@ -23,6 +23,11 @@ public interface RequestFaults {
         return 0;
     }
 
+    /** Returns whether the node must leave one of its ports to the fixture. From any thread. */
+    default boolean isYielded(int port) {
+        return false;
+    }
+
     /** Returns false if every request passes, so that requests need not be decoded. */
     boolean isActive();
 

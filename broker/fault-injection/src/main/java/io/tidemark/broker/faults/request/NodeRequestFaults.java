@@ -10,6 +10,7 @@ import io.tidemark.broker.protocol.OutboundFrame;
 import io.tidemark.broker.time.Clock;
 import io.tidemark.broker.types.Uuid;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,6 +28,7 @@ public final class NodeRequestFaults implements RequestFaults {
     private final RefusedFirstBatches firstBatches = new RefusedFirstBatches();
     private final List<ActiveFault> faults = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isRefusing = new AtomicBoolean();
+    private volatile Set<Integer> yielded = Set.of();
     private volatile @Nullable InterceptingHost host;
     /** Exists from the first stall until no fault is left. */
     private volatile @Nullable StalledFollowers stalledFollowers;
@@ -79,27 +81,34 @@ public final class NodeRequestFaults implements RequestFaults {
     /** Makes the node refuse connections or accept them again. The result completes when this is in effect. */
     public CompletableFuture<Void> refuse(boolean isRefused) {
         boolean isChange = isRefusing.getAndSet(isRefused) != isRefused;
-        InterceptingHost attached = host;
-        CompletableFuture<Void> done = new CompletableFuture<>();
-        if (!isChange || attached == null) {
-            done.complete(null);
-            return done;
+        if (!isChange) {
+            return CompletableFuture.allOf();
         }
-        attached.loop().execute(() -> {
-            if (isRefused) {
-                attached.refuseConnections();
-                done.complete(null);
-                return;
+        return changeListeners(attached -> {
+            if (!isRefused) {
+                return attached.acceptConnections();
             }
-            attached.acceptConnections().whenComplete((accepted, failure) -> {
-                if (failure == null) {
-                    done.complete(null);
-                } else {
-                    done.completeExceptionally(failure);
-                }
-            });
+            attached.refuseConnections();
+            return CompletableFuture.allOf();
         });
-        return done;
+    }
+
+    /** Sets the ports on which the node must not listen. The result completes when this is in effect. */
+    public CompletableFuture<Void> yieldPorts(Set<Integer> ports) {
+        yielded = ports;
+        return changeListeners(InterceptingHost::updateListeners);
+    }
+
+    @Override
+    public boolean isYielded(int port) {
+        return yielded.contains(port);
+    }
+
+    private CompletableFuture<Void> changeListeners(Function<InterceptingHost, CompletableFuture<Void>> change) {
+        InterceptingHost attached = host;
+        return attached == null
+                ? CompletableFuture.allOf()
+                : CompletableFuture.completedFuture(attached).thenComposeAsync(change, attached.loop()::execute);
     }
 
     /** Returns what the clients of the node do. Fails if the node does not run. */

@@ -38,6 +38,7 @@ import io.tidemark.broker.faults.control.FaultCommand.ReleaseRequest;
 import io.tidemark.broker.faults.control.FaultCommand.RouteLinks;
 import io.tidemark.broker.faults.control.FaultCommand.SetClock;
 import io.tidemark.broker.faults.control.FaultCommand.SkewClock;
+import io.tidemark.broker.faults.control.FaultCommand.YieldPorts;
 import io.tidemark.broker.faults.control.NodeCommand;
 import io.tidemark.broker.faults.disk.DiskFault;
 import io.tidemark.broker.faults.disk.DiskFault.FailingReads;
@@ -170,6 +171,10 @@ public final class CommandEncoding {
                             RefuseConnections.class,
                             (out, refuse) -> out.writeBoolean(refuse.isRefused()),
                             in -> new RefuseConnections(BOOLEAN.read(in))),
+                    variant(
+                            YieldPorts.class,
+                            (out, yielded) -> INT_SET.write(out, yielded.ports()),
+                            in -> new YieldPorts(INT_SET.read(in))),
                     variant(
                             IntroduceNode.class,
                             (out, introduce) -> {

@@ -132,6 +132,7 @@ class WireEncodingTest {
                 new FaultCommand.HealRequestFault(8),
                 new FaultCommand.ReleaseRequest(8, 9),
                 new FaultCommand.RefuseConnections(true),
+                new FaultCommand.YieldPorts(Set.of(9092, 9093)),
                 new FaultCommand.IntroduceNode(2, Set.of(9092, 9093)),
                 new FaultCommand.RouteLinks(Set.of(9092, 9093), "172.17.0.3"),
                 new FaultCommand.HoldLinks(

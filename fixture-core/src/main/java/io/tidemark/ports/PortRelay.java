@@ -1,27 +1,29 @@
-package io.tidemark.containers;
+package io.tidemark.ports;
 
 import io.tidemark.broker.network.BusyPorts;
 import io.tidemark.broker.time.Threads;
-import io.tidemark.node.ClusterListeners;
+import io.tidemark.layout.DeclaredListener;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Passes the connections to a port of the loopback address on to another address, byte for byte. */
-final class PortRelay implements Closeable {
+public final class PortRelay implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(PortRelay.class);
     private static final int CONNECT_TIMEOUT_MS = 10_000;
     private static final int BACKLOG = 1024;
 
     private final ServerSocket server;
-    private final InetSocketAddress target;
+    private final Supplier<InetSocketAddress> targets;
     private final Thread acceptor;
     private final Map<Connection, Thread> connections = new ConcurrentHashMap<>();
 
@@ -32,11 +34,14 @@ final class PortRelay implements Closeable {
         }
     }
 
-    /** @throws IOException if the port is in use */
-    PortRelay(int port, InetSocketAddress target) throws IOException {
-        this.server =
-                BusyPorts.retry(() -> new ServerSocket(port, BACKLOG, InetAddress.getByName(ClusterListeners.HOST)));
-        this.target = target;
+    /**
+     * @param targets is asked once for each connection
+     * @throws IOException if the port is in use
+     */
+    public PortRelay(int port, Supplier<InetSocketAddress> targets) throws IOException {
+        this.server = BusyPorts.retry(
+                () -> new ServerSocket(port, BACKLOG, InetAddress.getByName(DeclaredListener.LOOPBACK)));
+        this.targets = targets;
         this.acceptor = thread(this::acceptAll);
         acceptor.start();
     }
@@ -50,25 +55,25 @@ final class PortRelay implements Closeable {
     private void acceptAll() {
         try (server) {
             while (true) {
-                Connection connection = new Connection(server.accept(), new Socket());
+                Connection connection = new Connection(server.accept(), new Socket(Proxy.NO_PROXY));
                 Thread serving = thread(() -> serve(connection));
                 connections.put(connection, serving);
                 serving.start();
             }
         } catch (IOException e) {
-            LOG.debug("The relay to {} has ended", target, e);
+            LOG.debug("The relay at port {} has ended", server.getLocalPort(), e);
         }
     }
 
     private void serve(Connection connection) {
         try {
-            connection.node().connect(target, CONNECT_TIMEOUT_MS);
+            connection.node().connect(targets.get(), CONNECT_TIMEOUT_MS);
             Thread answers = thread(() -> pass(connection.node(), connection.client(), connection));
             answers.start();
             pass(connection.client(), connection.node(), connection);
             Threads.joinUninterruptibly(answers);
         } catch (IOException e) {
-            LOG.debug("Cannot connect to {}", target, e);
+            LOG.debug("The relay at port {} cannot connect", server.getLocalPort(), e);
         } finally {
             connection.close();
             connections.remove(connection);

@@ -1,0 +1,120 @@
+package io.tidemark.lifecycle;
+
+import io.tidemark.control.Obstacles;
+import io.tidemark.node.ClusterListeners;
+import io.tidemark.node.ClusterNodes;
+import io.tidemark.node.Failover;
+import io.tidemark.node.Node;
+import io.tidemark.state.NodeState;
+import io.tidemark.waiting.Uninterrupted;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/** Restarts brokers at other addresses, and at their first ones again. Thread-safe. */
+final class BrokerMoves {
+    private final ClusterNodes nodes;
+    private final ClusterLayout layout;
+    private final Obstacles obstacles;
+    private final Supplier<Failover> failover;
+
+    /** The brokers whose moves are healed, and that have not returned yet. */
+    private final Set<Node> due = ConcurrentHashMap.newKeySet();
+
+    BrokerMoves(ClusterNodes nodes, ClusterLayout layout, Obstacles obstacles, Supplier<Failover> failover) {
+        this.nodes = nodes;
+        this.layout = layout;
+        this.obstacles = obstacles;
+        this.failover = failover;
+    }
+
+    /** Throws an {@link IllegalStateException} if a broker cannot move. */
+    void check(Node broker) {
+        if (broker.state() == NodeState.PAUSED) {
+            throw new IllegalStateException(
+                    "Cannot move " + broker + ": it is [" + broker.state() + "]; resume it first");
+        }
+        broker.listeners().bound().forEach((listener, bound) -> {
+            String advertised = broker.address(listener);
+            if (ClusterListeners.portOf(advertised) != ClusterListeners.portOf(bound)) {
+                throw new IllegalStateException("Cannot move " + broker + ": its listener " + listener + " advertises ["
+                        + advertised + "], and what forwards that address to [" + bound
+                        + "] would not follow. Use a cluster whose brokers advertise their own ports");
+            }
+        });
+    }
+
+    /** Stops those of the brokers that run, and then starts all of them at new addresses. */
+    synchronized void move(List<Node> brokers) {
+        Map<Node, ClusterListeners> planned = new HashMap<>();
+        for (Node broker : brokers) {
+            planned.put(broker, layout.reserveOtherPorts(broker.listeners()));
+        }
+        brokers.forEach(due::remove);
+        nodes.votersLast().stream().filter(brokers::contains).forEach(this::stop);
+        planned.forEach(this::assign);
+        List<Node> voters = nodes.controllers();
+        brokers.stream().filter(voters::contains).forEach(this::start);
+        brokers.stream().filter(broker -> !voters.contains(broker)).forEach(this::start);
+    }
+
+    void heal(List<Node> brokers) {
+        due.addAll(brokers);
+    }
+
+    /**
+     * Returns the healed brokers to their first addresses, one after the other. A broker that is down stays down. One that
+     * could not restart because of another fault is left for a later call.
+     *
+     * @param recovery waits for the cluster after each restart
+     */
+    synchronized void returnHealed(Runnable recovery) {
+        due.retainAll(nodes.brokers());
+        for (Node broker : nodes.brokers()) {
+            if (!due.contains(broker)) {
+                continue;
+            }
+            ClusterListeners first = layout.firstListeners(broker.id());
+            if (first.equals(broker.listeners())) {
+                due.remove(broker);
+            } else if (!broker.state().isUp()) {
+                assign(broker, first);
+                due.remove(broker);
+            } else if (nodes.connectivity().isConnected(broker) && !obstacles.hasDiskFault(broker.id())) {
+                returnTo(first, broker);
+                recovery.run();
+            }
+        }
+    }
+
+    /** An interrupt must not leave the broker down, because no heal would know of that. */
+    private void returnTo(ClusterListeners first, Node broker) {
+        Uninterrupted.run(() -> {
+            stop(broker);
+            assign(broker, first);
+            due.remove(broker);
+            start(broker);
+        });
+    }
+
+    private void stop(Node broker) {
+        if (broker.state().isUp()) {
+            broker.stop();
+            failover.get().afterStop(broker);
+        }
+    }
+
+    private void assign(Node broker, ClusterListeners listeners) {
+        String former = broker.address();
+        layout.assign(broker.id(), listeners);
+        broker.moveTo(listeners);
+        broker.recordAction("moves from " + former + " to " + broker.address());
+    }
+
+    private void start(Node broker) {
+        nodes.restart(broker, nodes::requireNoHaltOfQuorum);
+    }
+}

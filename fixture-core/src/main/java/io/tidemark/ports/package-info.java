@@ -1,0 +1,10 @@
+/**
+ * Loopback ports at which the fixture listens in place of a node. {@link io.tidemark.ports.PortRelay} passes connections on, and
+ * {@link io.tidemark.ports.SilentPort} lets them time out.
+ *
+ * <p>Thread rule: each port has threads of its own, which have ended when it is closed. All public types are thread-safe.
+ */
+@NullMarked
+package io.tidemark.ports;
+
+import org.jspecify.annotations.NullMarked;

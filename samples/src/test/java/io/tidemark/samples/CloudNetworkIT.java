@@ -1,0 +1,114 @@
+package io.tidemark.samples;
+
+import static io.tidemark.assertions.TidemarkAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tidemark.Cluster;
+import io.tidemark.chaos.Chaos;
+import io.tidemark.junit5.KafkaCluster;
+import io.tidemark.junit5.Topic;
+import io.tidemark.requests.AffectedRequest;
+import io.tidemark.requests.RequestFault;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.junit.jupiter.api.Test;
+
+/** The network faults of a cloud. Each test has a producer that suffers from its settings, and one that does not. */
+class CloudNetworkIT {
+    @Test
+    @KafkaCluster(topics = @Topic(name = "orders"))
+    void aLoadBalancerForgetsIdleConnections(Cluster cluster, Chaos chaos) throws Exception {
+        // docs: idle
+        var careless = producer(cluster, Map.of("client.id", "careless"));
+        var careful = producer(cluster, Map.of("connections.max.idle.ms", "500"));
+        send(careless, "orders");
+        send(careful, "orders");
+
+        RequestFault forgotten = chaos.forgetIdleConnections(Duration.ofSeconds(5));
+        Thread.sleep(5_500); // no orders for a while
+        send(careful, "orders");
+        send(careless, "orders"); // waits for request.timeout.ms, and then sends again
+
+        assertThat(forgotten.affectedRequests())
+                .extracting(AffectedRequest::clientId)
+                .containsOnly("careless");
+        // docs: end
+        assertThat(cluster.topic("orders")).hasRecords(4);
+    }
+
+    @Test
+    @KafkaCluster(topics = @Topic(name = "audit"))
+    void aHostVanishes(Cluster cluster, Chaos chaos) throws Exception {
+        // docs: vanished
+        var careless = producer(cluster, Map.of());
+        var careful = producer(cluster, Map.of("socket.connection.setup.timeout.ms", "500"));
+        send(careless, "audit");
+        send(careful, "audit");
+        // The producers learn of a new leader, and have no connection to it yet.
+        cluster.addBroker(2);
+        cluster.createTopic("orders", topic -> topic.replicas(0, 2, 1));
+        careless.partitionsFor("orders");
+        careful.partitionsFor("orders");
+
+        chaos.dropConnects(2).kill(2);
+
+        send(careful, "orders"); // gives up the connect, and finds broker 1
+        assertThatThrownBy(() -> send(careless, "orders")).hasCauseInstanceOf(TimeoutException.class);
+        // docs: end
+        assertThat(cluster.topic("orders")).hasRecords(1);
+    }
+
+    @Test
+    @KafkaCluster(brokers = 3, topics = @Topic(name = "orders"))
+    void allPodsReturnWithOtherAddresses(Cluster cluster, Chaos chaos) throws Exception {
+        // docs: moved
+        String service = chaos.bootstrapAddress();
+        var careless = producer(cluster, Map.of("bootstrap.servers", service, "metadata.recovery.strategy", "none"));
+        var careful =
+                producer(cluster, Map.of("bootstrap.servers", service, "metadata.recovery.strategy", "rebootstrap"));
+        send(careless, "orders");
+        send(careful, "orders");
+
+        chaos.moveAllBrokers();
+
+        send(careful, "orders");
+        assertThatThrownBy(() -> send(careless, "orders")).hasCauseInstanceOf(TimeoutException.class);
+        // docs: end
+        assertThat(cluster.topic("orders")).hasRecords(3);
+    }
+
+    @Test
+    @KafkaCluster(brokers = 3, topics = @Topic(name = "orders"))
+    void oneAddressLeadsToADeadBroker(Cluster cluster, Chaos chaos) throws Exception {
+        // docs: pinned
+        String service = chaos.kill(1).pinBootstrapAddress(1);
+
+        var careless = producer(cluster, Map.of("bootstrap.servers", service));
+        var careful = producer(cluster, Map.of("bootstrap.servers", service + "," + cluster.bootstrapServers()));
+
+        send(careful, "orders");
+        assertThatThrownBy(() -> send(careless, "orders")).hasCauseInstanceOf(TimeoutException.class);
+
+        chaos.heal();
+        send(careless, "orders");
+        // docs: end
+        assertThat(cluster.topic("orders")).hasRecords(2);
+    }
+
+    // docs: clients
+    private static Producer<String, String> producer(Cluster cluster, Map<String, String> settings) {
+        Map<String, String> config = new HashMap<>(settings);
+        config.putAll(Map.of("request.timeout.ms", "1000", "delivery.timeout.ms", "6000", "max.block.ms", "6000"));
+        return cluster.clients().producer(String.class, String.class, config);
+    }
+
+    private static void send(Producer<String, String> producer, String topic) throws Exception {
+        producer.send(new ProducerRecord<>(topic, "book")).get();
+    }
+    // docs: end
+}
