@@ -20,6 +20,7 @@ import io.tidemark.chaos.judge.run.DatabaseLogins;
 import io.tidemark.chaos.judge.run.Instances;
 import io.tidemark.chaos.judge.run.RunScope;
 import io.tidemark.chaos.judge.run.SourceCalls;
+import io.tidemark.chaos.judge.trials.RunState;
 import io.tidemark.names.RunProperties;
 import io.tidemark.requests.ClientFault;
 import io.tidemark.secrets.Secrets;
@@ -96,7 +97,7 @@ public final class ExactlyOnce {
     private boolean hasAbortedInput = true;
     private boolean isTransactional = true;
 
-    private Duration patience = Description.PATIENCE;
+    private Duration patience = RunState.PATIENCE;
 
     private Description.@Nullable InputRecords inputRecords;
 

@@ -1,4 +1,4 @@
-/** Internal: the system's clock. Thread-safe. */
+/** Internal: the system's clock, and the interface through which pure code gets its time. Thread-safe. */
 @NullMarked
 package io.tidemark.chaos.time;
 

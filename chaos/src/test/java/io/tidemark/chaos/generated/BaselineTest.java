@@ -100,7 +100,7 @@ class BaselineTest {
             super.send(inputs);
             if (inputs > 12) {
                 while (backend.position < backend.log.size()) {
-                    await(Duration.ofMillis(50), () -> false);
+                    until(Duration.ofMillis(50), () -> false);
                 }
                 stall(Duration.ofSeconds(8));
             }
@@ -113,7 +113,7 @@ class BaselineTest {
 
         @Override
         public List<Write> writes() {
-            await(PATIENCE, () -> commits() == Commits.ALL);
+            until(PATIENCE, () -> commits() == Commits.ALL);
             return super.writes();
         }
     }

@@ -44,18 +44,14 @@ final class ModelNetwork {
         }
     }
 
-    /**
-     * Returns the faults of these kinds at each step so far. A kill before a step is the kill after the one before it.
-     *
-     * @param hasBuffer true if a kill after a commit can lose something
-     */
-    List<Fault> faults(Set<ClientFault> kinds, boolean hasBuffer) {
+    /** Returns the faults at each step so far. A kill before a step is the kill after the one before it. */
+    List<Fault> faults() {
         List<Fault> faults = new ArrayList<>();
-        for (ClientFault kind : kinds) {
+        for (ClientFault kind : ClientFault.values()) {
             for (Step step : steps) {
                 if (kind == ClientFault.KILL && step.peer() != Peer.QUERY) {
                     faults.add(new Fault(kind, step, step.peer() != Peer.GROUP));
-                    if (hasBuffer && step.peer() == Peer.GROUP) {
+                    if (step.peer() == Peer.GROUP) {
                         faults.add(new Fault(kind, step, true));
                     }
                 } else if (step.peer().faults.contains(kind)) {
@@ -64,6 +60,10 @@ final class ModelNetwork {
             }
         }
         return faults;
+    }
+
+    Set<Step> steps() {
+        return steps;
     }
 
     void arm(Fault fault, int requestsBefore) {

@@ -1,289 +1,137 @@
 package io.tidemark.chaos.generated;
 
-import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.generated.Application.Flush;
-import io.tidemark.chaos.generated.Application.Work;
-import io.tidemark.chaos.judge.effects.Accounting;
+import io.tidemark.chaos.judge.check.Observation.Background;
 import io.tidemark.chaos.judge.effects.Allowances;
-import io.tidemark.chaos.judge.effects.Assessment;
 import io.tidemark.chaos.judge.effects.Checker;
-import io.tidemark.chaos.judge.effects.Deviation;
 import io.tidemark.chaos.judge.effects.History;
-import io.tidemark.chaos.judge.effects.Model;
-import io.tidemark.chaos.judge.effects.Preconditions;
-import io.tidemark.chaos.judge.effects.Rounds;
-import io.tidemark.chaos.judge.effects.Snapshot;
-import io.tidemark.chaos.judge.observe.Timing;
-import io.tidemark.chaos.judge.record.Confirmation;
-import io.tidemark.chaos.judge.record.Recorder;
-import io.tidemark.chaos.judge.record.SecondDelivery;
-import io.tidemark.chaos.judge.record.Subject;
-import io.tidemark.chaos.judge.recover.Decision;
-import io.tidemark.chaos.judge.recover.Diagnosis;
-import io.tidemark.chaos.judge.recover.Look;
-import io.tidemark.chaos.judge.recover.Precedents;
-import io.tidemark.chaos.judge.recover.Recovery;
-import io.tidemark.chaos.judge.recover.Timeouts;
-import io.tidemark.chaos.judge.recover.Uncommitted;
-import io.tidemark.chaos.judge.report.Coverage;
+import io.tidemark.chaos.judge.plan.Selection;
 import io.tidemark.chaos.judge.report.Policy;
-import io.tidemark.chaos.judge.report.Question;
+import io.tidemark.chaos.judge.report.Progress;
 import io.tidemark.chaos.judge.report.Report;
-import io.tidemark.requests.ClientFault;
-import java.time.Duration;
-import java.util.EnumSet;
+import io.tidemark.chaos.judge.report.RunOutput;
+import io.tidemark.chaos.judge.report.Violation;
+import io.tidemark.chaos.judge.trials.Backlog;
+import io.tidemark.chaos.judge.trials.Causes;
+import io.tidemark.chaos.judge.trials.OutputCheck;
+import io.tidemark.chaos.judge.trials.Resumption;
+import io.tidemark.chaos.judge.trials.RunState;
+import io.tidemark.chaos.judge.trials.Trials;
+import io.tidemark.chaos.judge.trials.TwinCheck;
+import io.tidemark.secrets.Secrets;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
-/**
- * One strict verdict on a model. The judge's own code records, waits, restarts, checks and accounts. This class stands in for
- * {@code judge.drive}, and calls that code in the same order.
- */
+/** One strict verdict on a model. It connects the judge's own loop, trials and checker to an application in virtual time. */
 final class ModelRun {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Pattern LINE = Pattern.compile("\\.allowing\\(\"([^\"]*)\"\\)");
 
-    /** Checking a whole history once more takes a third of the time of its run. */
-    private static final int ONE_CHECKED_ANEW_IN = 4;
+    /** Checking a whole history once more takes a third of the time of its run, and so does going on after a finding. */
+    private static final int ONE_IN = 4;
 
     private final Design design;
-    private final Application application;
     private final ModelSubject subject;
     private final Allowances allowances;
-    private final Policy policy;
-    private final Coverage coverage;
-    private final Recorder recorder;
-    private final Confirmation confirmation;
-    private final Precedents precedents = new Precedents();
-    private final SplittableRandom random;
-    private Duration latency = Duration.ZERO;
-    private String fault = "";
-    private int faults;
-    private boolean hasRestartedInDoubt;
-    private boolean hasGivenUp;
-    private boolean isSingle;
-    private Optional<Snapshot> assessed = Optional.empty();
-    private Assessment assessment = Assessment.NONE;
+    private final RunState run;
+    private final Backlog backlog;
+    private final Check check;
+    private final Resumption resumption;
 
-    private ModelRun(Design design, Application application, Set<String> allowed) {
+    private ModelRun(Design design, Application form, Policy policy, Progress progress) {
+        Selection selection = new Selection(design.faults(), OptionalInt.empty(), "", "", design.seed() % ONE_IN != 1);
+        List<OutputCheck> checks = new ArrayList<>();
         this.design = design;
-        this.application = application;
-        this.subject = new ModelSubject(application, design.seed());
-        this.allowances =
-                new Allowances(Set.of(), application.repeatableTopics(), false, application.flush() == Flush.WINDOW);
-        this.policy = new Policy(true, allowed);
-        this.coverage = new Coverage(policy);
-        this.recorder = new Recorder(subject, allowances, policy, PATIENCE);
-        this.confirmation = new Confirmation(recorder, Runnable::run);
-        this.random = new SplittableRandom(design.seed());
+        this.subject = new ModelSubject(form, design.seed());
+        this.allowances = new Allowances(Set.of(), form.repeatableTopics(), false, form.flush() == Flush.WINDOW);
+        this.run = new RunState(
+                new RunState.Terms(policy, selection, RunState.PATIENCE, design.seed(), false, false, false),
+                progress,
+                new RunOutput(Policy.LENIENT, () -> Secrets.UNKNOWN));
+        this.backlog = new Backlog(run, subject, checks);
+        this.check = new Check();
+        this.resumption = new Resumption(backlog);
+        checks.add(check);
     }
 
     static Judgement verify(Design design, Application form, Set<String> allowed) {
-        ModelRun run = new ModelRun(design, form, allowed);
-        return run.finish(run.learn() && run.runTrials());
-    }
-
-    private boolean learn() {
-        if (!recorder.warmUp(() -> {})) {
-            return giveUp("no effect was seen");
-        }
-        recorder.learn();
-        Preconditions preconditions = new Preconditions(recorder.model().orElseThrow());
-        if (!preconditions.whyNothingIsCompared(policy).isEmpty()) {
-            return giveUp(preconditions.whyNothingIsCompared(policy));
-        }
-        if (!preconditions.questions().stream().allMatch(one -> policy.allows(one.difference()))) {
-            return giveUp("no fault was tried");
-        }
-        long sentMs = subject.nowMs();
-        subject.send(Rounds.SIZE);
-        awaitEffects();
-        latency = Duration.ofMillis(subject.nowMs() - sentMs);
-        return endTrial();
-    }
-
-    private boolean giveUp(String why) {
-        hasGivenUp = true;
-        coverage.notShown(why);
-        return false;
-    }
-
-    /** Returns false if the trials have ended early. */
-    private boolean runTrials() {
-        ModelNetwork network = subject.backend.network;
-        for (ModelNetwork.Fault next : network.faults(design.faults(), application.flush() != Flush.AT_ONCE)) {
-            fault = next.toString();
-            faults++;
-            if (next.kind() != ClientFault.KILL) {
-                subject.beginErrors();
-            }
-            Model model = recorder.model().orElseThrow();
-            if ((!model.hasOnlyLastValues() && !runTrial(next, false))
-                    || (model.hasLastValues() && !runTrial(next, true))) {
-                return false;
-            }
-        }
-        SecondDelivery second = new SecondDelivery(recorder);
-        if (second.isNeeded() && design.faults().contains(ClientFault.KILL)) {
-            fault = "a second delivery";
-            faults += second.run();
-            subject.closeWindows();
-            return endTrial();
-        }
-        return true;
-    }
-
-    private boolean runTrial(ModelNetwork.Fault next, boolean withSingleInput) {
-        ModelNetwork network = subject.backend.network;
-        isSingle = withSingleInput;
-        boolean isOfAPoll = application.booksTogether() || next.step().peer() == ModelNetwork.Peer.GROUP;
-        int requests = application.flush() == Flush.AT_ONCE ? (isOfAPoll ? 2 : Rounds.SIZE) : (isOfAPoll ? 1 : 3);
-        network.arm(next, isSingle ? 0 : random.nextInt(requests));
-        subject.send(isSingle ? 1 : Rounds.SIZE);
-        subject.await(PATIENCE, () -> !network.isArmed() || subject.commits() == Subject.Commits.ALL);
-        network.disarm();
-        if (next.kind() != ClientFault.KILL && random.nextBoolean()) {
-            sendMore();
-        }
-        subject.closeWindows();
-        return endTrial();
-    }
-
-    private void sendMore() {
-        if (!isSingle && !recorder.model().orElseThrow().isAllOverwritten() && application.work() != Work.OVERWRITE) {
-            subject.send(Rounds.SIZE);
+        try (Progress silent = new Progress(List::of, line -> {})) {
+            ModelRun run = new ModelRun(design, form, new Policy(true, allowed), silent);
+            return run.judgementOf(run.verify());
         }
     }
 
-    /** Returns false if no further trial can follow. */
-    private boolean endTrial() {
-        if (awaitEffects()) {
-            subject.await(
-                    Timing.REBALANCE.plus(latency.multipliedBy(2)), () -> subject.commits() == Subject.Commits.ALL);
-            awaitEffects();
+    private Report verify() {
+        check.open();
+        boolean isComplete = !run.isBroken();
+        if (isComplete) {
+            subject.sendBatch();
+            isComplete = backlog.measureLatency() && backlog.awaitEmpty();
         }
-        confirmation.endTrial(faults > 0, () -> {
-            assessed = Optional.empty();
-            awaitEffects();
-        });
-        assessed = Optional.empty();
-        if (!assess().end().isEmpty()) {
-            return giveUp(assessment.end());
-        }
-        if (hasRestartedInDoubt && assessment.findings().isEmpty()) {
-            coverage.ask(new Question(
-                    "a restart after " + fault, "the output came when the test restarted the application", ""));
-        }
-        hasRestartedInDoubt = false;
-        return assessment.findings().isEmpty();
-    }
-
-    private Assessment assess() {
-        Snapshot now = subject.look();
-        if (assessed.filter(last -> last == now).isEmpty()) {
-            assessed = Optional.of(now);
-            assessment = recorder.assess(now);
-        }
-        return assessment;
-    }
-
-    /** Returns false if effects stay missing. */
-    private boolean awaitEffects() {
-        // A look at an application that is sending requests would only cost time.
-        subject.await(Timeouts.QUIET, subject::isConsumed);
-        Recovery recovery = new Recovery(new Timeouts(PATIENCE, latency, false, true), fault, precedents, nowNanos());
-        subject.await(Duration.ofDays(1), () -> {
-            boolean hasChanged = assessed.filter(last -> last == subject.look()).isEmpty();
-            int missing = assess().outstanding();
-            return missing == 0
-                    || isInVain(recovery, new Look(missing, subject.backend.network.requests(), hasChanged));
-        });
-        return assessment.outstanding() == 0;
-    }
-
-    private boolean isInVain(Recovery recovery, Look look) {
-        Decision decision = recovery.onLook(look, nowNanos());
-        if (decision == Decision.DIAGNOSE) {
-            decision = recovery.onDiagnosis(diagnose());
-        }
-        switch (decision) {
-            case WAIT, DIAGNOSE -> {}
-            case EXAMINE -> {
-                return confirmation.isDue(faults > 0);
-            }
-            case SEND_MORE -> sendMore();
-            case RESTART, RESTART_IN_DOUBT, RESTART_ALL, RESTART_FINISHED -> {
-                hasRestartedInDoubt |= decision == Decision.RESTART_IN_DOUBT;
-                subject.restart();
-            }
-            case GIVE_UP, GIVE_UP_UNPROVEN -> {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private Diagnosis diagnose() {
-        Set<Diagnosis.Fact> facts = EnumSet.noneOf(Diagnosis.Fact.class);
-        if (subject.isDisturbed()) {
-            facts.add(Diagnosis.Fact.DISTURBED);
-        }
-        if (subject.isAtRest()) {
-            facts.add(Diagnosis.Fact.AT_REST);
-        }
-        ModelBackend kafka = subject.backend;
-        if (kafka.committed == kafka.position
-                || !new Uncommitted(kafka.committed, false, -1, false, false).mayBeDropped()) {
-            facts.add(Diagnosis.Fact.RESTART_HIDES_NOTHING);
-        }
-        return new Diagnosis(facts);
-    }
-
-    private long nowNanos() {
-        return TimeUnit.MILLISECONDS.toNanos(subject.nowMs());
-    }
-
-    private Judgement finish(boolean hasTriedAll) {
+        Causes causes = new Causes(backlog);
+        causes.blame(causes::withoutTrial);
+        Trials trials = new Trials(backlog, new ModelInjector(subject, backlog, design.seed()), resumption);
+        isComplete = resumption.goOn(isComplete || backlog.hasCaughtUp()) && trials.run() && check.runOwnTrials();
+        Trials.awaitEnd(backlog, resumption, isComplete);
         subject.stop();
-        List<Deviation> findings = recorder.model()
-                .map(this::account)
-                .filter(last -> !hasGivenUp)
-                .map(Assessment::findings)
-                .orElse(List.of());
-        Report report = coverage.report("", subject.kills(), subject.kills(), List.of());
-        Conclusion conclusion = report.conclusion(!findings.isEmpty(), faults > 0);
+        backlog.size();
+        List<Violation> last = check.finish(backlog.inputs(), Background.NONE).stream()
+                .filter(backlog.supervisor::isProven)
+                .toList();
+        if (design.seed() % ONE_IN == 0) {
+            check.requireSameResultFromHistory();
+        }
+        return run.coverage.report("", subject.kills(), subject.kills(), resumption.all(last));
+    }
+
+    private Judgement judgementOf(Report report) {
         Set<String> lines = new TreeSet<>();
         report.questions().forEach(question -> lines.add(question.difference()));
-        findings.stream()
-                .map(Deviation::doubt)
-                .filter(Objects::nonNull)
-                .forEach(doubt -> lines.add(doubt.difference()));
-        String text = conclusion + " after " + faults + " faults, the last being " + fault
+        report.violations().stream()
+                .flatMap(one -> one.places().stream())
+                .flatMap(line -> LINE.matcher(line).results())
+                .forEach(line -> lines.add(line.group(1)));
+        String text = report.conclusion()
+                + "\n    trials: "
+                + report.trials().stream()
+                        .map(one -> one.name() + ": " + one.outcome())
+                        .toList()
                 + "\n    findings: "
-                + findings.stream().limit(5).map(Deviation::sentence).toList()
+                + report.violations().stream()
+                        .limit(5)
+                        .map(one -> one.number() + " " + one.what())
+                        .toList()
                 + "\n    lines: " + lines
                 + "\n    compared: " + report.compared()
                 + "\n    gaps: "
                 + report.gaps().stream()
                         .map(gap -> gap.what() + ": " + gap.why())
                         .toList();
-        return new Judgement(conclusion, lines, hasTriedAll, text, subject.oracle.harm(Judgement.passes(conclusion)));
+        return new Judgement(
+                report.conclusion(),
+                lines,
+                !run.isBroken() && report.violations().isEmpty(),
+                text,
+                subject.oracle.harm(report.passes()));
     }
 
-    private Assessment account(Model model) {
-        Snapshot now = subject.lookClosely();
-        History history = recorder.history(now);
-        Assessment last = recorder.assess(now);
-        if (design.seed() % ONE_CHECKED_ANEW_IN == 0 && !last.equals(Checker.check(history, allowances, policy))) {
-            throw new IllegalStateException(
-                    "The history alone gives another result than the checker that has followed the run, for "
-                            + application);
+    private final class Check extends TwinCheck {
+        Check() {
+            super(ModelRun.this.backlog, ModelRun.this.subject, allowances);
         }
-        new Accounting(model, history, last, coverage).report();
-        return last;
+
+        void requireSameResultFromHistory() {
+            if (recorder.model().isPresent()) {
+                History history = recorder.history(subject.last());
+                if (!recorder.assessAll(subject.last())
+                        .equals(Checker.check(history, allowances, run.coverage.policy()))) {
+                    throw new IllegalStateException(
+                            "The history alone gives another result than the checker that has followed the run");
+                }
+            }
+        }
     }
 }

@@ -4,14 +4,17 @@ import io.tidemark.chaos.judge.exact.Guarantees;
 import io.tidemark.chaos.judge.exact.Outcome;
 import io.tidemark.chaos.judge.exact.ReplayHistory.Fault;
 import io.tidemark.chaos.judge.exact.Target;
+import io.tidemark.chaos.judge.loop.Replays;
 import io.tidemark.chaos.judge.loop.Stage;
 import io.tidemark.chaos.judge.loop.TrialLoop;
+import io.tidemark.chaos.judge.recover.Look;
+import io.tidemark.chaos.time.Time;
 import io.tidemark.requests.ClientFault;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +28,7 @@ import java.util.stream.Collectors;
  * Lets the real loop replay a shop in virtual time. After the loop has closed a run, the shop goes on for a while, and only then does
  * the oracle look. So a loop that ends a run too early does not report the truth.
  */
-final class ModelStage implements Stage {
+final class ModelStage implements Stage, Time {
     private static final long PATIENCE_MS = 60_000;
     private static final long LOOK_MS = 50;
     private static final long START_MS = 400;
@@ -89,12 +92,27 @@ final class ModelStage implements Stage {
 
     static ShopOracle.Result replay(long seed) {
         ModelStage stage = new ModelStage(ShopGenerator.shop(seed, 4), seed);
-        TrialLoop loop = new TrialLoop(stage, () -> stage.backend.nowMs, PATIENCE_MS, Set.of());
-        while (!loop.step()) {
-            stage.pass(LOOK_MS);
-        }
+        Replays loop = new Replays(stage, stage, PATIENCE_MS, Set.of());
+        TrialLoop.run(loop);
         stage.trials.forEach(Runnable::run);
         return new ShopOracle.Result(Guarantees.of(loop.history().orElseThrow(), Set.of()), stage.oracle);
+    }
+
+    @Override
+    public long nowMs() {
+        return backend.nowMs;
+    }
+
+    @Override
+    public boolean until(Duration most, BooleanSupplier condition) {
+        long startMs = nowMs();
+        while (!condition.getAsBoolean()) {
+            if (hasPassed(most, startMs)) {
+                return false;
+            }
+            pass(LOOK_MS);
+        }
+        return true;
     }
 
     private void pass(long timeMs) {
@@ -127,7 +145,7 @@ final class ModelStage implements Stage {
     public Optional<Fault> nextFault() {
         if (!hasPlanned) {
             hasPlanned = true;
-            for (ModelNetwork.Fault fault : backend.network.faults(EnumSet.allOf(ClientFault.class), true)) {
+            for (ModelNetwork.Fault fault : backend.network.faults()) {
                 if (blindSpot != BlindSpot.DISTURB || !targetOf(fault).equals(Shop.BILLS)) {
                     int requestsBefore = random.nextInt(shop.input().size());
                     if (requestsBefore > 0) {

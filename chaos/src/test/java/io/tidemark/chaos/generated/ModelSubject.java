@@ -3,24 +3,36 @@ package io.tidemark.chaos.generated;
 import io.tidemark.chaos.generated.Application.Flush;
 import io.tidemark.chaos.judge.check.Observation.Input;
 import io.tidemark.chaos.judge.check.Observation.InputFate;
+import io.tidemark.chaos.judge.effects.Model;
 import io.tidemark.chaos.judge.effects.PreparedRows;
 import io.tidemark.chaos.judge.effects.Rounds;
 import io.tidemark.chaos.judge.effects.Sample;
 import io.tidemark.chaos.judge.effects.Snapshot;
 import io.tidemark.chaos.judge.effects.Write;
+import io.tidemark.chaos.judge.observe.Cycle;
+import io.tidemark.chaos.judge.observe.Step;
+import io.tidemark.chaos.judge.observe.Step.Role;
 import io.tidemark.chaos.judge.observe.Timing;
+import io.tidemark.chaos.judge.record.ApplicationUnderTest;
 import io.tidemark.chaos.judge.record.Subject;
+import io.tidemark.chaos.judge.recover.Decision;
+import io.tidemark.chaos.judge.recover.Diagnosis.Fact;
+import io.tidemark.chaos.judge.recover.Uncommitted;
+import io.tidemark.chaos.time.Time;
 import io.tidemark.effects.Times;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
-/** Runs one instance of a model in virtual time, and shows it to the recorder of the judge. */
-class ModelSubject implements Subject {
+/** Runs one instance of a model in virtual time, and shows it to the judge. */
+class ModelSubject implements Subject, ApplicationUnderTest, Time {
     private static final long LOOK_MS = 100;
     private static final long START_MS = 400;
 
@@ -30,10 +42,16 @@ class ModelSubject implements Subject {
     final ModelBackend backend;
     final Oracle oracle;
 
-    private final Application application;
+    final Application form;
     private final Rounds rounds;
     private final List<Sample> samples = new ArrayList<>();
     private final PreparedRows prepared = new PreparedRows();
+    private final Map<Step, ModelNetwork.Step> steps = new LinkedHashMap<>();
+    private Optional<Model> model = Optional.empty();
+    private Optional<Snapshot> lastRead = Optional.empty();
+    private List<Input> inputs = List.of();
+    private boolean hasOpenWindows;
+    private int endOfSingle = -1;
     private Worker worker;
     private Oracle.Witness witness;
     private long nextStepMs;
@@ -44,10 +62,10 @@ class ModelSubject implements Subject {
     private boolean isDisturbed;
     private Optional<Snapshot> seen = Optional.empty();
 
-    ModelSubject(Application application, long seed) {
-        this.application = application;
-        this.backend = new ModelBackend(application, seed);
-        this.oracle = new Oracle(application, backend.stores);
+    ModelSubject(Application form, long seed) {
+        this.form = form;
+        this.backend = new ModelBackend(form, seed);
+        this.oracle = new Oracle(form, backend.stores);
         this.rounds = Rounds.ofSeed(seed).ofEqualLength();
         start();
     }
@@ -55,7 +73,7 @@ class ModelSubject implements Subject {
     private void start() {
         starts++;
         witness = oracle.witness();
-        worker = new Worker(application, backend, witness);
+        worker = new Worker(form, backend, witness);
         backend.position = backend.committed;
         nextStepMs = backend.nowMs + START_MS;
         isDisturbed = false;
@@ -66,17 +84,21 @@ class ModelSubject implements Subject {
         nextStepMs = nowMs() + time.toMillis();
     }
 
-    /** Says that the instance may get errors from now on. */
-    void beginErrors() {
+    @Override
+    public void beginErrors() {
         if (!hasErrors) {
             backend.reader.beginErrors();
         }
         hasErrors = true;
-        isDisturbed = true;
         seen = Optional.empty();
     }
 
-    boolean isDisturbed() {
+    void disturb() {
+        isDisturbed = true;
+    }
+
+    @Override
+    public boolean isDisturbed() {
         return isDisturbed;
     }
 
@@ -130,7 +152,7 @@ class ModelSubject implements Subject {
 
     /** The looks become rarer in a long wait, as on a busy machine, because they take most of the CPU time. */
     @Override
-    public boolean await(Duration most, BooleanSupplier condition) {
+    public boolean until(Duration most, BooleanSupplier condition) {
         long startMs = nowMs();
         while (!condition.getAsBoolean()) {
             long waitedMs = nowMs() - startMs;
@@ -143,16 +165,69 @@ class ModelSubject implements Subject {
     }
 
     @Override
-    public void send(int inputs) {
+    public void send(int count) {
         boolean isFirst = samples.isEmpty();
-        append(inputs);
+        append(count);
         if (isFirst) {
             closeWindows();
         }
     }
 
-    void closeWindows() {
-        if (application.flush() == Flush.WINDOW) {
+    @Override
+    public Time time() {
+        return this;
+    }
+
+    @Override
+    public ApplicationUnderTest application() {
+        return this;
+    }
+
+    @Override
+    public List<Input> inputs() {
+        if (inputs.size() != samples.size()) {
+            inputs = samples.stream().map(Sample::input).toList();
+        }
+        return inputs;
+    }
+
+    @Override
+    public void beginTrial(String name) {
+        hasOpenWindows = true;
+    }
+
+    /** Returns true if the rest of a round would overwrite the values of a trial's input. That round then stays open. */
+    boolean needsSingleInput(boolean holdsBack) {
+        boolean isSingle = samples.size() % Rounds.SIZE == 0
+                && model.filter(known -> holdsBack ? known.hasLastValues() : known.hasOnlyLastValues())
+                        .isPresent();
+        endOfSingle = isSingle ? samples.size() + 1 : -1;
+        return isSingle;
+    }
+
+    @Override
+    public void sendBatch() {
+        send(Rounds.SIZE);
+    }
+
+    @Override
+    public void sendBehind(List<String> keys) {
+        throw new AssertionError("Only a described output is probed");
+    }
+
+    @Override
+    public void completeRound() {
+        if (samples.size() % Rounds.SIZE != 0 && samples.size() != endOfSingle) {
+            append(Rounds.SIZE);
+        }
+        if (hasOpenWindows) {
+            hasOpenWindows = false;
+            closeWindows();
+        }
+    }
+
+    private void closeWindows() {
+        if (form.flush() == Flush.WINDOW) {
             append(Rounds.SIZE);
         }
     }
@@ -167,17 +242,17 @@ class ModelSubject implements Subject {
                         + offset % Rounds.SIZE);
     }
 
-    private void append(int inputs) {
-        int end = inputs == 1
+    private void append(int count) {
+        int end = count == 1
                 ? samples.size() + 1
-                : (samples.size() / Rounds.SIZE + (inputs + Rounds.SIZE - 1) / Rounds.SIZE) * Rounds.SIZE;
+                : (samples.size() / Rounds.SIZE + (count + Rounds.SIZE - 1) / Rounds.SIZE) * Rounds.SIZE;
         Map<Long, Map<String, List<String>>> coming = new TreeMap<>();
         while (samples.size() < end) {
             long number = rounds.from(
                     samples.isEmpty()
                             ? 0
                             : samples.get(samples.size() - 1).input().number() + 1);
-            Order order = Order.of(application.order(number).row(), originAt(samples.size()));
+            Order order = Order.of(form.order(number).row(), originAt(samples.size()));
             Map<String, List<String>> fields = ModelReader.fieldsOf("value", order.row());
             fields.put("key", List.of(order.customer()));
             samples.add(new Sample(
@@ -187,9 +262,9 @@ class ModelSubject implements Subject {
             backend.reader.onInput(number);
             coming.put(number, fields);
         }
-        if (application.work() == Application.Work.SETTLE) {
+        if (form.work() == Application.Work.SETTLE) {
             coming.keySet().forEach(number -> backend.stores
-                    .write(application.stateFor(number))
+                    .write(form.stateFor(number))
                     .forEach(change -> backend.reader.onOwnWrite(change.table())));
             prepared.onPrepared(
                     coming,
@@ -221,13 +296,117 @@ class ModelSubject implements Subject {
         return backend.reader.writes();
     }
 
-    boolean isAtRest() {
+    @Override
+    public boolean read() {
+        Snapshot now = look();
+        boolean isSame = lastRead.filter(last ->
+                        last.places().equals(now.places()) && last.letters().equals(now.letters()))
+                .isPresent();
+        lastRead = Optional.of(now);
+        return !isSame;
+    }
+
+    @Override
+    public void onInput(List<Input> known) {}
+
+    @Override
+    public Snapshot last() {
+        return look();
+    }
+
+    @Override
+    public boolean isUndecodable() {
+        return false;
+    }
+
+    @Override
+    public void learnAgain(Runnable work) {
+        work.run();
+    }
+
+    @Override
+    public void onLearned(Model learned) {
+        model = Optional.of(learned);
+    }
+
+    /** Takes the requests so far as the steps. */
+    void endLearning() {
+        for (ModelNetwork.Step request : backend.network.steps()) {
+            Role role =
+                    switch (request.peer()) {
+                        case QUERY -> Role.QUERY;
+                        case SERVICE -> Role.SERVICE;
+                        case TOPIC -> Role.PRODUCE;
+                        case TRANSACTION -> Role.END;
+                        case GROUP -> Role.COMMIT;
+                    };
+            if (role == Role.END) {
+                steps.put(new Step(0, Role.PRODUCE, "PRODUCE in a transaction", "", true), request);
+            }
+            steps.put(new Step(0, role, request.name(), request.name(), false), request);
+        }
+    }
+
+    ModelNetwork.Step requestOf(Step step) {
+        return steps.get(step);
+    }
+
+    @Override
+    public List<Cycle> cycles() {
+        Set<Cycle.Trait> traits =
+                form.flush().periodMs < Timing.MOMENT.toMillis() ? Set.of(Cycle.Trait.COMMITS_PROMPTLY) : Set.of();
+        return List.of(new Cycle(List.copyOf(steps.keySet()), Set.of(), Set.of(), Cycle.Membership.NONE, traits));
+    }
+
+    @Override
+    public long progress() {
+        return backend.network.requests();
+    }
+
+    @Override
+    public long serviceRequests() {
+        return backend.network.requests();
+    }
+
+    @Override
+    public boolean holdsOnlyMemoryAndFiles() {
+        return true;
+    }
+
+    @Override
+    public List<String> logged() {
+        return List.of();
+    }
+
+    @Override
+    public Set<Fact> diagnose(Duration silence) {
+        Set<Fact> facts = EnumSet.noneOf(Fact.class);
+        if (isDisturbed) {
+            facts.add(Fact.DISTURBED);
+        }
+        if (isAtRest()) {
+            facts.add(Fact.AT_REST);
+        }
+        if (backend.committed == backend.position
+                || !new Uncommitted(backend.committed, false, -1, false, false).mayBeDropped()) {
+            facts.add(Fact.RESTART_HIDES_NOTHING);
+        }
+        return facts;
+    }
+
+    @Override
+    public void restart(Decision how) {
+        restartCleanly();
+    }
+
+    @Override
+    public boolean isAtRest() {
         return nowMs() - requestMs >= Timing.REACTION.toMillis();
     }
 
     @Override
-    public boolean isConsumed() {
-        return backend.position == backend.log.size() && isAtRest();
+    public boolean isDelivered() {
+        return backend.position == backend.log.size();
     }
 
     @Override
@@ -243,7 +422,7 @@ class ModelSubject implements Subject {
     }
 
     @Override
-    public boolean areGroupsStable() {
+    public boolean areGroupsStable(boolean isPatient) {
         return true;
     }
 
@@ -258,17 +437,17 @@ class ModelSubject implements Subject {
     }
 
     @Override
-    public void restart() {
+    public void restartCleanly() {
         stop();
         start();
     }
 
     @Override
     public Optional<HeldCommit> sendAndHoldCommit() {
-        await(Duration.ofMinutes(1), () -> !canStep());
+        until(Duration.ofMinutes(1), () -> !canStep());
         backend.holdsCommit = true;
         send(1);
-        await(Duration.ofMinutes(1), () -> backend.heldCommit.isPresent());
+        until(Duration.ofMinutes(1), () -> backend.heldCommit.isPresent());
         backend.holdsCommit = false;
         return backend.heldCommit.map(commit -> new HeldCommit() {
             @Override

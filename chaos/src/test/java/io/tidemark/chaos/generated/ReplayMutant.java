@@ -31,11 +31,11 @@ enum ReplayMutant {
     DEAD_LETTER_IS_A_LOSS("exact/Expectation", "ofOtherInput.map(this::compare).ifPresent(found::excuseBy);", "", 6),
     DEAD_LETTER_EXPLAINS_OTHER_RECORDS(
             "exact/Differences", "ofOtherInput.lacking()", "templates", "deadLetterExplainsOnlyItsOwnRecord"),
-    LOSS_GETS_NO_LONG_WAIT("loop/TrialLoop", "one.mayHeal() &&", "false &&", 4),
-    ONE_LONG_WAIT_SERVES_ALL_FAULTS("loop/TrialLoop", ", fault.map(Fault::kind));", ");", 44),
-    COUNTERS_IN_STEP_ARE_ONE_VALUE("loop/TrialLoop", "expected.hasCountedKey(target)", "false", 93_033_326),
+    LOSS_GETS_NO_LONG_WAIT("loop/Replays", "one.mayHeal() &&", "false &&", 4),
+    ONE_LONG_WAIT_SERVES_ALL_FAULTS("loop/Replays", ", fault.map(Fault::kind));", ");", 44),
+    COUNTERS_IN_STEP_ARE_ONE_VALUE("loop/Replays", "expected.hasCountedKey(target)", "false", 93_033_326),
     PLACE_WITH_FEWER_ENTRIES_IS_BLAMED("exact/Matching", "Math.min(conflict, template)", "conflict", 93_031_376),
-    FIRST_RUN_DOES_NOT_AWAIT_REQUESTS("loop/Course", "LATE_REQUEST_MS = 3_000", "LATE_REQUEST_MS = 150", 281),
+    FIRST_RUN_DOES_NOT_AWAIT_REQUESTS("loop/OneReplay", "LATE_REQUEST_MS = 3_000", "LATE_REQUEST_MS = 150", 281),
     UNREAD_PLACE_IS_LEFT_OUT(
             "exact/Guarantees", "outcome.unseen().forEach((target, why) -> all.addUnseen(target, why, \"\"));", "", 29),
     UNDISTURBED_PLACE_IS_EXACTLY_ONCE("exact/Guarantees", "met.equals(target.name())", "true", 49);

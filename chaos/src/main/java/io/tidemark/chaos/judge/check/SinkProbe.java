@@ -7,7 +7,7 @@ import io.tidemark.chaos.judge.observe.Step.Role;
 import io.tidemark.chaos.judge.observe.Timing;
 import io.tidemark.chaos.judge.observe.Toxic;
 import io.tidemark.chaos.judge.observe.Traffic;
-import io.tidemark.chaos.judge.run.Waits;
+import io.tidemark.chaos.time.Time;
 import io.tidemark.waiting.Deadline;
 import java.time.Duration;
 import java.util.HashSet;
@@ -35,7 +35,7 @@ public final class SinkProbe implements Toxic {
     private static final Duration LONGEST_READ = Duration.ofSeconds(4);
 
     private final Traffic traffic;
-    private final Waits waits;
+    private final Time waits;
     private final Supplier<List<Output>> sink;
     private final boolean holdsKafka;
     private final Queue<Held> requests = new ConcurrentLinkedQueue<>();
@@ -48,7 +48,7 @@ public final class SinkProbe implements Toxic {
     private record Held(Exchange exchange, Step step) {}
 
     /** @param holdsKafka true if a write to Kafka may be the step too */
-    public SinkProbe(Traffic traffic, Waits waits, Supplier<List<Output>> sink, boolean holdsKafka) {
+    public SinkProbe(Traffic traffic, Time waits, Supplier<List<Output>> sink, boolean holdsKafka) {
         this.holdsKafka = holdsKafka;
         this.traffic = traffic;
         this.waits = waits;

@@ -5,6 +5,7 @@ import io.tidemark.chaos.judge.observe.Focus;
 import io.tidemark.chaos.judge.run.Instances;
 import io.tidemark.chaos.judge.run.Program;
 import io.tidemark.chaos.judge.run.Waits;
+import io.tidemark.chaos.judge.trials.RunState;
 import io.tidemark.errors.Closing;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,7 @@ public final class Deployment implements AutoCloseable {
         }
         Session session = new Session(
                 cluster,
-                new Instances.Setup(0, Description.PATIENCE, false, false, true),
+                new Instances.Setup(0, RunState.PATIENCE, false, false, true),
                 new Focus(false, List.of(), clientId));
         instances = session.instances;
         return session;

@@ -13,9 +13,13 @@ import io.tidemark.chaos.judge.observe.Cycle;
 import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.chaos.judge.observe.Step.Role;
 import io.tidemark.chaos.judge.observe.TopicTraffic;
+import io.tidemark.chaos.judge.recover.Timeouts;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Exhibit;
+import io.tidemark.chaos.judge.report.Progress;
 import io.tidemark.chaos.judge.report.Violation;
+import io.tidemark.chaos.judge.trials.Backlog;
+import io.tidemark.chaos.judge.trials.OutputCheck;
 import io.tidemark.effects.Fields;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,7 +39,9 @@ final class DescribedOutput implements OutputCheck {
 
     private static final int MOST_NUMBERS = 20;
 
-    private final Harness harness;
+    private final Description test;
+    private final Session session;
+    private final SeededInput input;
     private final Backlog backlog;
     private final Description.Target target;
     private final OutputReader reader;
@@ -56,12 +62,14 @@ final class DescribedOutput implements OutputCheck {
     /** The wrong values that each key of an aggregation has come to rest at since then. */
     private final Map<String, Set<String>> wrongValues = new HashMap<>();
 
-    DescribedOutput(Harness harness, Backlog backlog, Description.Target target) {
-        this.harness = harness;
+    DescribedOutput(Description test, Session session, SeededInput input, Backlog backlog, Description.Target target) {
+        this.test = test;
+        this.session = session;
+        this.input = input;
         this.backlog = backlog;
         this.target = target;
-        this.reader = new OutputReader(harness.test(), target, harness.input());
-        this.evidence = new OutputEvidence(harness, backlog, target, () -> ofRun(reader.poll()));
+        this.reader = new OutputReader(test, target, input);
+        this.evidence = new OutputEvidence(test, session, input, backlog, target, () -> ofRun(reader.poll()));
         this.promise = target.promise();
         this.isChecked = !target.isImplied();
     }
@@ -104,7 +112,7 @@ final class DescribedOutput implements OutputCheck {
 
     private List<Output> ofRun(List<Output> outputs) {
         return outputs.stream()
-                .filter(output -> promise.isAggregation() || harness.input().hasSent(output.number()))
+                .filter(output -> promise.isAggregation() || input.hasSent(output.number()))
                 .toList();
     }
 
@@ -178,30 +186,31 @@ final class DescribedOutput implements OutputCheck {
                         .toList()
                 : List.of();
         if (found.isEmpty() && !inputs.isEmpty()) {
-            sinceRight = harness.input().nextNumber();
+            sinceRight = input.nextNumber();
         }
         return found;
     }
 
     private Observation observation(List<Input> some, Observation.Background background) {
         return new Observation(
-                harness.test().outputs().size() > 1 ? target.name() : "",
+                test.outputs().size() > 1 ? target.name() : "",
                 some,
                 visible,
                 backlog.replayed,
-                harness.traffic().groups().working().size()
-                        > harness.test().stages().size(),
+                session.traffic.groups().working().size() > test.stages().size(),
                 background);
     }
 
     @Override
     public boolean isWrongForGood(Consumer<List<Input>> probe) {
-        if (outstanding == 0) {
-            return false;
-        }
-        return promise.aggregation()
-                .map(values -> staysWrong(values, probe))
-                .orElseGet(() -> promise.isOrdered() && isOvertaken(probe));
+        Optional<Misreading.Sign> sign = backlog.application.isConsumed() ? misreading(false) : Optional.empty();
+        sign.ifPresent(seen -> backlog.run.progress.hint(Progress.Guess.UNRECOGNIZED_OUTPUT, seen::hint));
+        // An output that the test may be misreading proves nothing.
+        return outstanding > 0
+                && sign.isEmpty()
+                && promise.aggregation()
+                        .map(values -> staysWrong(values, probe))
+                        .orElseGet(() -> promise.isOrdered() && isOvertaken(probe));
     }
 
     /** An output that a later one of its key has overtaken is lost or out of order, however long the wait is. */
@@ -219,14 +228,11 @@ final class DescribedOutput implements OutputCheck {
     private boolean staysWrong(FinalValues values, Consumer<List<Input>> probe) {
         List<FinalValues.WrongValue> wrong = values.wrongValues(inputs, visible);
         if (wrong.stream().allMatch(one -> values.countsAborted(inputs, one))
-                && harness.readsUncommitted()
-                && backlog.isConsumed()) {
+                && backlog.application.readsUncommitted()
+                && backlog.application.isConsumed()) {
             return true;
         }
-        if (!promise.isOrdered()
-                || !backlog.isAllCommitted()
-                || !harness.traffic().isAtRest()
-                || laterRecordsCover()) {
+        if (!promise.isOrdered() || !backlog.isAllCommitted() || !session.traffic.isAtRest() || laterRecordsCover()) {
             return false;
         }
         for (FinalValues.WrongValue one : wrong) {
@@ -239,11 +245,16 @@ final class DescribedOutput implements OutputCheck {
         return false;
     }
 
-    @Override
-    public Optional<Misreading.Sign> misreading(boolean isOver) {
+    /** Fails if outputs are missing because the test cannot recognize them. Called when the wait for them has ended. */
+    void requireRecognized() {
+        misreading(true).ifPresent(Misreading.Sign::fail);
+    }
+
+    private Optional<Misreading.Sign> misreading(boolean isOver) {
         return outstanding == 0
                 ? Optional.empty()
-                : new Misreading(harness, backlog, target, reader).find(inputs, all, visible, outstanding, isOver);
+                : new Misreading(test, session, input, backlog, target, reader)
+                        .find(inputs, all, visible, outstanding, isOver);
     }
 
     @Override
@@ -258,8 +269,8 @@ final class DescribedOutput implements OutputCheck {
 
     @Override
     public boolean leavesNoTrace() {
-        Cycle cycle = harness.traffic().cycle(0);
-        List<String> topics = harness.test().outputTopics();
+        Cycle cycle = session.traffic.cycle(0);
+        List<String> topics = test.outputTopics();
         List<Step> writes =
                 cycle.outputs().filter(step -> !step.isCommitOfService()).toList();
         return !cycle.has(Cycle.Trait.SENDS_AFTER_ERRORS)
@@ -287,14 +298,12 @@ final class DescribedOutput implements OutputCheck {
      * A topic beside a sink may be there only to give the application a name. It is checked if it has one record for each
      * input without a fault. Only transactions promise that it has no repeats and keeps the order.
      */
-    @Override
-    public void endLearning(long firstNumber) {
-        TopicTraffic topics = harness.traffic().topics();
+    void endLearning(long firstNumber) {
+        TopicTraffic topics = session.traffic.topics();
         if (!isChecked && target.topics().stream().anyMatch(topics.written()::containsKey)) {
-            List<Input> undisturbed = inputs.stream()
-                    .filter(input -> input.number() >= firstNumber)
-                    .toList();
-            harness.waits().until(Backlog.QUIET.plus(backlog.latency()), () -> {
+            List<Input> undisturbed =
+                    inputs.stream().filter(one -> one.number() >= firstNumber).toList();
+            backlog.application.time().until(Timeouts.QUIET.plus(backlog.latency()), () -> {
                 read();
                 return promise.missing(undisturbed, visible).isEmpty();
             });
@@ -325,15 +334,16 @@ final class DescribedOutput implements OutputCheck {
                 .toList();
         abortedOutputs = Math.max(0, byPlace.size() - count(false));
         compare(last);
-        misreading(true).ifPresent(Misreading.Sign::fail);
-        reader.failure().filter(failure -> outstanding > 0).ifPresent(failure -> harness.coverage()
-                .suspect("the test's own function cannot read " + reader.unreadable()
-                        + " records, which may be the missing ones: " + failure));
+        requireRecognized();
+        reader.failure()
+                .filter(failure -> outstanding > 0)
+                .ifPresent(failure -> backlog.run.coverage.suspect("the test's own function cannot read "
+                        + reader.unreadable() + " records, which may be the missing ones: " + failure));
         reportLimits();
         if (!isChecked) {
             return List.of();
         }
-        if (harness.test().hasTrials() || harness.instances().killsAtWork() > 0) {
+        if (test.selection().hasTrials() || session.instances.killsAtWork() > 0) {
             evidence.report(visible);
         }
         return ExactlyOnceChecker.check(
@@ -367,36 +377,29 @@ final class DescribedOutput implements OutputCheck {
     private void reportLimits() {
         String name = target.name();
         if (!isChecked) {
-            harness.coverage()
-                    .notChecked(
-                            name,
-                            "the test names this topic in addition to a sink, but even without a fault it did not"
-                                    + " get one record for each input. Describe it with expect(ExpectedOutput.inTopic(...))");
+            backlog.run.coverage.notChecked(
+                    name,
+                    "the test names this topic in addition to a sink, but even without a fault it did not"
+                            + " get one record for each input. Describe it with expect(ExpectedOutput.inTopic(...))");
         } else if (target.isImplied()
                 && promise.allowsRepeats()
                 && !target.promise().allowsRepeats()) {
-            harness.coverage()
-                    .notChecked(
-                            "repeats and order in " + name,
-                            "the topic is written outside of a transaction, so only lost records"
-                                    + " count. To check repeats and order too, use expect(...)");
+            backlog.run.coverage.notChecked(
+                    "repeats and order in " + name,
+                    "the topic is written outside of a transaction, so only lost records"
+                            + " count. To check repeats and order too, use expect(...)");
         }
         if (isChecked && !promise.isAggregation() && promise.outputs().isEmpty()) {
-            harness.coverage()
-                    .notChecked(
-                            "the content of " + name,
-                            "only the number of the input record in each output is compared. To"
-                                    + " check the values too, pass them to outputs(...)");
+            backlog.run.coverage.notChecked(
+                    "the content of " + name,
+                    "only the number of the input record in each output is compared. To"
+                            + " check the values too, pass them to outputs(...)");
         }
-        if (isChecked
-                && laterRecordsCover()
-                && harness.test().inputRecords() != null
-                && !harness.test().hasAbortedInput()) {
-            harness.coverage()
-                    .notChecked(
-                            "each loss in " + name,
-                            "a later record with the same key overwrites the value, which can hide a"
-                                    + " lost record. Let inputRecord() return many different keys");
+        if (isChecked && laterRecordsCover() && test.inputRecords() != null && !test.hasAbortedInput()) {
+            backlog.run.coverage.notChecked(
+                    "each loss in " + name,
+                    "a later record with the same key overwrites the value, which can hide a"
+                            + " lost record. Let inputRecord() return many different keys");
         }
     }
 

@@ -13,7 +13,6 @@ import io.tidemark.chaos.judge.run.DatabaseLogins;
 import io.tidemark.chaos.judge.run.Instances;
 import io.tidemark.chaos.judge.run.Program;
 import io.tidemark.chaos.judge.run.SourceCalls;
-import io.tidemark.requests.ClientFault;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -53,9 +52,6 @@ public record Description(
         Instances.Setup setup,
         List<Description.Stage> stages,
         Policy policy) {
-    /** Longer than Kafka's clients wait for an answer or for their own end by default, which is 30 seconds. */
-    public static final Duration PATIENCE = Duration.ofSeconds(60);
-
     /** One application of a chain. */
     public record Stage(int instances, Program.Factory factory) {}
 
@@ -111,15 +107,5 @@ public record Description(
 
     Duration patience() {
         return setup.patience();
-    }
-
-    /** Returns false if only the script kills and disturbs the application. */
-    boolean hasTrials() {
-        return selection.kills().orElse(1) > 0;
-    }
-
-    /** Returns true if the application has to survive a kill at any moment. */
-    boolean mayKill() {
-        return hasTrials() && selection.kinds().contains(ClientFault.KILL);
     }
 }

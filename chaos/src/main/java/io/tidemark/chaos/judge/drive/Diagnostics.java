@@ -5,7 +5,6 @@ import io.tidemark.chaos.judge.check.Observation.Input;
 import io.tidemark.chaos.judge.check.Observation.InputFate;
 import io.tidemark.chaos.judge.observe.Deliveries;
 import io.tidemark.chaos.judge.observe.Journal;
-import io.tidemark.chaos.judge.recover.Diagnosis;
 import io.tidemark.chaos.judge.recover.Diagnosis.Fact;
 import io.tidemark.chaos.judge.recover.Timeouts;
 import io.tidemark.chaos.judge.recover.Uncommitted;
@@ -17,48 +16,47 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Collects the evidence on an application whose output has stopped. */
-record Diagnostics(Harness harness) {
+record Diagnostics(Description test, Session session, SeededInput input) {
     /** Once is a rebalance or a single retry. */
     private static final int REWINDS_OF_A_LOOP = 2;
 
-    /** @param silence for how long no output has come; see {@link Fact} for the other arguments */
-    Diagnosis diagnose(Duration silence, boolean isKeptNowhere, boolean isCutOff) {
-        return new Diagnosis(Map.of(
-                        Fact.DISTURBED, harness.instances().hasDisturbed(),
-                        Fact.FINISHED, harness.instances().hasFinishedJob(),
+    /** @param silence for how long no output has come */
+    Set<Fact> diagnose(Duration silence) {
+        return Map.of(
+                        Fact.DISTURBED, session.instances.hasDisturbed(),
+                        Fact.FINISHED, session.instances.hasFinishedJob(),
                         Fact.RESTART_HIDES_NOTHING, restartHidesNothing(silence),
-                        Fact.KEPT_NOWHERE, isKeptNowhere,
-                        Fact.AT_REST, harness.traffic().isAtRest(),
-                        Fact.CUT_OFF, isCutOff,
+                        Fact.AT_REST, session.traffic.isAtRest(),
                         Fact.UNRESPONSIVE, isUnresponsive())
                 .entrySet()
                 .stream()
                 .filter(Map.Entry::getValue)
                 .map(Map.Entry::getKey)
-                .collect(Collectors.toSet()));
+                .collect(Collectors.toSet());
     }
 
     /** It has to hold for all instances, because the restart of one makes the others rebalance. */
     private boolean restartHidesNothing(Duration silence) {
-        if (harness.traffic()
+        if (session.traffic
                 .gateways()
                 .backOffs()
                 .filter(BackOffClock::awaitsLastAttempt)
                 .isPresent()) {
             return false;
         }
-        Optional<SourceCalls> source = harness.input().source();
+        Optional<SourceCalls> source = input.source();
         if (source.isPresent()) {
             // No request shows where a source would continue.
             return source.get().isFailing();
         }
-        Map<String, Long> committed = harness.commits().committed();
-        List<Input> inputs = harness.input().acknowledged();
-        return harness.traffic().deliveries().last().stream()
+        Map<String, Long> committed = input.commits.committed();
+        List<Input> inputs = input.acknowledged();
+        return session.traffic.deliveries().last().stream()
                 .flatMap(last -> uncommitted(last, committed, inputs, silence).stream())
                 .noneMatch(Uncommitted::mayBeDropped);
     }
@@ -67,17 +65,17 @@ record Diagnostics(Harness harness) {
             Deliveries.Last last, Map<String, Long> committed, List<Input> inputs, Duration silence) {
         String partition = last.partition();
         String topic = partition.substring(0, partition.lastIndexOf('-'));
-        Journal journal = harness.traffic().journal();
-        if (harness.test().inputs().contains(topic)) {
+        Journal journal = session.traffic.journal();
+        if (test.inputs().contains(topic)) {
             return inputs.stream()
-                    .filter(input -> input.fate() == InputFate.THERE && partition.equals(input.partition()))
+                    .filter(one -> one.fate() == InputFate.THERE && partition.equals(one.partition()))
                     .map(Input::offset)
                     .filter(offset -> offset >= committed.getOrDefault(partition, 0L) && offset < last.endOffset())
                     .min(Long::compare)
                     .map(offset -> uncommitted(last, offset, false));
         }
         // Nobody commits in a changelog or in a table of reference data. Each start reads these from their beginning.
-        boolean isWork = harness.test().chain().contains(topic) || journal.hasCommitsIn(topic);
+        boolean isWork = test.chain().contains(topic) || journal.hasCommitsIn(topic);
         long offset = journal.committed(partition);
         // The marker of a transaction may have the committed offset.
         return isWork && offset < last.endOffset()
@@ -87,7 +85,7 @@ record Diagnostics(Harness harness) {
     }
 
     private Uncommitted uncommitted(Deliveries.Last last, long firstOffset, boolean isCirculating) {
-        Instances instances = harness.instances();
+        Instances instances = session.instances;
         Optional<Life> holder = instances.running().stream()
                 .filter(life -> life.gateway() == last.gateway())
                 .findFirst();
@@ -102,17 +100,16 @@ record Diagnostics(Harness harness) {
     }
 
     private boolean isUnresponsive() {
-        Instances instances = harness.instances();
-        return harness.test().source() == null
+        Instances instances = session.instances;
+        return test.source() == null
                 && IntStream.range(0, instances.stages())
                         // An application in this JVM that has never connected has a wrong address.
-                        .filter(stage -> instances.isProcess(stage)
-                                || harness.session().gateways.isUsed())
+                        .filter(stage -> instances.isProcess(stage) || session.gateways.isUsed())
                         .anyMatch(this::isUnresponsive);
     }
 
     private boolean isUnresponsive(int stage) {
-        Instances instances = harness.instances();
+        Instances instances = session.instances;
         List<Life> alive = instances.running().stream()
                 .filter(life -> instances.instancesOf(stage).contains(life.instance()))
                 .filter(life -> !instances.hasLostItsConsumers(life))
@@ -120,7 +117,7 @@ record Diagnostics(Harness harness) {
         return !alive.isEmpty()
                 && alive.stream()
                         .noneMatch(life ->
-                                harness.traffic().of(life.instance()).group().isResponsive(Timeouts.RESPONSIVE))
-                && !harness.commits().haveReached(harness.input().endOffsets());
+                                session.traffic.of(life.instance()).group().isResponsive(Timeouts.RESPONSIVE))
+                && !input.commits.haveReached(input.endOffsets());
     }
 }

@@ -8,9 +8,13 @@ import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.TrialResult.Outcome;
 import io.tidemark.chaos.judge.report.Violation;
+import io.tidemark.chaos.judge.trials.Backlog;
+import io.tidemark.chaos.judge.trials.Causes;
+import io.tidemark.chaos.judge.trials.OutputCheck;
 import io.tidemark.chaos.time.SystemTime;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
@@ -19,38 +23,56 @@ final class Learning {
     /** The most records with which the steps are learned, beside those of the batches. */
     private static final int MOST_TO_LEARN = 26;
 
-    private final Harness harness;
+    private final Description test;
+    private final Session session;
+    private final SeededInput input;
+    private final InputFates fates;
     private final Backlog backlog;
     private final Causes causes;
+    private final EarlyCauses early;
     private final TrialInput workload;
     private final List<DescribedOutput> described;
 
-    Learning(Harness harness, Backlog backlog, TrialInput workload, List<DescribedOutput> described) {
+    Learning(
+            Description test,
+            Session session,
+            SeededInput input,
+            InputFates fates,
+            Backlog backlog,
+            TrialInput workload,
+            List<DescribedOutput> described) {
         this.described = described;
-        this.harness = harness;
+        this.test = test;
+        this.session = session;
+        this.input = input;
+        this.fates = fates;
         this.backlog = backlog;
-        this.causes = new Causes(harness, backlog);
+        this.causes = new Causes(backlog);
+        this.early = new EarlyCauses(test, session, input, backlog);
         this.workload = workload;
     }
 
     /** Returns false if output stays missing. */
     boolean run() {
-        harness.input().beginTrial("");
-        long first = harness.input().nextNumber();
+        input.beginTrial("");
+        long first = input.nextNumber();
         // Without a description, the first records were those from which the effects were learned.
-        boolean isComplete = harness.test().effects() == null
+        boolean isComplete = test.effects() == null
                 ? learnFromFirstRecords()
-                : !harness.phase().isBroken() && tryAbortedInput() && learnSteps();
-        causes.blame(causes::withoutTrial);
-        backlog.endLearning(first);
+                : !backlog.run.isBroken() && tryAbortedInput() && learnSteps();
+        causes.blame(early::of);
+        described.forEach(output -> output.endLearning(first));
+        if (test.effects() == null) {
+            fates.deadLetters.beginFaults();
+        }
         return isComplete || backlog.hasCaughtUp();
     }
 
     private boolean learnFromFirstRecords() {
-        harness.progress().doing("waiting for the first outputs");
-        boolean isFirst = harness.input().sent() == 0;
-        try (Rejection rejection = new Rejection(harness, backlog)) {
-            harness.input().sendTogether(harness.input().keys(SeededInput.ABORTED_BLOCK, TrialInput.KEYS));
+        backlog.run.progress.doing("waiting for the first outputs");
+        boolean isFirst = input.sent() == 0;
+        try (Rejection rejection = new Rejection(test, session, input, fates, backlog)) {
+            input.sendTogether(input.keys(SeededInput.ABORTED_BLOCK, TrialInput.KEYS));
             boolean isComplete = backlog.awaitEmptyOr(() -> {
                 if (isFirst) {
                     rejection.check(false);
@@ -58,11 +80,11 @@ final class Learning {
                 return false;
             });
             if (isFirst && !isComplete) {
-                backlog.requireRecognized();
+                described.forEach(DescribedOutput::requireRecognized);
                 rejection.check(true);
             }
             isComplete = isComplete && backlog.awaitEmpty();
-            causes.blameWhileLearning(causes::withoutTrial);
+            blameWhileLearning(early::of);
             isComplete = isComplete && tryAbortedInput() && learnSteps();
             if (isFirst) {
                 rejection.checkDeadLetters();
@@ -73,40 +95,34 @@ final class Learning {
 
     /** The steps are learned from here on. Committed records follow the aborted ones, and show that it has got past them. */
     private boolean tryAbortedInput() {
-        if (harness.traffic().numbering().isNeeded() && !countRequestsOfOneRecord()) {
+        if (session.traffic.numbering().isNeeded() && !countRequestsOfOneRecord()) {
             return false;
         }
-        harness.progress().doing("learning the steps of the application");
-        harness.traffic().learn(true);
-        Selection selection = harness.test().selection();
+        backlog.run.progress.doing("learning the steps of the application");
+        session.traffic.learn(true);
+        Selection selection = test.selection();
         boolean isAlone = selection.lastTrial().equals(Selection.ABORTED_INPUT);
-        boolean isUnpromised = harness.test().effects() != null
-                && harness.readsUncommitted()
-                && !isAlone
-                && harness.test().hasAbortedInput();
-        if (!harness.test().hasAbortedInput()) {
-            harness.coverage().notTried(Selection.ABORTED_INPUT, "left out by the test");
+        boolean isUnpromised =
+                test.effects() != null && backlog.application.readsUncommitted() && !isAlone && test.hasAbortedInput();
+        if (!test.hasAbortedInput()) {
+            backlog.run.coverage.notTried(Selection.ABORTED_INPUT, "left out by the test");
         } else if (isUnpromised) {
-            harness.coverage()
-                    .notTried(
-                            Selection.ABORTED_INPUT,
-                            "the application reads with isolation.level=read_uncommitted, which is"
-                                    + " right only if no producer of its input uses transactions");
+            backlog.run.coverage.notTried(
+                    Selection.ABORTED_INPUT,
+                    "the application reads with isolation.level=read_uncommitted, which is"
+                            + " right only if no producer of its input uses transactions");
         }
-        if (!harness.test().hasAbortedInput()
-                || harness.test().source() != null
-                || (selection.namesTrials() && !isAlone)
-                || isUnpromised) {
-            sendBatch();
+        if (!test.hasAbortedInput() || test.source() != null || (selection.namesTrials() && !isAlone) || isUnpromised) {
+            input.sendBatch();
             return backlog.awaitEmpty();
         }
         long startNanos = SystemTime.nanos();
-        boolean wasBroken = harness.phase().isBroken();
-        harness.input().sendAborted(workload.begin(Selection.ABORTED_INPUT));
-        if (backlog.laterRecordsCover()) {
+        boolean wasBroken = backlog.run.isBroken();
+        input.sendAborted(workload.begin(Selection.ABORTED_INPUT, false));
+        if (backlog.any(OutputCheck::laterRecordsCover)) {
             workload.sendMore();
         } else {
-            sendBatch();
+            input.sendBatch();
         }
         boolean isComplete = backlog.awaitEmpty();
         TrialResult.Label label = new TrialResult.Label(
@@ -119,56 +135,52 @@ final class Learning {
                         label, Outcome.SURVIVED, "the test sent input in a transaction and aborted it", Duration.ZERO)
                 .since(startNanos);
         Predicate<Violation> isItsDamage = one -> one.damage() == Damage.ABORTED_VISIBLE
-                || (!wasBroken && one.damage() == Damage.WRONG_VALUE && harness.readsUncommitted());
-        List<Violation> wrong = causes.blameWhileLearning(one -> isItsDamage.test(one)
-                ? Cause.of(
-                        result,
-                        List.of(),
-                        causes.cureOfAbortedInput(),
-                        harness.test().seed(),
-                        result.name())
-                : causes.withoutTrial(one));
-        harness.coverage()
-                .add(wrong.stream().anyMatch(isItsDamage) ? result.with(Outcome.HARMED, result.story()) : result);
+                || (!wasBroken && one.damage() == Damage.WRONG_VALUE && backlog.application.readsUncommitted());
+        List<Violation> wrong = blameWhileLearning(one -> isItsDamage.test(one)
+                ? Cause.of(result, List.of(), causes.cureOfAbortedInput(), test.seed(), result.name())
+                : early.of(one));
+        backlog.run.coverage.add(
+                wrong.stream().anyMatch(isItsDamage) ? result.with(Outcome.HARMED, result.story()) : result);
         return isComplete;
     }
 
     private boolean learnSteps() {
-        harness.input().send(MOST_TO_LEARN);
+        input.send(MOST_TO_LEARN);
         if (!backlog.awaitEmpty()) {
             return false;
         }
-        sendBatch();
+        input.sendBatch();
         boolean isComplete = backlog.measureLatency() && backlog.awaitEmpty();
-        harness.traffic().learn(false);
+        session.traffic.learn(false);
         if (isComplete) {
-            harness.progress().doing("finding the request that writes the output");
+            backlog.run.progress.doing("finding the request that writes the output");
             described.forEach(output -> output.evidence().probe(() -> sendUntilOutputIsDue(output.promise())));
         }
         return isComplete && backlog.awaitEmpty();
     }
 
-    private void sendBatch() {
-        harness.input().sendTogether(harness.input().keys(TrialInput.RECORDS, TrialInput.RECORDS));
+    /** Leaves the duplicates to a later call, because their cure depends on the steps of the application. */
+    private List<Violation> blameWhileLearning(Function<Violation, Cause> cause) {
+        return causes.blame(one -> one.damage() != Damage.DUPLICATED, cause);
     }
 
     /** An application that filters may have no output for a whole batch. */
     private void sendUntilOutputIsDue(Promise promise) {
-        long first = harness.input().nextNumber();
+        long first = input.nextNumber();
         do {
-            sendBatch();
+            input.sendBatch();
         } while (!promise.isAggregation()
-                && harness.input().nextNumber() - first < harness.test().records()
-                && LongStream.range(first, harness.input().nextNumber())
+                && input.nextNumber() - first < test.records()
+                && LongStream.range(first, input.nextNumber())
                         .allMatch(number -> promise.expected(number).isEmpty()));
     }
 
     private boolean countRequestsOfOneRecord() {
-        harness.traffic().numbering().measure(true);
-        harness.input().sendTogether(harness.input().keys(1, 1));
+        session.traffic.numbering().measure(true);
+        input.sendTogether(input.keys(1, 1));
         boolean isComplete = backlog.awaitEmptyOr(() -> false);
-        harness.waits().until(Timing.MOMENT, harness.traffic()::isAtRest);
-        harness.traffic().numbering().measure(false);
+        backlog.application.time().until(Timing.MOMENT, session.traffic::isAtRest);
+        session.traffic.numbering().measure(false);
         return isComplete;
     }
 }

@@ -7,6 +7,7 @@ import io.tidemark.chaos.judge.check.Observation.InputFate;
 import io.tidemark.chaos.judge.check.Observation.Output;
 import io.tidemark.chaos.judge.check.OutputFormat;
 import io.tidemark.chaos.judge.check.Promise;
+import io.tidemark.chaos.judge.trials.Backlog;
 import io.tidemark.html.Html;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out that outputs are missing only because the test cannot read them. That is no finding on the application. */
-record Misreading(Harness harness, Backlog backlog, Description.Target target, OutputReader reader) {
+record Misreading(
+        Description test,
+        Session session,
+        SeededInput input,
+        Backlog backlog,
+        Description.Target target,
+        OutputReader reader) {
     private static final int LONGEST_QUOTE = 200;
     private static final Pattern BINARY = Pattern.compile("\\x00|\\\\x00");
 
@@ -44,9 +51,9 @@ record Misreading(Harness harness, Backlog backlog, Description.Target target, O
                     what + ": " + failure, what + ", so there is no verdict on the application: " + failure, failure);
         }
         // The application may still be writing the outputs of earlier input, which this run cannot recognize either.
-        boolean mayBeOfOthers = harness.input().wasUsed(harness.test().inputs());
+        boolean mayBeOfOthers = input.wasUsed(test.inputs());
         List<Output> written = reader.sinceStart(all);
-        if (harness.phase().hasFaults() || written.isEmpty() || failure != null || (mayBeOfOthers && !isOver)) {
+        if (backlog.run.hasFaults() || written.isEmpty() || failure != null || (mayBeOfOthers && !isOver)) {
             return Optional.empty();
         }
         FinalValues values = target.promise().aggregation().orElse(null);
@@ -67,13 +74,13 @@ record Misreading(Harness harness, Backlog backlog, Description.Target target, O
 
     private boolean isOfApplication() {
         return target.sink() != null
-                || target.topics().stream().anyMatch(harness.traffic().topics().written()::containsKey);
+                || target.topics().stream().anyMatch(session.traffic.topics().written()::containsKey);
     }
 
     private Optional<Sign> inKeys(FinalValues values, List<Input> inputs, List<Output> written) {
         Set<String> keys = values.function()
                 .apply(inputs.stream()
-                        .filter(input -> input.fate() == InputFate.THERE)
+                        .filter(one -> one.fate() == InputFate.THERE)
                         .toList())
                 .keySet();
         if (backlog.isAllCommitted()
@@ -137,7 +144,7 @@ record Misreading(Harness harness, Backlog backlog, Description.Target target, O
     }
 
     private Optional<Sign> sign(String hint, String error, @Nullable RuntimeException cause) {
-        var secrets = ClusterSecrets.of(harness.test().cluster());
+        var secrets = ClusterSecrets.of(test.cluster());
         return Optional.of(new Sign(secrets.hide(hint), secrets.hide(error), cause));
     }
 }

@@ -4,6 +4,7 @@ import io.tidemark.chaos.judge.check.Observation.Output;
 import io.tidemark.chaos.judge.check.SinkProbe;
 import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.chaos.judge.observe.Step.Role;
+import io.tidemark.chaos.judge.trials.Backlog;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,15 +12,25 @@ import java.util.function.Supplier;
 
 /** Makes sure that the own writes of one output pass a gateway. Otherwise no fault meets them, and a verdict shows nothing. */
 final class OutputEvidence {
-    private final Harness harness;
+    private final Description test;
+    private final Session session;
+    private final SeededInput input;
     private final Backlog backlog;
     private final Description.Target target;
     private final Supplier<List<Output>> contents;
     /** The step that writes the sink, or from which a relay outside of the test publishes to the topic. */
     private Optional<Step> write = Optional.empty();
 
-    OutputEvidence(Harness harness, Backlog backlog, Description.Target target, Supplier<List<Output>> contents) {
-        this.harness = harness;
+    OutputEvidence(
+            Description test,
+            Session session,
+            SeededInput input,
+            Backlog backlog,
+            Description.Target target,
+            Supplier<List<Output>> contents) {
+        this.test = test;
+        this.session = session;
+        this.input = input;
         this.backlog = backlog;
         this.target = target;
         this.contents = contents;
@@ -30,23 +41,21 @@ final class OutputEvidence {
         return target.sink() != null
                 || (!target.isImplied()
                         && target.topics().stream()
-                                .noneMatch(harness.traffic().topics().written()::containsKey)
-                        && !harness.traffic().answeredOutputs().isEmpty());
+                                .noneMatch(session.traffic.topics().written()::containsKey)
+                        && !session.traffic.answeredOutputs().isEmpty());
     }
 
     /** @param send sends a few records; is called twice at most */
     void probe(Runnable send) {
         boolean isSink = target.sink() != null;
-        if (needsProbe()
-                && (!isSink
-                        || harness.traffic().changesServices(harness.instances().stages() - 1))) {
+        if (needsProbe() && (!isSink || session.traffic.changesServices(session.instances.stages() - 1))) {
             // A call of the test would wait for a request that the probe holds.
-            harness.input().source().ifPresent(source -> source.expectFaults(true));
-            write = new SinkProbe(harness.traffic(), harness.waits(), contents, !isSink)
-                    .find(send, () -> backlog.size() == 0, harness.test().patience(), backlog.latency());
+            input.source().ifPresent(source -> source.expectFaults(true));
+            write = new SinkProbe(session.traffic, backlog.application.time(), contents, !isSink)
+                    .find(send, () -> backlog.size() == 0, test.patience(), backlog.latency());
         }
         if (isSink && write.isEmpty()) {
-            harness.instances().sinkIsHidden();
+            session.instances.sinkIsHidden();
         }
     }
 
@@ -67,38 +76,34 @@ final class OutputEvidence {
 
     /** Reports the writes that were out of reach. */
     void report(List<Output> visible) {
-        int last = harness.instances().stages() - 1;
+        int last = session.instances.stages() - 1;
         if (target.sink() != null
                 && write.isEmpty()
-                && (harness.instances().hasHiddenWrites(last)
-                        || !harness.traffic().changesServices(last))) {
+                && (session.instances.hasHiddenWrites(last) || !session.traffic.changesServices(last))) {
             String why = "the application does not write its sink through instance.jdbcUrl() or instance.addressOf()";
-            if (harness.instances().isProcess(last)) {
-                harness.coverage().notTried("faults at each write to " + target.name(), why);
+            if (session.instances.isProcess(last)) {
+                backlog.run.coverage.notTried("faults at each write to " + target.name(), why);
             } else {
-                harness.coverage()
-                        .notShown(why
-                                + ", so no fault can be injected into these writes. Connect every data source through one"
-                                + " of these methods, or run the application with Pipeline.process(...)");
+                backlog.run.coverage.notShown(why
+                        + ", so no fault can be injected into these writes. Connect every data source through one"
+                        + " of these methods, or run the application with Pipeline.process(...)");
             }
         }
         countSends(visible);
         if (visible.isEmpty()) {
-            harness.coverage()
-                    .notShown(
-                            "no record came out" + (harness.test().outputs().size() > 1 ? " in " + target.name() : ""));
+            backlog.run.coverage.notShown(
+                    "no record came out" + (test.outputs().size() > 1 ? " in " + target.name() : ""));
         }
     }
 
     /** Compares the records that have passed the gateways with the output. Faults add refused and aborted ones. */
     void countSends(List<Output> visible) {
         if (write.isPresent() && target.sink() == null) {
-            harness.coverage()
-                    .notChecked(
-                            "faults of the relay that publishes " + target.name(),
-                            "the test does not start that relay, so it cannot kill or disturb it");
+            backlog.run.coverage.notChecked(
+                    "faults of the relay that publishes " + target.name(),
+                    "the test does not start that relay, so it cannot kill or disturb it");
         } else {
-            bypassed(visible).forEach(harness::reportBypass);
+            bypassed(visible).forEach(backlog.run::reportBypass);
         }
     }
 
@@ -107,7 +112,7 @@ final class OutputEvidence {
     }
 
     private List<String> bypassed(List<Output> visible) {
-        Map<String, Long> written = harness.traffic().topics().written();
+        Map<String, Long> written = session.traffic.topics().written();
         // An aggregation cannot tell the records of this run from others.
         return target.topics().stream()
                 .filter(topic -> written.getOrDefault(topic, 0L)

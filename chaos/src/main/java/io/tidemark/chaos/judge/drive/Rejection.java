@@ -1,8 +1,12 @@
 package io.tidemark.chaos.judge.drive;
 
 import io.tidemark.ClusterSecrets;
+import io.tidemark.chaos.judge.check.Observation.InputFate;
+import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.chaos.judge.report.Progress.Guess;
 import io.tidemark.chaos.judge.run.ApplicationErrors;
+import io.tidemark.chaos.judge.trials.Backlog;
+import io.tidemark.chaos.judge.trials.OutputCheck;
 import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.html.Html;
 import io.tidemark.logged.LoggedError;
@@ -23,16 +27,22 @@ final class Rejection implements AutoCloseable {
     private static final Duration AFTER_COMMIT = Duration.ofSeconds(5);
     private static final int LONGEST_QUOTE = 200;
 
-    private final Harness harness;
+    private final Description test;
+    private final Session session;
+    private final SeededInput input;
+    private final InputFates fates;
     private final Backlog backlog;
     private final ApplicationErrors errors;
     private @Nullable Long errorNanos;
     private @Nullable Long commitNanos;
 
-    Rejection(Harness harness, Backlog backlog) {
-        this.harness = harness;
+    Rejection(Description test, Session session, SeededInput input, InputFates fates, Backlog backlog) {
+        this.test = test;
+        this.session = session;
+        this.input = input;
+        this.fates = fates;
         this.backlog = backlog;
-        this.errors = new ApplicationErrors(harness.instances());
+        this.errors = new ApplicationErrors(session.instances);
     }
 
     /**
@@ -40,21 +50,22 @@ final class Rejection implements AutoCloseable {
      * @throws IllegalStateException if it has ended, and the application has written nothing
      */
     void check(boolean isOver) {
-        if (harness.test().source() != null) {
+        if (test.source() != null) {
             return;
         }
-        if (backlog.size() == 0 || backlog.hasOutput() || !hasGotARecord()) {
+        if (backlog.size() == 0 || backlog.any(OutputCheck::hasOutput) || !hasGotARecord()) {
             return;
         }
-        boolean hasWritten =
-                harness.traffic().answeredOutputs().keySet().stream().anyMatch(step -> !backlog.isForErrors(step));
-        boolean hasSkipped = backlog.hasCommittedAnExpectedRecord();
+        boolean hasWritten = session.traffic.answeredOutputs().keySet().stream()
+                .anyMatch(
+                        step -> step.role() != Step.Role.PRODUCE || !fates.deadLetters.isForDeadLetters(step.target()));
+        boolean hasSkipped = hasCommittedAnExpectedRecord();
         errorNanos =
                 errorNanos == null && errors.first().isPresent() && (errors.isSevere() || (hasSkipped && !hasWritten))
                         ? (Long) SystemTime.nanos()
                         : errorNanos;
-        boolean mayWriteElsewhere = !harness.test().mayKill()
-                || harness.instances().hasHiddenWrites(harness.instances().stages() - 1);
+        boolean mayWriteElsewhere =
+                !test.selection().mayKill() || session.instances.hasHiddenWrites(session.instances.stages() - 1);
         commitNanos = commitNanos == null && !hasWritten && !mayWriteElsewhere && backlog.isAllCommitted()
                 ? (Long) SystemTime.nanos()
                 : commitNanos;
@@ -62,7 +73,7 @@ final class Rejection implements AutoCloseable {
                 + (hasSkipped ? "has committed offsets past them, and has" : "and has") + " written no output";
         if (isOver && !hasWritten && !hasSkipped && errors.first().isEmpty()) {
             throw new IllegalStateException("The application has not finished its first records within "
-                    + harness.test().patience().toMillis()
+                    + test.patience().toMillis()
                     + " ms, so there is no verdict. If the machine is busy, raise"
                     + " patience(duration). Otherwise it does not accept the input. " + explain(what));
         }
@@ -71,13 +82,22 @@ final class Rejection implements AutoCloseable {
         }
         if ((errorNanos != null && SystemTime.hasPassed(AFTER_ERROR, errorNanos))
                 || (commitNanos != null && !hasWritten && SystemTime.hasPassed(AFTER_COMMIT, commitNanos))) {
-            harness.progress()
-                    .hint(Guess.REJECTED_INPUT, () -> "The application may not accept the input. " + explain(what));
+            backlog.run.progress.hint(
+                    Guess.REJECTED_INPUT, () -> "The application may not accept the input. " + explain(what));
         }
         if (isOver) {
-            errors.first().ifPresent(error -> harness.coverage()
-                    .suspect("at its first records, the application met " + LoggedError.quote(error)));
+            errors.first()
+                    .ifPresent(error -> backlog.run.coverage.suspect(
+                            "at its first records, the application met " + LoggedError.quote(error)));
         }
+    }
+
+    private boolean hasCommittedAnExpectedRecord() {
+        Map<String, Long> committed = input.commits.committed();
+        return backlog.inputs().stream()
+                .anyMatch(one -> one.fate() == InputFate.THERE
+                        && committed.getOrDefault(String.valueOf(one.partition()), 0L) > one.offset()
+                        && backlog.any(check -> check.expectsOutput(one.number())));
     }
 
     /** Returns the first exception that the application has logged or died of. */
@@ -87,18 +107,22 @@ final class Rejection implements AutoCloseable {
 
     /** Fails if every record so far is in a dead letter topic, so that no output is left to wait for. */
     void checkDeadLetters() {
-        if (harness.test().source() == null && backlog.isAllSetAside()) {
+        if (test.source() == null
+                && !backlog.inputs().isEmpty()
+                && !backlog.any(OutputCheck::hasOutput)
+                && backlog.inputs().stream()
+                        .allMatch(one -> one.fate() == InputFate.EXCUSED || one.fate() == InputFate.ABORTED)) {
             fail("has sent each of the first records to a dead letter topic");
         }
     }
 
     /** An application that fails at its first record may never fetch the others. */
     private boolean hasGotARecord() {
-        return harness.input().acknowledged().stream()
-                .anyMatch(input -> input.partition() != null
-                        && harness.traffic()
+        return input.acknowledged().stream()
+                .anyMatch(one -> one.partition() != null
+                        && session.traffic
                                 .journal()
-                                .hasDelivered(Map.of(String.valueOf(input.partition()), input.offset() + 1)));
+                                .hasDelivered(Map.of(String.valueOf(one.partition()), one.offset() + 1)));
     }
 
     private void fail(String what) {
@@ -109,11 +133,11 @@ final class Rejection implements AutoCloseable {
 
     private String explain(String what) {
         ProducerRecord<byte[], byte[]> first =
-                new TreeMap<>(harness.input().records()).firstEntry().getValue();
+                new TreeMap<>(input.records()).firstEntry().getValue();
         Optional<String> error = errors.first()
                 .map(LoggedError::quote)
-                .or(backlog::causeOfFirstDeadLetter)
-                .or(() -> harness.instances().running().stream()
+                .or(fates.deadLetters::firstCause)
+                .or(() -> session.instances.running().stream()
                         .map(life -> life.pipeline().lastOutput())
                         .filter(text -> !text.isEmpty())
                         .findFirst());
@@ -123,16 +147,14 @@ final class Rejection implements AutoCloseable {
                 + "  The first record has the key [" + Html.shortened(RecordText.printed(first.key()), LONGEST_QUOTE)
                 + "] and the value ["
                 + Html.shortened(RecordText.printed(first.value()), LONGEST_QUOTE) + "].\n  "
-                + (harness.test().inputRecords() == null
+                + (test.inputRecords() == null
                         ? "Send records in the application's format, with inputRecord(...) or inputExample(...)."
                         : "Check the records of inputRecord(...), and their headers.")
                 + (error.isPresent()
                         ? ""
-                        : (harness.test().effects() == null
-                                        ? " If it drops them on purpose, say so with outputs(...)."
-                                        : "")
+                        : (test.effects() == null ? " If it drops them on purpose, say so with outputs(...)." : "")
                                 + " If it writes to a database, connect it to instance.jdbcUrl(...).");
-        return ClusterSecrets.of(harness.test().cluster()).hide(message);
+        return ClusterSecrets.of(test.cluster()).hide(message);
     }
 
     @Override

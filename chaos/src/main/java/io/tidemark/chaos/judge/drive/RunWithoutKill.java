@@ -5,9 +5,7 @@ import io.tidemark.ClusterSecrets;
 import io.tidemark.chaos.judge.check.GroupProgress;
 import io.tidemark.chaos.judge.exact.Outcome;
 import io.tidemark.chaos.judge.exact.SameRecords;
-import io.tidemark.chaos.judge.loop.Course;
-import io.tidemark.chaos.judge.loop.Run;
-import io.tidemark.chaos.judge.loop.Stage.Look;
+import io.tidemark.chaos.judge.loop.RepeatedTestCourse;
 import io.tidemark.chaos.judge.observe.Traffic;
 import io.tidemark.chaos.judge.observe.Trigger;
 import io.tidemark.chaos.judge.plan.RequestPlan;
@@ -41,7 +39,7 @@ final class RunWithoutKill implements TestRun {
     /** That of the application's groups at the end, without the groups of the test. */
     private List<GroupProgress> progress = List.of();
 
-    private long durationNanos;
+    private Duration duration = Duration.ZERO;
 
     RunWithoutKill(Settings settings, KillSequence sequence) {
         this.settings = settings;
@@ -65,7 +63,7 @@ final class RunWithoutKill implements TestRun {
             session.traffic.arm(new Trigger(plan, false, Trigger.Needs.NOTHING, never -> {}));
             long startNanos = SystemTime.nanos();
             test.run();
-            durationNanos = SystemTime.nanos() - startNanos;
+            duration = SystemTime.since(startNanos);
             isProcess = IntStream.range(0, session.instances.stages()).anyMatch(session.instances::isProcess);
             // The test may end before the application has committed, which it then does while it stops.
             application.close();
@@ -151,27 +149,16 @@ final class RunWithoutKill implements TestRun {
         if (settings.sameRecords().isEmpty()) {
             return false;
         }
-        Run run = new Run() {
-            @Override
-            public Look look() {
-                return new Look(
-                        true, false, GroupProgress.backlog(progress, cluster, traffic.groups()::commitsFor), 0, 0);
-            }
-
-            @Override
-            public Outcome read() {
-                return outcomeOf(cluster);
-            }
-        };
-        Course course = Course.ofRepeatedTest(
-                run,
-                () -> SystemTime.nanos() / 1_000_000,
-                PATIENCE.toMillis(),
-                durationNanos / 1_000_000,
-                records::lackingIn);
-        new Waits(cluster::requireNoHalt)
-                .until(() -> isOver.getAsBoolean() || course.step().isPresent());
-        return !isOver.getAsBoolean() && run.look().backlog().isEmpty();
+        BooleanSupplier isCommitted = () -> GroupProgress.backlog(progress, cluster, traffic.groups()::commitsFor)
+                .isEmpty();
+        new RepeatedTestCourse(
+                        new Waits(cluster::requireNoHalt),
+                        PATIENCE,
+                        duration,
+                        isCommitted,
+                        () -> records.lackingIn(outcomeOf(cluster)))
+                .awaitOr(isOver);
+        return !isOver.getAsBoolean() && isCommitted.getAsBoolean();
     }
 
     /** Returns true if records are missing in the compared topics. */

@@ -2,6 +2,7 @@ package io.tidemark.chaos.judge.drive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tidemark.chaos.judge.check.GroupCommits;
 import io.tidemark.chaos.judge.check.Observation.Content;
 import io.tidemark.chaos.judge.check.Observation.Input;
 import io.tidemark.chaos.judge.check.Observation.InputFate;
@@ -11,7 +12,8 @@ import io.tidemark.chaos.judge.drive.InputProducer.Place;
 import io.tidemark.chaos.judge.drive.InputProducer.SendOutcome;
 import io.tidemark.chaos.judge.effects.Model;
 import io.tidemark.chaos.judge.effects.Rounds;
-import io.tidemark.chaos.judge.observe.Starts;
+import io.tidemark.chaos.judge.observe.Traffic;
+import io.tidemark.chaos.judge.report.Moment;
 import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.run.Program;
 import io.tidemark.chaos.judge.run.SourceCalls;
@@ -57,9 +59,10 @@ final class SeededInput implements AutoCloseable {
 
     private record Sent(long number, List<ProducerRecord<byte[], byte[]>> records, SendOutcome told) {}
 
+    final GroupCommits commits;
     private final Description test;
     private final Supplier<Program> running;
-    private final Starts instanceStarts;
+    private final Traffic traffic;
     private final InputProducer producer;
     private final Optional<SourceCalls> source;
     private final Map<Long, Sent> sent = new LinkedHashMap<>();
@@ -91,7 +94,8 @@ final class SeededInput implements AutoCloseable {
     SeededInput(Description test, Session session) {
         this.test = test;
         this.running = session.instances::nextRunning;
-        this.instanceStarts = session.traffic.starts();
+        this.traffic = session.traffic;
+        this.commits = new GroupCommits(test.cluster(), test.group(), test.inputs(), traffic.groups()::working);
         this.producer = new InputProducer(test.cluster());
         this.random = new SplittableRandom(test.seed());
         this.abortsSome = test.hasAbortedInput();
@@ -288,6 +292,10 @@ final class SeededInput implements AutoCloseable {
         send(keys, false, records -> records);
     }
 
+    void sendBatch() {
+        sendTogether(keys(TrialInput.RECORDS, TrialInput.RECORDS));
+    }
+
     /** Sends records that follow the earlier ones with these keys, in each input topic. */
     void sendBehind(List<String> keys) {
         // If the keys cannot be chosen, more records are more likely to have them.
@@ -333,7 +341,7 @@ final class SeededInput implements AutoCloseable {
      * @param change may change the records, and add some with the number {@link InputProducer#EXTRA}
      */
     void send(List<String> wanted, boolean isAborted, UnaryOperator<List<Numbered>> change) {
-        instanceStarts.onInput();
+        traffic.starts().onInput();
         List<String> keys = rounds.isPresent() ? inRounds(wanted.size()) : wanted;
         long number = nextNumber();
         List<Long> prepared = prepare(number, keys.size());
@@ -438,6 +446,15 @@ final class SeededInput implements AutoCloseable {
     /** Returns true if only {@link #judged} can tell which records are committed. */
     boolean hasUnknownOutcomes() {
         return hasUnknownOutcomes;
+    }
+
+    /** Returns the trace of an input record; empty if it was never delivered. Without a number, returns the steps around the fault. */
+    List<Moment> traceOf(long number, String trial) {
+        return acknowledged().stream()
+                .filter(one -> one.number() == number && one.partition() != null)
+                .findFirst()
+                .map(one -> traffic.journal().traceOf(String.valueOf(one.partition()), one.offset(), trial))
+                .orElseGet(() -> traffic.journal().traceOf("", -1, trial));
     }
 
     /** Returns all sent records with the state that the producer was told. */

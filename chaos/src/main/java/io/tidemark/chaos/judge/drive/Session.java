@@ -53,6 +53,14 @@ public final class Session implements AutoCloseable {
                         .anyMatch(event -> event.timestampMs() >= startMs && event.kind() == TimelineEvent.Kind.FAULT);
     }
 
+    /** Returns true if these topics have no open transaction. */
+    boolean isNothingOpen(List<String> topics) {
+        return cluster.partitionsNow().stream()
+                .filter(partition -> topics.contains(partition.topic()))
+                .allMatch(partition -> partition.highWatermark().isPresent()
+                        && partition.highWatermark().equals(partition.lastStableOffset()));
+    }
+
     /** Returns the notes, and the faults and rebalances of the cluster, in order. */
     List<Event> events() {
         Set<TimelineEvent.Kind> kinds =

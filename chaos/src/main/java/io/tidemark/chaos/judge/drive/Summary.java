@@ -12,6 +12,10 @@ import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.Report;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.Violation;
+import io.tidemark.chaos.judge.trials.Backlog;
+import io.tidemark.chaos.judge.trials.Causes;
+import io.tidemark.chaos.judge.trials.OutputCheck;
+import io.tidemark.chaos.judge.trials.Resumption;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,20 +24,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the report of a run with numbered input, when its application has stopped. */
-record Summary(
-        Harness harness, Causes causes, Backlog backlog, List<OutputCheck> checks, List<DescribedOutput> described) {
-    Report of(List<Input> inputs, Resumption resumption) {
-        List<Event> events = harness.session().events();
-        Observation.Background background = new Observation.Background(
-                List.of(), harness.commits().ofRun(), harness.commits().committed(), events);
+record Summary(Description test, Session session, SeededInput input, Backlog backlog, List<OutputCheck> checks) {
+    Report of(List<Input> inputs, Resumption resumption, Runnable reportLimits) {
+        List<Event> events = session.events();
+        Observation.Background background =
+                new Observation.Background(List.of(), input.commits.ofRun(), input.commits.committed(), events);
         Map<Violation, OutputCheck> found = new LinkedHashMap<>();
         checks.forEach(check -> check.finish(inputs, background).stream()
-                .filter(backlog.supervisor()::isProven)
+                .filter(backlog.supervisor::isProven)
                 .forEach(one -> found.putIfAbsent(explained(one), check)));
         List<Violation> all = resumption.all(List.copyOf(found.keySet())).stream()
                 .sorted(Comparator.comparing(Violation::damage).thenComparing(Violation::number))
                 .toList();
-        List<TrialResult> trials = harness.coverage().trials();
+        List<TrialResult> trials = backlog.run.coverage.trials();
         Map<Violation, Violation> examples = new HashMap<>();
         for (Mistake mistake : Mistake.allIn(all, trials)) {
             mistake.examples()
@@ -42,35 +45,33 @@ record Summary(
         }
         List<Violation> violations =
                 all.stream().map(one -> examples.getOrDefault(one, one)).toList();
-        Limits.report(harness, backlog, described);
-        inputs.stream().filter(input -> input.fate() == InputFate.UNKNOWN).forEach(input -> harness.coverage()
-                .unknown(
-                        "outcome of sending input [" + input.number() + "] unknown, and it is not in the input topic"));
-        String title = "seed " + harness.test().seed() + ", " + count(inputs, InputFate.THERE)
+        reportLimits.run();
+        inputs.stream()
+                .filter(one -> one.fate() == InputFate.UNKNOWN)
+                .forEach(one -> backlog.run.coverage.unknown(
+                        "outcome of sending input [" + one.number() + "] unknown, and it is not in the input topic"));
+        String title = "seed " + test.seed() + ", " + count(inputs, InputFate.THERE)
                 + " records to process and "
                 + count(inputs, InputFate.ABORTED) + " aborted ones, "
-                + (harness.test().effects() != null
+                + (test.effects() != null
                         ? outputs(false) + " effects, "
                         : outputs(false) + " records came out and " + outputs(true) + " were aborted on the way, ")
                 + events.size() + " faults and other events"
-                + (harness.input().ofOthers() == 0
-                        ? ""
-                        : ", " + harness.input().ofOthers() + " records of others in the input");
-        return harness.coverage()
-                .report(title, harness.instances().kills(), harness.instances().killsAtWork(), violations);
+                + (input.ofOthers() == 0 ? "" : ", " + input.ofOthers() + " records of others in the input");
+        return backlog.run.coverage.report(
+                title, session.instances.kills(), session.instances.killsAtWork(), violations);
     }
 
     /** A key that one of Kafka's serializers has made of a number is shown as that number. */
     private Violation withReadableKey(Violation one) {
-        if (!harness.test().policy().has(Option.READS_CONTENT)
+        if (!test.policy().has(Option.READS_CONTENT)
                 || !one.isOfOneInput()
-                || !harness.input().hasSent(one.number())
+                || !input.hasSent(one.number())
                 || one.key().chars().noneMatch(Character::isISOControl)) {
             return one;
         }
         String key = String.join(
-                ", ",
-                RecordFields.of(harness.input().sentRecords(one.number())).getOrDefault("key", List.of(one.key())));
+                ", ", RecordFields.of(input.sentRecords(one.number())).getOrDefault("key", List.of(one.key())));
         return new Violation(
                         one.damage(),
                         one.number(),
@@ -85,9 +86,8 @@ record Summary(
     private Violation explained(Violation one) {
         return withReadableKey(one)
                 .explained(
-                        harness.coverage()
-                                .causeOf(one)
-                                .orElseGet(() -> causes.completed(causes.withoutTrial(one), one, List.of())),
+                        backlog.run.coverage.causeOf(one).orElseGet(() -> new Causes(backlog)
+                                .completed(new EarlyCauses(test, session, input, backlog).of(one), one, List.of())),
                         List.of());
     }
 
@@ -95,20 +95,20 @@ record Summary(
     private Violation drawn(Violation one, @Nullable OutputCheck check) {
         Violation traced = one.explained(
                 one.cause(),
-                harness.traceOf(
+                input.traceOf(
                         one.damage() == Damage.WRONG_VALUE ? -1 : one.number(),
                         one.cause().trial()));
-        if (check == null || !one.isOfOneInput() || !harness.input().hasSent(one.number())) {
+        if (check == null || !one.isOfOneInput() || !input.hasSent(one.number())) {
             return traced;
         }
         return traced.with(check.exhibit(one)
-                .withInput(check.decoded(harness.input().sentRecords(one.number())).stream()
+                .withInput(check.decoded(input.sentRecords(one.number())).stream()
                         .map(record -> Exhibit.textOf(RecordFields.of(List.of(record)), path -> false))
                         .toList()));
     }
 
     private static long count(List<Input> inputs, InputFate fate) {
-        return inputs.stream().filter(input -> input.fate() == fate).count();
+        return inputs.stream().filter(one -> one.fate() == fate).count();
     }
 
     private int outputs(boolean ofAborted) {

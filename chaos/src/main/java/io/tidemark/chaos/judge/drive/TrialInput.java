@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.tidemark.Cluster;
 import io.tidemark.chaos.judge.drive.InputProducer.Numbered;
 import io.tidemark.chaos.judge.inject.Workload;
+import io.tidemark.chaos.judge.trials.Backlog;
+import io.tidemark.chaos.judge.trials.OutputCheck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,7 +36,8 @@ final class TrialInput implements Workload {
     /** Neither UTF-8 nor valid in a common format. */
     private static final String UNREADABLE = "fffeff";
 
-    private final Harness harness;
+    private final Description test;
+    private final SeededInput input;
     private final Backlog backlog;
     private List<String> keys = List.of();
     /** The keys that get further records during the trial. */
@@ -44,37 +47,34 @@ final class TrialInput implements Workload {
     private boolean isHoldingBack;
     private boolean isSingle;
 
-    TrialInput(Harness harness, Backlog backlog) {
-        this.harness = harness;
+    TrialInput(Description test, SeededInput input, Backlog backlog) {
+        this.test = test;
+        this.input = input;
         this.backlog = backlog;
     }
 
-    /** Begins a trial, and returns the keys of its first records. */
-    List<String> begin(String name) {
-        boolean covers = backlog.laterRecordsCover();
-        if (covers && harness.test().effects() == null) {
-            harness.input().chooseKeys();
+    /**
+     * Begins a trial, and returns the keys of its first records.
+     *
+     * @param holdsBack true if it goes without further records, which would overwrite what it has lost
+     */
+    List<String> begin(String name, boolean holdsBack) {
+        isHoldingBack = holdsBack;
+        boolean covers = backlog.any(OutputCheck::laterRecordsCover);
+        if (covers && test.effects() == null) {
+            input.chooseKeys();
         }
-        harness.input().beginTrial(name);
-        firstNumber = harness.input().nextNumber();
-        keys = harness.input().keys(RECORDS, KEYS);
+        input.beginTrial(name);
+        firstNumber = input.nextNumber();
+        keys = input.keys(RECORDS, KEYS);
         moving = keys;
         List<String> different = keys.stream().distinct().toList();
         if (covers && different.size() > 1) {
             moving = different.subList((different.size() + 1) / 2, different.size());
             keys = Stream.concat(different.stream(), moving.stream()).toList();
         }
-        isSingle = harness.input().beginSingle(isHoldingBack);
+        isSingle = input.beginSingle(isHoldingBack);
         return isSingle ? keys.subList(0, 1) : keys;
-    }
-
-    /** Sets whether a trial goes without further records, which would overwrite what it has lost. */
-    void holdBack(boolean isOn) {
-        isHoldingBack = isOn;
-    }
-
-    long firstNumber() {
-        return firstNumber;
     }
 
     boolean allowsReplayOrder() {
@@ -84,8 +84,8 @@ final class TrialInput implements Workload {
     @Override
     public void sendMore() {
         // A round has all keys.
-        if (!isHoldingBack && (harness.test().effects() == null || !backlog.laterRecordsCover())) {
-            harness.input().sendBehind(moving);
+        if (!isHoldingBack && (test.effects() == null || !backlog.any(OutputCheck::laterRecordsCover))) {
+            input.sendBehind(moving);
         }
     }
 
@@ -111,7 +111,7 @@ final class TrialInput implements Workload {
 
     @Override
     public void sendAgain() {
-        harness.input().sendAgain(firstNumber);
+        input.sendAgain(firstNumber);
     }
 
     @Override
@@ -125,18 +125,18 @@ final class TrialInput implements Workload {
 
     @Override
     public boolean sendTombstones() {
-        if (!backlog.hasAggregation()) {
+        if (!backlog.any(OutputCheck::isAggregation)) {
             sendWithExtra(like -> InputProducer.copy(like, like.partition(), null, null));
-        } else if (harness.test().inputRecords() == null) {
+        } else if (test.inputRecords() == null) {
             // A key that has no value to delete.
             sendWithExtra(like -> new ProducerRecord<>(like.topic(), "deleted-key".getBytes(UTF_8), null));
         }
-        return !backlog.hasAggregation() || harness.test().inputRecords() == null;
+        return !backlog.any(OutputCheck::isAggregation) || test.inputRecords() == null;
     }
 
     /** Sends records, and in their middle one that needs no output. */
     private void sendWithExtra(UnaryOperator<ProducerRecord<byte[], byte[]>> extra) {
-        harness.input().send(keys, false, records -> {
+        input.send(keys, false, records -> {
             List<Numbered> all = new ArrayList<>(records);
             all.add(
                     all.size() / 2,
@@ -149,22 +149,22 @@ final class TrialInput implements Workload {
 
     @Override
     public void sendWithTimestamps(long stepMs) {
-        if (harness.input().closesWindows()) {
+        if (input.closesWindows()) {
             // Each record stays in the window of its round.
-            harness.input().send(keys, false, records -> records.stream()
+            input.send(keys, false, records -> records.stream()
                     .map(one -> EventTime.reordered(one, stepMs < 0))
                     .toList());
             return;
         }
-        AtomicLong timestamp = new AtomicLong(harness.input().nextTimestamp());
+        AtomicLong timestamp = new AtomicLong(input.nextTimestamp());
         sendChanged(
                 record -> InputProducer.copy(record, record.partition(), timestamp.getAndAdd(stepMs), record.value()));
     }
 
     @Override
     public void sendToNewPartitions() {
-        Cluster cluster = harness.test().cluster();
-        Map<String, Integer> added = harness.test().inputs().stream()
+        Cluster cluster = test.cluster();
+        Map<String, Integer> added = test.inputs().stream()
                 .collect(Collectors.toMap(
                         topic -> topic,
                         topic -> cluster.topic(topic).partitions().size()));
@@ -175,20 +175,20 @@ final class TrialInput implements Workload {
                     .toCompletableFuture()
                     .join());
         }
-        cluster.awaitMetadata(harness.test().patience());
+        cluster.awaitMetadata(test.patience());
         sendChanged(
                 record -> InputProducer.copy(record, added.get(record.topic()), record.timestamp(), record.value()));
     }
 
     private void sendChanged(UnaryOperator<ProducerRecord<byte[], byte[]>> change) {
-        harness.input().send(keys, false, records -> records.stream()
+        input.send(keys, false, records -> records.stream()
                 .map(one -> new Numbered(one.number(), change.apply(one.record())))
                 .toList());
     }
 
     @Override
     public void allowReplayOrder() {
-        harness.input().records().keySet().stream()
+        input.records().keySet().stream()
                 .filter(number -> number >= firstNumber)
                 .forEach(backlog.replayed::add);
     }

@@ -4,12 +4,10 @@ import io.tidemark.Cluster;
 import io.tidemark.ClusterSecrets;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.chaos.gateway.OpenTransactions;
-import io.tidemark.chaos.judge.check.GroupCommits;
 import io.tidemark.chaos.judge.check.LongTransactions;
 import io.tidemark.chaos.judge.check.Observation.Input;
 import io.tidemark.chaos.judge.check.OutputFormat;
 import io.tidemark.chaos.judge.observe.Focus;
-import io.tidemark.chaos.judge.report.Coverage;
 import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.Progress;
 import io.tidemark.chaos.judge.report.Report;
@@ -17,11 +15,17 @@ import io.tidemark.chaos.judge.report.RunOutput;
 import io.tidemark.chaos.judge.run.Instances;
 import io.tidemark.chaos.judge.run.LoggedExceptions;
 import io.tidemark.chaos.judge.run.Waits;
+import io.tidemark.chaos.judge.trials.Backlog;
+import io.tidemark.chaos.judge.trials.OutputCheck;
+import io.tidemark.chaos.judge.trials.Resumption;
+import io.tidemark.chaos.judge.trials.RunState;
+import io.tidemark.chaos.judge.trials.Trials;
 import io.tidemark.diagnosis.LastVerdict;
 import io.tidemark.requests.ClientFault;
 import io.tidemark.state.NodeState;
 import io.tidemark.waiting.Deadline;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -39,18 +43,19 @@ public final class VerdictRun implements AutoCloseable {
     private final Description test;
     private final Session session;
     private final Instances instances;
-    private final Coverage coverage;
+    private final RunState run;
     private final SeededInput input;
     private final Waits waits;
     private final Progress progress;
     private final RunOutput output;
     private final LoggedExceptions logged;
     private final List<DescribedOutput> described;
-    private final List<OutputCheck> checks;
+    private final List<OutputCheck> checks = new ArrayList<>();
+    private final InputFates fates;
     private final Backlog backlog;
     private final Resumption resumption;
     private final Cluster cluster;
-    private final Harness harness;
+    private final LiveApplication application;
     private final Set<Integer> killedBrokers = new TreeSet<>();
     private boolean isNoticedLate;
     private Optional<Report> published = Optional.empty();
@@ -58,7 +63,6 @@ public final class VerdictRun implements AutoCloseable {
     public VerdictRun(Description test) {
         this.test = test;
         this.cluster = test.cluster();
-        this.coverage = new Coverage(test.policy());
         this.isNoticedLate = test.seed() % 2 == 0;
         List<String> firstOutputs =
                 test.chain().isEmpty() ? test.outputTopics() : test.chain().subList(0, 1);
@@ -72,35 +76,57 @@ public final class VerdictRun implements AutoCloseable {
             progress.beSparing();
         }
         this.waits = new Waits(this::supervise);
+        this.run = new RunState(
+                new RunState.Terms(
+                        test.policy(),
+                        test.selection(),
+                        test.patience(),
+                        test.seed(),
+                        test.effects() == null,
+                        test.source() != null,
+                        !test.group().isEmpty()),
+                progress,
+                output);
         try {
             test.stages().forEach(stage -> instances.add(stage.instances(), stage.factory()));
-            GroupCommits commits =
-                    new GroupCommits(cluster, test.group(), test.inputs(), session.traffic.groups()::working);
             this.input = new SeededInput(test, session);
-            this.harness =
-                    new Harness(test, session, input, commits, waits, new Phase(), coverage, progress, output, logged);
-            this.backlog = new Backlog(harness);
-            this.resumption = new Resumption(harness, backlog);
+            this.fates = new InputFates(test, session, input, waits, checks);
+            this.application = new LiveApplication(test, session, input, fates, waits, output, logged);
+            this.backlog = new Backlog(run, application, checks);
+            this.resumption = new Resumption(backlog);
             this.described = test.outputs().stream()
-                    .map(target -> new DescribedOutput(harness, backlog, target))
+                    .map(target -> new DescribedOutput(test, session, input, backlog, target))
                     .toList();
             Description.Effects effects = test.effects();
-            this.checks =
-                    effects == null ? List.copyOf(described) : List.of(new EffectsCheck(harness, backlog, effects));
+            checks.addAll(
+                    effects == null
+                            ? described
+                            : List.of(new EffectsCheck(
+                                    application, backlog, new LiveSubject(application, backlog, effects), effects)));
         } catch (RuntimeException | Error e) {
             output.close();
             progress.close();
             session.close();
             throw e;
         }
-        checks.forEach(backlog::watch);
         input.beginAt(() ->
                 checks.stream().mapToLong(OutputCheck::firstFreeNumber).max().orElse(0));
     }
 
     private void supervise() {
         cluster.requireNoHalt();
-        instances.supervise(backlog.hasWork());
+        instances.supervise(hasWork());
+    }
+
+    /** Returns true if output was outstanding at the last look. Effects that are not learned yet are due until the input is read. */
+    private boolean hasWork() {
+        return backlog.wasLacking()
+                || backlog.inputs().size() != input.sent()
+                || (test.effects() != null && !application.isDelivered())
+                // A job may end with records that it has fetched ahead.
+                || (backlog.any(OutputCheck::isLearning)
+                        && session.traffic.journal().hasCommits()
+                        && !backlog.isAllCommitted());
     }
 
     public Session session() {
@@ -118,7 +144,7 @@ public final class VerdictRun implements AutoCloseable {
         checks.forEach(OutputCheck::open);
         if (test.hasScript()) {
             progress.doing("playing the script");
-            backlog.beginErrors();
+            fates.beginErrors();
         }
     }
 
@@ -166,7 +192,7 @@ public final class VerdictRun implements AutoCloseable {
             return condition.getAsBoolean();
         });
         if (!holds) {
-            backlog.requireRecognized();
+            described.forEach(DescribedOutput::requireRecognized);
         }
         return holds;
     }
@@ -194,50 +220,63 @@ public final class VerdictRun implements AutoCloseable {
      */
     public Report finish(String testName) {
         if (test.hasScript() && (input.sent() > 0 || session.hasFaults())) {
-            harness.phase().beginFaults();
+            run.beginFaults();
         }
         List.copyOf(killedBrokers).forEach(this::restartBroker);
         instances.startAll();
         boolean isComplete = true;
 
-        if (test.hasTrials()) {
+        if (test.selection().hasTrials()) {
             session.gateways.shortenFetches();
-            isComplete = new Trials(harness, backlog, described, resumption).run()
-                    && checks.stream().allMatch(OutputCheck::runOwnTrials);
+            isComplete = runTrials() && checks.stream().allMatch(OutputCheck::runOwnTrials);
         } else {
             Stream.of(ClientFault.values())
-                    .forEach(kind -> coverage.notTried(kind.name(), "kills(0) turns all trials off"));
+                    .forEach(kind -> run.coverage.notTried(kind.name(), "kills(0) turns all trials off"));
             if (instances.killsAtWork() > 0 && test.records() - input.sent() >= 2 * TrialInput.KEYS) {
                 described.forEach(output -> output.evidence()
                         .probe(() -> input.sendTogether(input.keys(TrialInput.KEYS, TrialInput.KEYS))));
             }
         }
-        harness.beginLog("after the trials");
+        application.beginLog("after the trials");
         if (isComplete) {
             progress.doing("processing the rest of the input");
             input.send(test.records());
-            isComplete = backlog.awaitEnd();
-            backlog.supervisor().conclude(isComplete);
         }
-        checks.forEach(OutputCheck::confirm);
-        resumption.awaitLateOutput();
-        if (!isComplete) {
+        if (!Trials.awaitEnd(backlog, resumption, isComplete)) {
             // Stopping the application ends them.
             LongTransactions.in(cluster, test.writtenTopics(), test.patience().dividedBy(2))
-                    .forEach(open -> coverage.suspect("an open transaction hid its own and all later records from"
+                    .forEach(open -> run.coverage.suspect("an open transaction hid its own and all later records from"
                             + " read_committed consumers (" + open + "). Its producer has to commit or abort it"));
         }
         progress.doing("stopping the application and reading its output");
         instances.stopAll();
         instances.abandonTransactions();
         session.gateways.requireAlive();
-        List<Input> inputs = backlog.readInput();
+        List<Input> inputs = fates.read();
         endTransactions();
-        published = Optional.of(output.publish(
-                testName,
-                new Summary(harness, new Causes(harness, backlog), backlog, checks, described)
-                        .of(backlog.finish(inputs), resumption)));
+        backlog.size();
+        Report report = new Summary(test, session, input, backlog, checks)
+                .of(fates.finish(inputs, run.coverage), resumption, () -> new Limits(
+                                test, session, input, fates, backlog)
+                        .report(described));
+        published = Optional.of(output.publish(testName, report));
         return published.get();
+    }
+
+    /** Returns false if the trials have ended because output stays missing. */
+    private boolean runTrials() {
+        TrialInput workload = new TrialInput(test, input, backlog);
+        boolean isComplete =
+                resumption.goOn(new Learning(test, session, input, fates, backlog, workload, described).run());
+        Trials trials = new Trials(backlog, new LiveInjector(application, backlog, workload), resumption);
+        input.source().ifPresent(source -> source.expectFaults(true));
+        isComplete = isComplete && trials.run();
+        input.source().ifPresent(source -> source.expectFaults(false));
+        if (test.isTransactional()) {
+            trials.plan.suspicions().forEach(run.coverage::suspect);
+        }
+        trials.plan.reportRest(run.coverage, run.isBroken(), resumption.whyEnded());
+        return isComplete;
     }
 
     /** Ends transactions that killed instances left open: they hide all later records from {@code read_committed} consumers. */
@@ -253,7 +292,7 @@ public final class VerdictRun implements AutoCloseable {
 
     private boolean isNothingOpen() {
         return Stream.of(test.outputTopics(), test.inputs(), List.of(InternalTopics.CONSUMER_OFFSETS))
-                .allMatch(backlog::isNothingOpen);
+                .allMatch(session::isNothingOpen);
     }
 
     /** Kills the instances that are still running, and restarts the brokers that this run has killed. */
@@ -262,7 +301,7 @@ public final class VerdictRun implements AutoCloseable {
         // The brokers come before the gateways, which need the coordinators to end the sessions of the instances.
         try (output;
                 logged;
-                backlog;
+                fates;
                 input;
                 session;
                 progress) {

@@ -11,7 +11,7 @@ import io.tidemark.chaos.judge.observe.Traffic;
 import io.tidemark.chaos.judge.observe.Trigger;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.run.Instances;
-import io.tidemark.chaos.judge.run.Waits;
+import io.tidemark.chaos.time.Time;
 import io.tidemark.errors.ClusterException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -25,14 +25,14 @@ public final class Nemesis {
     final Leaders leaders;
     final Instances instances;
     final Traffic traffic;
-    final Waits waits;
+    final Time waits;
     final Workload workload;
     final Prefetches prefetches;
 
     /** The stages whose instances were all killed at once. */
     final Set<Integer> killedWhole = new HashSet<>();
 
-    public Nemesis(Cluster cluster, Instances instances, Traffic traffic, Waits waits, Workload workload) {
+    public Nemesis(Cluster cluster, Instances instances, Traffic traffic, Time waits, Workload workload) {
         this.cluster = cluster;
         this.chaos = Chaos.on(cluster);
         this.leaders = new Leaders(cluster);

@@ -18,6 +18,10 @@ public record Trial(StepFault fault, Step step, @Nullable Request request, Strin
         return fault.kind() == ClientFault.KILL;
     }
 
+    public TrialResult missed(boolean isAtOutput) {
+        return result(isAtOutput, TrialResult.Outcome.NOT_REACHED, "the application did not come to this step again");
+    }
+
     public TrialResult result(boolean isAtOutput, TrialResult.Outcome outcome, String story) {
         TrialResult.Weight weight = isAtOutput ? TrialResult.Weight.AT_OUTPUT : TrialResult.Weight.DISTURBANCE;
         String column = request != null ? request.name() : step.nameInChain();

@@ -6,7 +6,7 @@ import java.util.Set;
 /** What the earlier runs have shown of an application, and the waits that follow from it. */
 final class Experience {
     /** The time in which a running application takes its next step. */
-    private static final long MOMENT_MS = 150;
+    static final long MOMENT_MS = 150;
 
     /** The wait for what a restart brings out, and for an application that is known to need one. */
     static final long RESTART_MS = 3_000;
@@ -32,19 +32,13 @@ final class Experience {
     /** The longest time by which a write of an undisturbed run has followed the commit of its input. */
     long tailMs;
 
-    /** The least silence after which an application has finished. */
-    long momentMs = MOMENT_MS;
-
-    /** The least wait for what is missing when a restarted application has finished its input. */
-    long graceMs = RESTART_MS;
-
     Experience(long patienceMs) {
         this.patienceMs = patienceMs;
     }
 
     /** Returns the silence after which an application has finished, if nothing is missing. */
     long quietMs() {
-        return momentMs + tailMs;
+        return MOMENT_MS + tailMs;
     }
 
     /** Returns the time without a request after which an application is not expected to send another. */

@@ -4,9 +4,10 @@ import io.tidemark.chaos.judge.exact.Outcome;
 import io.tidemark.chaos.judge.exact.ReplayHistory.Fault;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** An application with its input, its stores and its faults, as the loop reaches it. One run is open at a time. */
-public interface Stage extends Run {
+public interface Stage {
     /** How the input of a run is sent. The undisturbed runs differ in it, to show what depends on batches and on partitions. */
     enum Pace {
         /** In a few portions, each when the application has finished the one before. */
@@ -43,6 +44,28 @@ public interface Stage extends Run {
 
     /** Opens a run without a fault that gets only the input records at these positions. */
     void openFor(Set<Integer> input);
+
+    /** Also restarts an instance that has ended by itself. */
+    Look look();
+
+    /** Lets the outcome begin here, and arms the fault. */
+    void begin();
+
+    /** Sends the next portion of the input. Returns false if it was the last. */
+    boolean send();
+
+    /**
+     * Returns when the fault that has begun is over, and all instances have started again.
+     *
+     * @param isAllOut tells whether the application has finished, so that the fault need not last longer
+     */
+    void endFault(BooleanSupplier isAllOut);
+
+    /** Kills the application, and starts it again. */
+    void restart();
+
+    /** Returns the outcome so far. */
+    Outcome read();
 
     /** Stops the application cleanly. */
     End close();

@@ -1,214 +1,67 @@
 package io.tidemark.chaos.judge.loop;
 
-import io.tidemark.chaos.judge.exact.Difference;
-import io.tidemark.chaos.judge.exact.Expectation;
-import io.tidemark.chaos.judge.exact.Guarantees;
-import io.tidemark.chaos.judge.exact.Outcome;
-import io.tidemark.chaos.judge.exact.ReplayHistory;
-import io.tidemark.chaos.judge.exact.ReplayHistory.Disturbed;
-import io.tidemark.chaos.judge.exact.ReplayHistory.Ending;
-import io.tidemark.chaos.judge.exact.ReplayHistory.Fault;
-import io.tidemark.chaos.judge.exact.Target;
-import io.tidemark.chaos.judge.loop.Stage.Pace;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Runs an application twice without a fault, once for each fault, and once more without. The last run shows what has drifted
- * meanwhile, such as a date or a stub that counts. If a trial ends with dead letters, a run without their input records shows which
- * effects belong to them. A further run without a fault follows the first trial that changes a value in a place with a counted
- * key. It shows if a counter, such as that of a stub, has equalled the key of a new row only by chance.
- *
- * <pre>{@code
- * TrialLoop loop = new TrialLoop(stage, clock::nowMs, 60_000, Set.of());
- * while (!loop.step()) {
- *     clock.advance(5);
- * }
- * Guarantees.of(loop.history().orElseThrow(), Set.of());
- * }</pre>
- */
+/** Leads an application through its runs: sends input until it meets the fault, ends the fault, and waits until it has finished. */
 public final class TrialLoop {
-    private static final List<Pace> FIRST_RUNS = List.of(Pace.IN_PORTIONS, Pace.BY_PARTITION);
+    private TrialLoop() {}
 
-    private final Stage stage;
-    private final LongSupplier clockMs;
-    private final Experience experience;
-    private final Set<String> ignored;
-    private final List<Outcome> undisturbed = new ArrayList<>();
-    private final List<Disturbed> trials = new ArrayList<>();
-
-    /** The places with the guarantees that a kind of fault has proven by a long wait. After another kind, an application may only pause. */
-    private final Set<List<Object>> proven = new HashSet<>();
-
-    /** The undisturbed runs of a part of the input, by the positions of its records. */
-    private final Map<Set<Integer>, Outcome> ofParts =
-            new HashMap<>(Map.of(Set.of(), Outcome.of(List.of(), List.of())));
-
-    /** The places whose counted keys have had such a run. */
-    private final Set<Target> rechecked = new HashSet<>();
-
-    private Optional<Fault> fault = Optional.empty();
-    private boolean isRecheck;
-
-    /** A trial with dead letters that waits for the run of its other input. */
-    private @Nullable Disturbed unexplained;
-
-    private @Nullable Expectation expected;
-    private @Nullable Course course;
-    private boolean isOver;
-
-    /**
-     * @param patienceMs the longest wait for an application that is not idle
-     * @param ignored the places, and the fields as {@code place.path}, that the test leaves out
-     */
-    public TrialLoop(Stage stage, LongSupplier clockMs, long patienceMs, Set<String> ignored) {
-        this.stage = stage;
-        this.clockMs = clockMs;
-        this.experience = new Experience(patienceMs);
-        this.ignored = ignored;
+    /** Chooses the runs, and keeps their results. */
+    @FunctionalInterface
+    public interface Workload {
+        /** Called when the last run is closed. Returns nothing at the end. */
+        Optional<Run> next();
     }
 
-    /**
-     * Takes one step. The caller lets a few milliseconds pass before the next.
-     *
-     * @return true if the history is complete
-     * @throws CannotReplay if the application does not start, or the stage cannot go on
-     */
-    public boolean step() {
-        if (course != null) {
-            stepRun(course);
-        } else if (unexplained != null) {
-            stage.openFor(unexplained.outcome().deadLetters().otherInput());
-            course = new Course(stage, clockMs, experience, Optional.empty(), any -> Set.of(), false);
-        } else if (!isOver) {
-            openRun();
-        }
-        return isOver;
-    }
+    /** Some input, with one fault or none. */
+    public interface Run {
+        /** Waits until the application is ready, and arms the fault. */
+        void begin();
 
-    private void stepRun(Course open) {
-        Optional<Ending> ending;
-        try {
-            ending = open.step();
-        } catch (NotRestarted e) {
-            if (fault.isEmpty() || unexplained != null) {
-                throw e;
-            }
-            course = null;
-            Stage.End end = stage.close();
-            Outcome outcome =
-                    end.outcome().withUnseen(Guarantees.APPLICATION, "it does not start again: " + e.getMessage());
-            addTrial(trialOf(outcome, Ending.UNFINISHED));
-            return;
-        }
-        ending.ifPresent(this::closeRun);
-    }
+        /** Sends the next portion of the input. */
+        void send();
 
-    private void openRun() {
-        int runs = undisturbed.size();
-        fault = runs < FIRST_RUNS.size() || isRecheck ? Optional.empty() : stage.nextFault();
-        if (runs >= FIRST_RUNS.size() && fault.isEmpty() && trials.isEmpty()) {
-            isOver = true;
-            return;
-        }
-        stage.open(runs < FIRST_RUNS.size() ? FIRST_RUNS.get(runs) : Pace.AT_ONCE, fault);
-        course = new Course(
-                stage, clockMs, experience, fault, fault.isPresent() ? this::unproven : this::unrepeated, runs == 0);
-    }
+        /** Returns a new wait for what is due now: the last portion, or all output. */
+        Course course();
 
-    private void closeRun(Ending ending) {
-        course = null;
-        Stage.End end = stage.close();
-        if (unexplained != null) {
-            ofParts.put(unexplained.outcome().deadLetters().otherInput(), end.outcome());
-            addTrial(trialOf(unexplained.outcome(), unexplained.ending()));
-        } else if (fault.isEmpty()) {
-            undisturbed.add(end.outcome());
-            expected = Expectation.of(stage.original(), undisturbed, ignored);
-            isOver = (undisturbed.size() > FIRST_RUNS.size() && !isRecheck) || hasNothingToCompare(expected);
-            isRecheck = false;
-        } else if (end.wasInjected()) {
-            addTrial(trialOf(end.outcome(), ending));
+        /** Returns true from the request at which the fault begins until {@link #endFault}. */
+        boolean isFaultDue();
+
+        /** Returns when the fault is over, and all instances have started again. */
+        void endFault();
+
+        boolean hasMoreInput();
+
+        /** Concludes from the output, after the last wait has had this end. */
+        void close(Course.End end);
+
+        /** Is called instead of {@link #close} if an instance has failed to start again. */
+        default void abandon(NotRestarted failure) {
+            throw failure;
         }
     }
 
-    private Disturbed trialOf(Outcome outcome, Ending ending) {
-        return new Disturbed(
-                fault.orElseThrow(),
-                outcome,
-                ending,
-                Optional.ofNullable(
-                        hasDeadLetters(outcome)
-                                ? ofParts.get(outcome.deadLetters().otherInput())
-                                : null));
-    }
-
-    /** Those of the undisturbed runs do not count: a test may send a record that the application always sets aside. */
-    private boolean hasDeadLetters(Outcome outcome) {
-        return !outcome.deadLetters().topics().isEmpty()
-                && !outcome.deadLetters().equals(undisturbed.get(0).deadLetters());
-    }
-
-    private void addTrial(Disturbed trial) {
-        unexplained = hasDeadLetters(trial.outcome()) && trial.ofOtherInput().isEmpty() ? trial : null;
-        if (unexplained == null) {
-            trials.add(trial);
-            List<Difference> differences = differencesOf(trial.outcome()).toList();
-            isRecheck = rechecked.addAll(differences.stream()
-                    .filter(one -> one.form() == Difference.Form.OTHER_VALUE)
-                    .map(Difference::target)
-                    .filter(target -> expected != null && expected.hasCountedKey(target))
-                    .toList());
-            if (trial.ending() != Ending.UNFINISHED) {
-                differences.stream().map(this::resultOf).forEach(proven::add);
+    public static void run(Workload workload) {
+        for (Optional<Run> next = workload.next(); next.isPresent(); next = workload.next()) {
+            try {
+                lead(next.get());
+            } catch (NotRestarted e) {
+                next.get().abandon(e);
             }
         }
     }
 
-    private boolean hasNothingToCompare(Expectation known) {
-        return undisturbed.size() == FIRST_RUNS.size() && known.targets().isEmpty();
-    }
-
-    /** Returns the places in which an undisturbed run is the first to differ. */
-    private Set<String> unrepeated(Outcome outcome) {
-        List<Outcome> all =
-                Stream.concat(undisturbed.stream(), Stream.of(outcome)).toList();
-        return Expectation.of(stage.original(), all, ignored).unrepeatable().keySet().stream()
-                .filter(target -> expected == null || !expected.unrepeatable().containsKey(target))
-                .map(Target::toString)
-                .collect(Collectors.toSet());
-    }
-
-    /** Returns the differences that would give a place a worse guarantee, unless later writes mend them. */
-    private Set<String> unproven(Outcome outcome) {
-        return differencesOf(outcome)
-                .filter(one -> one.mayHeal() && !proven.contains(resultOf(one)))
-                .map(one -> resultOf(one).toString())
-                .collect(Collectors.toSet());
-    }
-
-    private Stream<Difference> differencesOf(Outcome outcome) {
-        return Stream.ofNullable(expected)
-                .flatMap(known -> trialOf(outcome, Ending.FINISHED).differencesFrom(known).stream());
-    }
-
-    private List<Object> resultOf(Difference difference) {
-        return List.of(difference.target(), difference.guarantee(), fault.map(Fault::kind));
-    }
-
-    /** Returns the runs that have ended so far; nothing before the two that each comparison needs. */
-    public Optional<ReplayHistory> history() {
-        return undisturbed.size() < FIRST_RUNS.size()
-                ? Optional.empty()
-                : Optional.of(new ReplayHistory(stage.original(), List.copyOf(undisturbed), List.copyOf(trials)));
+    private static void lead(Run run) {
+        run.begin();
+        Course.End end;
+        do {
+            run.send();
+            end = run.course().awaitOr(run::isFaultDue);
+            if (run.isFaultDue()) {
+                run.endFault();
+                end = run.course().await();
+            }
+        } while (end != Course.End.UNFINISHED && run.hasMoreInput());
+        run.close(end);
     }
 }

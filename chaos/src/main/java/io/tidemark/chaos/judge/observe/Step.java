@@ -46,6 +46,11 @@ public record Step(
         return role == Role.PRODUCE || role == Role.SERVICE;
     }
 
+    /** Returns true for a request after which Kafka does not deliver the input again. */
+    public boolean isCommit() {
+        return role == Role.END || (role == Role.COMMIT && !isInTransaction);
+    }
+
     public boolean isToService() {
         return role == Role.SERVICE || role == Role.QUERY;
     }

@@ -24,6 +24,16 @@ public record Selection(
         this(kinds, kills, firstTrial, lastTrial, false);
     }
 
+    /** Returns false if only the script kills and disturbs the application. */
+    public boolean hasTrials() {
+        return kills.orElse(1) > 0;
+    }
+
+    /** Returns true if the application has to survive a kill at any moment. */
+    public boolean mayKill() {
+        return hasTrials() && kinds.contains(ClientFault.KILL);
+    }
+
     public boolean namesTrials() {
         return !lastTrial.isEmpty();
     }

@@ -5,14 +5,13 @@ import io.tidemark.chaos.judge.effects.Deviation;
 import io.tidemark.chaos.judge.effects.History.Kind;
 import io.tidemark.chaos.judge.effects.Rounds;
 import io.tidemark.chaos.judge.effects.Snapshot;
-import io.tidemark.chaos.judge.observe.Timing;
-import io.tidemark.chaos.judge.record.Subject.Commits;
-import java.time.Duration;
+import io.tidemark.chaos.judge.record.ApplicationUnderTest.Commits;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Ends a trial, and records the experiments that show whether its fault has caused the deviations. The application may also have
@@ -21,6 +20,7 @@ import java.util.function.Consumer;
 public final class Confirmation {
     private final Recorder recorder;
     private final Subject subject;
+    private final ApplicationUnderTest application;
     private final Quiescence quiescence;
     private final Consumer<Runnable> relearning;
 
@@ -35,6 +35,7 @@ public final class Confirmation {
     public Confirmation(Recorder recorder, Consumer<Runnable> relearning) {
         this.recorder = recorder;
         this.subject = recorder.subject();
+        this.application = subject.application();
         this.quiescence = recorder.quiescence();
         this.relearning = relearning;
     }
@@ -62,7 +63,7 @@ public final class Confirmation {
         wasCutShort = !isConfirmed
                 && !findings.isEmpty()
                 && findings.stream().allMatch(Deviation::isOfContent)
-                && subject.commits() == Commits.ALL;
+                && application.commits().areDone();
         return wasCutShort;
     }
 
@@ -79,9 +80,9 @@ public final class Confirmation {
         recorder.completeRound();
         // A total that has counted an input twice passes through its right value, and one in doubt is not waited for.
         if (recorder.checker().model().hasTotals()
-                && subject.commits() == Commits.SOME
+                && application.commits() == Commits.SOME
                 && assess().findings().isEmpty()) {
-            subject.await(recorder.patience(), () -> !quiescence.isWorking());
+            quiescence.awaitInput();
         }
         Assessment last = assess();
         while (recorder.mayLearnAgain() && last.isOutdated()) {
@@ -94,7 +95,7 @@ public final class Confirmation {
             isSettled(assess());
         }
         Assessment assessment = recorder.assess(recorder.end(isDisturbed ? Kind.TRIAL : Kind.UNDISTURBED));
-        if (subject.starts() > startsWhenRight
+        if (application.starts() > startsWhenRight
                 && !assessment.findings().isEmpty()
                 && assessment.findings().stream().allMatch(one -> one.input() == null)) {
             tryRestart();
@@ -103,7 +104,7 @@ public final class Confirmation {
             control(waitAgain);
         }
         if (!isConfirmed) {
-            startsWhenRight = subject.starts();
+            startsWhenRight = application.starts();
         }
     }
 
@@ -116,7 +117,7 @@ public final class Confirmation {
         }
         recorder.writeOff();
         isConfirmed = false;
-        startsWhenRight = subject.starts();
+        startsWhenRight = application.starts();
     }
 
     /** Returns false if there is a new deviation in doubt that further work may mend, and remembers it. */
@@ -128,11 +129,11 @@ public final class Confirmation {
     }
 
     private void tryRestart() {
-        int deliveries = subject.deliveries();
-        subject.restart();
+        int deliveries = application.deliveries();
+        application.restartCleanly();
         quiescence.settle();
         // If it has read records again, their effects are what the finding is about.
-        recorder.end(subject.deliveries() > deliveries ? Kind.RECOVERY : Kind.RESTART);
+        recorder.end(application.deliveries() > deliveries ? Kind.RECOVERY : Kind.RESTART);
     }
 
     private void control(Runnable waitAgain) {
@@ -158,49 +159,14 @@ public final class Confirmation {
     private boolean sendRound() {
         Snapshot start = subject.lookClosely();
         subject.send(Rounds.SIZE);
-        Watch watch = new Watch(start);
-        subject.await(Quiescence.FOREVER, watch::isOver);
-        return watch.isUsual(subject.lookClosely());
+        Predicate<Snapshot> isUsual =
+                now -> recorder.checker().findingsBetween(start, now).isEmpty();
+        quiescence.awaitRound(isUsual);
+        return isUsual.test(subject.lookClosely());
     }
 
     /** Returns true if the application does not get past the input, as it would if it turned that down. */
     private boolean isStuck() {
-        return subject.commits() == Commits.SOME;
-    }
-
-    private final class Watch {
-        private final Snapshot start;
-        private Snapshot last;
-        private long changedMs = subject.nowMs();
-        private long workingMs = subject.nowMs();
-
-        Watch(Snapshot start) {
-            this.start = start;
-            this.last = start;
-        }
-
-        boolean isUsual(Snapshot now) {
-            return recorder.checker().findingsBetween(start, now).isEmpty();
-        }
-
-        boolean isOver() {
-            Snapshot now = subject.look();
-            long nowMs = subject.nowMs();
-            if (now.places().values().stream()
-                    .anyMatch(place -> !quiescence.restless().contains(place.name())
-                            && !place.equals(last.places().get(place.name())))) {
-                changedMs = nowMs;
-            }
-            last = now;
-            workingMs = quiescence.isWorking() || !subject.areGroupsStable() ? nowMs : workingMs;
-            Duration unchanged = Duration.ofMillis(nowMs - changedMs);
-            return isUsual(now)
-                    || nowMs - Math.max(workingMs, changedMs)
-                            >= quiescence.ample().toMillis()
-                    || (isStuck()
-                            && !subject.isBusy()
-                            && unchanged.compareTo(Timing.REBALANCE.plus(quiescence.ample())) >= 0)
-                    || unchanged.compareTo(recorder.patience()) >= 0;
-        }
+        return application.commits() == Commits.SOME;
     }
 }

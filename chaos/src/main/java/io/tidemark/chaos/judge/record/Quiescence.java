@@ -2,13 +2,18 @@ package io.tidemark.chaos.judge.record;
 
 import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.judge.effects.Snapshot;
+import io.tidemark.chaos.judge.loop.Course;
 import io.tidemark.chaos.judge.observe.Timing;
-import io.tidemark.chaos.judge.record.Subject.Commits;
+import io.tidemark.chaos.judge.record.ApplicationUnderTest.Commits;
+import io.tidemark.chaos.judge.recover.Look;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * has shown, so a slow one gets longer waits.
  */
 final class Quiescence {
-    static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
 
     /** A place that keeps changing for this long, after all input was done, does not depend on the input. */
     private static final long RESTLESS_MS = 15_000;
@@ -25,7 +29,8 @@ final class Quiescence {
     private static final long MARGIN_MS = 1_000;
 
     private final Subject subject;
-    private final long patienceMs;
+    private final ApplicationUnderTest application;
+    private final Duration patience;
     private final Set<String> restless = new TreeSet<>();
     private Set<String> awaited = Set.of();
 
@@ -46,7 +51,8 @@ final class Quiescence {
     Quiescence(Subject subject, Duration patience, boolean goesByEvents) {
         this.goesByEvents = goesByEvents;
         this.subject = subject;
-        this.patienceMs = patience.toMillis();
+        this.application = subject.application();
+        this.patience = patience;
     }
 
     /** Returns the places that change all the time, as a topic of heartbeats does. */
@@ -66,8 +72,9 @@ final class Quiescence {
 
     /** Returns true if the application has not got all input yet, or is still at it. */
     boolean isWorking() {
-        return !subject.isConsumed()
-                || ((subject.isBusy() || !subject.areGroupsStable()) && subject.commits() != Commits.ALL);
+        return !application.isConsumed()
+                || ((application.isBusy() || !application.areGroupsStable(true))
+                        && !application.commits().areDone());
     }
 
     /**
@@ -78,34 +85,79 @@ final class Quiescence {
      * @param onLook is called at each look, and may throw
      */
     boolean await(Runnable send, boolean isFirst, Runnable onLook) {
-        Watch watch = new Watch();
+        Snapshot start = subject.look();
+        int deliveries = application.deliveries();
         send.run();
-        if (isFirst) {
-            // The first send creates the test's producer, whose time is not that of the application.
-            watch.changedMs = subject.nowMs();
-        }
-        subject.await(FOREVER, () -> {
-            watch.look();
-            onLook.run();
-            watch.followCommit();
-            return watch.isOutOfPatience() || watch.isAtRest(isFirst);
-        });
-        awaited = isFirst || watch.firstChanges.isEmpty()
-                ? Set.copyOf(watch.firstChanges.keySet())
-                : watch.firstChanges.keySet().stream().filter(awaited::contains).collect(Collectors.toSet());
-        usual = watch.growth();
-        goesByEvents &= watch.hasEndedWithCommit();
-        return !watch.firstChanges.isEmpty();
+        Batch batch = new Batch(start, deliveries, isFirst, onLook);
+        batch.await();
+        awaited = isFirst || batch.firstChanges.isEmpty()
+                ? Set.copyOf(batch.firstChanges.keySet())
+                : batch.firstChanges.keySet().stream().filter(awaited::contains).collect(Collectors.toSet());
+        usual = batch.growth();
+        goesByEvents &= batch.hasEndedWithCommit();
+        return !batch.firstChanges.isEmpty();
     }
 
     /** Returns true if nothing changes for this time. */
     boolean staysFor(Duration time) {
-        return !subject.await(time, new Watch()::look);
+        return !application.time().until(time, new Watch(subject.look(), time)::hasChanged);
     }
 
-    /** Waits until the application has got all input, and nothing has changed for an ample time. */
+    /** Waits until the application has got all input, and is no longer at it. */
+    void awaitInput() {
+        new Course(application.time(), patience) {
+            @Override
+            protected Look look() {
+                return new Look(isWorking() ? 1 : 0, 0, false);
+            }
+        }.await();
+    }
+
+    /** Waits until nothing has changed for this time. */
+    void awaitSilence(Duration time) {
+        new Watch(subject.look(), time).await();
+    }
+
+    /** Waits until the application has got all input, and then nothing has changed for an ample time. */
     void settle() {
-        subject.await(Duration.ofMillis(patienceMs), () -> !isWorking() && staysFor(ample()) && !isWorking());
+        new Watch(subject.look(), ample()) {
+            private boolean hasBeenIdle;
+
+            @Override
+            protected Look look() {
+                boolean isWorking = isWorking();
+                boolean beginsAnew = hasChanged() || !hasBeenIdle;
+                hasBeenIdle = !beginsAnew || !isWorking;
+                return new Look(isWorking ? 1 : 0, 0, beginsAnew);
+            }
+        }.await();
+    }
+
+    /** Waits until a round has its usual effects, or the application is idle, or it does not get past the round. */
+    void awaitRound(Predicate<Snapshot> isUsual) {
+        new Watch(subject.look(), ample()) {
+            private long effectMs = time.nowMs();
+
+            @Override
+            protected Look look() {
+                boolean hasChanged = hasChanged();
+                effectMs = hasChanged ? time.nowMs() : effectMs;
+                return new Look(0, 0, hasChanged || isWorking() || !application.areGroupsStable(true));
+            }
+
+            @Override
+            protected Duration quiet() {
+                return isUsual.test(last) ? Duration.ZERO : ample();
+            }
+
+            /** Slow work goes on as long as it has effects. */
+            @Override
+            protected boolean hasHadItsTime(Duration sinceComplete) {
+                boolean isStuck = application.commits() == Commits.SOME && !application.isBusy();
+                return time.hasPassed(patience, effectMs)
+                        || (isStuck && time.hasPassed(Timing.REBALANCE.plus(ample()), effectMs));
+            }
+        }.await();
     }
 
     /** A large table is first read after a write, so that write may be among its old rows. */
@@ -113,27 +165,28 @@ final class Quiescence {
         return place.effects().isEmpty() && place.old().count() == 0;
     }
 
-    private final class Watch {
-        private final Map<String, Long> firstChanges = new HashMap<>();
-        private final Map<String, Long> lastChanges = new HashMap<>();
-        private final Snapshot start = subject.look();
-        private Snapshot last = start;
-        private long changedMs = subject.nowMs();
-        private long rebalancedMs = -1;
-        private long uncommittedMs = subject.nowMs();
+    /** A wait until no place has changed for a time. */
+    private class Watch extends Course {
+        private final Duration quiet;
+        Snapshot last;
 
-        private final int deliveriesAtStart = subject.deliveries();
+        Watch(Snapshot start, Duration quiet) {
+            super(application.time(), patience);
+            this.last = start;
+            this.quiet = quiet;
+        }
 
-        /** When the application got the first records; negative before that. */
-        private long deliveredMs = -1;
+        @Override
+        protected Look look() {
+            return new Look(0, 0, hasChanged());
+        }
 
-        /** Since when the application has been done with the input; negative while it is not. */
-        private long doneMs = -1;
+        @Override
+        protected Duration quiet() {
+            return quiet;
+        }
 
-        /** The effects when all input was first seen to be committed. */
-        private @Nullable Snapshot atCommit;
-
-        boolean look() {
+        final boolean hasChanged() {
             Snapshot snapshot = subject.look();
             boolean hasChanged = false;
             for (Place place : snapshot.places().values()) {
@@ -143,49 +196,77 @@ final class Quiescence {
                     hasChanged = true;
                     onChange(
                             place.name(),
-                            doneMs >= 0
-                                    && before != null
-                                    && snapshot.recentInputsIn(place) > snapshot.recentInputsIn(before));
+                            () -> before != null && snapshot.recentInputsIn(place) > snapshot.recentInputsIn(before));
                 }
             }
             last = snapshot;
             return hasChanged;
         }
 
-        /** @param hasNewInput true if a further input has got an effect there. That is slow work, however long it takes */
-        private void onChange(String name, boolean hasNewInput) {
-            changedMs = subject.nowMs();
+        /** @param hasNewInput true if a further input has got an effect there */
+        void onChange(String name, BooleanSupplier hasNewInput) {}
+    }
+
+    /** The wait for a batch of the baseline. It learns how long the application takes, and which places are restless. */
+    private final class Batch extends Watch {
+        private final Map<String, Long> firstChanges = new HashMap<>();
+        private final Map<String, Long> lastChanges = new HashMap<>();
+        private final Snapshot start;
+        private final int deliveriesAtStart;
+        private final boolean isFirst;
+        private final Runnable onLook;
+        private long changes;
+        private @Nullable Long rebalancedMs;
+        private long uncommittedMs = time.nowMs();
+
+        /** Since when the application has been done with the input; null while it is not. */
+        private @Nullable Long doneMs;
+
+        /** The effects when all input was first seen to be committed. */
+        private @Nullable Snapshot atCommit;
+
+        Batch(Snapshot start, int deliveriesAtStart, boolean isFirst, Runnable onLook) {
+            super(start, Duration.ZERO);
+            this.start = start;
+            this.deliveriesAtStart = deliveriesAtStart;
+            this.isFirst = isFirst;
+            this.onLook = onLook;
+        }
+
+        @Override
+        protected Look look() {
+            boolean hasChanged = hasChanged();
+            onLook.run();
+            if (goesByEvents && atCommit == null && application.commits().areDone()) {
+                atCommit = subject.lookClosely();
+                hasChanged |= hasChanged();
+            }
+            changes += hasChanged ? 1 : 0;
+            // An application that has taken long to start gets as much time for its work as any other.
+            return new Look(
+                    isDone() ? 0 : 1, changes + (application.deliveries() > deliveriesAtStart ? 1 : 0), hasChanged);
+        }
+
+        /** Slow work in which further inputs get their effects is never restless, however long it takes. */
+        @Override
+        void onChange(String name, BooleanSupplier hasNewInput) {
+            long changedMs = time.nowMs();
             long firstMs = firstChanges.computeIfAbsent(name, first -> changedMs);
             Long previousMs = lastChanges.put(name, changedMs);
-            if (doneMs < 0) {
+            if (doneMs == null) {
                 return;
             }
-            if (previousMs != null && subject.commits() != Commits.ALL) {
+            if (previousMs != null && !application.commits().areDone()) {
                 paceMs = Math.max(paceMs, changedMs - previousMs);
             }
             long tooLongMs = RESTLESS_MS + quietMs;
-            if (changedMs - doneMs >= tooLongMs && changedMs - firstMs >= tooLongMs && !hasNewInput) {
+            if (changedMs - doneMs >= tooLongMs && changedMs - firstMs >= tooLongMs && !hasNewInput.getAsBoolean()) {
                 restless.add(name);
                 firstChanges.remove(name);
                 slowestMs = 0;
                 paceMs = 0;
             } else {
                 slowestMs = Math.max(slowestMs, changedMs - doneMs);
-            }
-        }
-
-        /** An application that has taken long to start gets as much time for its work as any other. */
-        boolean isOutOfPatience() {
-            if (deliveredMs < 0 && subject.deliveries() > deliveriesAtStart) {
-                deliveredMs = subject.nowMs();
-            }
-            return subject.nowMs() - Math.max(changedMs, deliveredMs) >= patienceMs;
-        }
-
-        void followCommit() {
-            if (goesByEvents && atCommit == null && subject.commits() == Commits.ALL) {
-                atCommit = subject.lookClosely();
-                look();
             }
         }
 
@@ -200,38 +281,44 @@ final class Quiescence {
             return Growth.between(start, last, firstChanges.keySet());
         }
 
-        boolean hasLasted(long timeMs) {
-            return subject.nowMs() - changedMs >= timeMs;
-        }
-
-        boolean isAtRest(boolean isFirst) {
-            long nowMs = subject.nowMs();
+        private boolean isDone() {
+            long nowMs = time.nowMs();
             if (isWorking()) {
-                // The member that takes records over after a rebalance has yet to fetch them.
-                rebalancedMs = subject.areGroupsStable() ? rebalancedMs : nowMs;
+                if (!application.areGroupsStable(true)) {
+                    rebalancedMs = nowMs;
+                }
                 return false;
             }
-            doneMs = doneMs < 0 ? nowMs : doneMs;
-            boolean isCommitted = subject.commits() == Commits.ALL;
+            doneMs = Objects.requireNonNullElse(doneMs, nowMs);
+            boolean isCommitted = application.commits().areDone();
             long ampleMs = ample().toMillis();
-            if (firstChanges.isEmpty()) {
-                // What was written just before a late commit is seen only at one of the next looks.
-                uncommittedMs = isCommitted ? uncommittedMs : nowMs;
-                return !isFirst
-                        && isCommitted
-                        && nowMs - uncommittedMs >= ampleMs
-                        && nowMs - doneMs >= RESTLESS_MS + ampleMs;
+            if (!firstChanges.isEmpty()) {
+                // The member that takes records over after a rebalance has yet to fetch them.
+                return isCommitted || rebalancedMs == null || nowMs - rebalancedMs >= ampleMs;
             }
-            if (hasEndedWithCommit() && growth().repeats(usual)) {
-                return true;
+            // What was written just before a late commit is seen only at one of the next looks.
+            uncommittedMs = isCommitted ? uncommittedMs : nowMs;
+            return !isFirst
+                    && isCommitted
+                    && nowMs - uncommittedMs >= ampleMs
+                    && nowMs - doneMs >= RESTLESS_MS + ampleMs;
+        }
+
+        @Override
+        protected Duration quiet() {
+            if (firstChanges.isEmpty() || (hasEndedWithCommit() && growth().repeats(usual))) {
+                return Duration.ZERO;
             }
+            boolean isCommitted = application.commits().areDone();
             long neededMs = isFirst
                     ? isCommitted ? MARGIN_MS : Timing.COMMIT_INTERVAL.toMillis()
-                    : firstChanges.keySet().containsAll(awaited) ? quietMs : ampleMs;
-            return isCommitted
-                    ? hasLasted(neededMs)
-                    : hasLasted(Math.max(neededMs, 2 * paceMs))
-                            && (rebalancedMs < 0 || nowMs - rebalancedMs >= ampleMs);
+                    : firstChanges.keySet().containsAll(awaited) ? quietMs : ample().toMillis();
+            return Duration.ofMillis(isCommitted ? neededMs : Math.max(neededMs, 2 * paceMs));
+        }
+
+        @Override
+        protected boolean hasHadItsTime(Duration sinceComplete) {
+            return silence().compareTo(patience) >= 0;
         }
     }
 }

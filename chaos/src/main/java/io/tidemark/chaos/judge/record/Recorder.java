@@ -32,6 +32,7 @@ public final class Recorder {
     private static final int MOST_ATTEMPTS = 3;
 
     private final Subject subject;
+    private final ApplicationUnderTest application;
     private final Allowances allowances;
     private final Policy policy;
     private final Duration patience;
@@ -46,6 +47,7 @@ public final class Recorder {
 
     public Recorder(Subject subject, Allowances allowances, Policy policy, Duration patience) {
         this.subject = subject;
+        this.application = subject.application();
         this.allowances = allowances;
         this.policy = policy;
         this.patience = patience;
@@ -112,7 +114,7 @@ public final class Recorder {
     private void sendInPieces() {
         for (int piece = 0; piece < 2; piece++) {
             subject.send(1);
-            subject.await(Timing.MOMENT, subject::isConsumed);
+            application.time().until(Timing.MOMENT, application::isConsumed);
         }
         completeRound();
     }

@@ -20,12 +20,14 @@ public final class SecondDelivery {
 
     private final Recorder recorder;
     private final Subject subject;
+    private final ApplicationUnderTest application;
     private final Quiescence quiescence;
     private final Redelivery redelivery;
 
     public SecondDelivery(Recorder recorder) {
         this.recorder = recorder;
         this.subject = recorder.subject();
+        this.application = subject.application();
         this.quiescence = recorder.quiescence();
         this.redelivery = new Redelivery(recorder.checker().model());
     }
@@ -54,13 +56,16 @@ public final class SecondDelivery {
             Snapshot first = recorder.end(Kind.FIRST_DELIVERY);
             if (open.removeAll(redelivery.changed(start, first))) {
                 kills++;
-                int deliveries = subject.deliveries();
+                int deliveries = application.deliveries();
                 commit.get().lose();
                 // An application that keeps its offsets in its database does not get the input again.
-                subject.await(
-                        recorder.patience(),
-                        () -> subject.deliveries() > deliveries
-                                || (subject.areGroupsStable() && quiescence.staysFor(quiescence.ample())));
+                application
+                        .time()
+                        .until(
+                                recorder.patience(),
+                                () -> application.deliveries() > deliveries
+                                        || (application.areGroupsStable(true)
+                                                && quiescence.staysFor(quiescence.ample())));
                 quiescence.settle();
                 Snapshot second = recorder.end(Kind.SECOND_DELIVERY);
                 if (!redelivery.changed(first, second).isEmpty()) {
@@ -96,6 +101,6 @@ public final class SecondDelivery {
 
     /** What the wait misses is not compared, because only a field that both deliveries have changed counts. */
     private void awaitWork() {
-        subject.await(recorder.patience(), () -> quiescence.staysFor(Timing.MOMENT));
+        quiescence.awaitSilence(Timing.MOMENT);
     }
 }

@@ -34,13 +34,16 @@ record SingleInput(Recorder recorder) {
      */
     void endTrial(Runnable awaitEffects) {
         Subject subject = recorder.subject();
+        ApplicationUnderTest application = subject.application();
         if (!recorder.checker().model().hasLastValues()) {
             return;
         }
         awaitWork();
         if (subject.look().samples().size() % Rounds.SIZE == 1) {
             recorder.end(
-                    subject.commits() == Subject.Commits.SOME ? History.Kind.UNCOMMITTED_SINGLE : History.Kind.SINGLE);
+                    application.commits() == ApplicationUnderTest.Commits.SOME
+                            ? History.Kind.UNCOMMITTED_SINGLE
+                            : History.Kind.SINGLE);
             recorder.completeRound();
             awaitEffects.run();
             awaitWork();
@@ -50,8 +53,8 @@ record SingleInput(Recorder recorder) {
     /** Such values are right before a round and within it too, so they do not show that the work is done. */
     private void awaitWork() {
         Subject subject = recorder.subject();
-        subject.await(recorder.patience(), () -> !recorder.quiescence().isWorking());
-        if (subject.commits() != Subject.Commits.ALL
+        recorder.quiescence().awaitInput();
+        if (!subject.application().commits().areDone()
                 || recorder.assess(subject.lookClosely()).outstanding() > 0) {
             recorder.quiescence().settle();
         }

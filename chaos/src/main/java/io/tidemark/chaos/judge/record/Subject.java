@@ -1,22 +1,27 @@
 package io.tidemark.chaos.judge.record;
 
+import io.tidemark.chaos.judge.check.Observation.Input;
+import io.tidemark.chaos.judge.effects.Model;
 import io.tidemark.chaos.judge.effects.Snapshot;
 import io.tidemark.chaos.judge.effects.Write;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
-/** The application under test, with its input and the clock. */
+/** An application whose effects are compared with those of its undisturbed input. */
 public interface Subject {
-    /** Returns the time of a monotonic clock. */
-    long nowMs();
-
-    /** Lets the application work until a condition holds. Returns false if it does not within this time. */
-    boolean await(Duration most, BooleanSupplier condition);
+    ApplicationUnderTest application();
 
     /** Sends a single input, or else whole rounds, in one transaction. A round that has begun counts as one of them. */
     void send(int inputs);
+
+    /** Reads the effects. Returns true if they have changed. */
+    boolean read();
+
+    /** Sets the input of the next snapshots. */
+    void onInput(List<Input> inputs);
+
+    /** Returns what was read last. */
+    Snapshot last();
 
     /** Returns all input and all effects. It may lag a moment behind the application. */
     Snapshot look();
@@ -27,26 +32,13 @@ public interface Subject {
     /** Returns each kind of write that the proxy has seen. */
     List<Write> writes();
 
-    /** Returns true if the application has got all input, and has sent no request for a moment. */
-    boolean isConsumed();
+    /** Returns true if the run has to end, because a finding might only come from bytes that it cannot decode. */
+    boolean isUndecodable();
 
-    /** Returns how far its groups have committed. */
-    Commits commits();
+    /** Lets undisturbed work show its steps again, because some of them came late. */
+    void learnAgain(Runnable work);
 
-    /** Returns true if an instance has records in hand and has stopped polling, as a slow listener does. */
-    boolean isBusy();
-
-    /** Returns true if no rebalance is under way. */
-    boolean areGroupsStable();
-
-    /** Returns how often an instance was started so far. */
-    int starts();
-
-    /** Returns how often an instance has got records so far. */
-    int deliveries();
-
-    /** Stops an instance cleanly, and starts it again. */
-    void restart();
+    void onLearned(Model model);
 
     /**
      * Sends a single input, and holds the request that would commit it. Returns nothing if the application sends no such request.
@@ -55,16 +47,6 @@ public interface Subject {
 
     /** Says what the run is doing, for the lines of progress. */
     void doing(String text);
-
-    /** How far the groups of the application have committed. */
-    enum Commits {
-        /** It has committed no offset, because it keeps them elsewhere or has not come to it yet. */
-        NONE,
-        SOME,
-
-        /** It has committed all input, or reads no topic. */
-        ALL
-    }
 
     /** The request that would commit the last input. */
     interface HeldCommit {

@@ -17,6 +17,8 @@ public record Diagnosis(Set<Fact> facts) {
         RESTART_HIDES_NOTHING,
         /** Only the memory or a file of the instances can still have the missing records, and they can be restarted. */
         KEPT_NOWHERE,
+        /** It has sent a request lately, so it has not stalled. */
+        ACTIVE,
         /** No instance is in the middle of a batch. */
         AT_REST,
         /** The fault has broken a connection to a service, and no request has gone to a service since. */

@@ -97,7 +97,7 @@ public final class Recovery {
     public Decision onDiagnosis(Diagnosis seen) {
         diagnosedNanos = elapsedNanos;
         boolean isDue = isOutOfPatience()
-                || hasStalled()
+                || (hasStalled() && !seen.has(Fact.ACTIVE))
                 || (seen.has(Fact.CUT_OFF) && precedents.neverReconnects() && isSilentFor(timeouts.quiet()));
         boolean isIdle = seen.has(Fact.AT_REST) && isSilentFor(timeouts.quiet().multipliedBy(2));
         if (seen.has(Fact.KEPT_NOWHERE) && !hasRestartedAll && (isDue || isIdle)) {

@@ -3,14 +3,14 @@ package io.tidemark.chaos.judge.recover;
 import java.time.Duration;
 
 /**
- * The times of a wait for output. They grow with the latency of the application.
+ * The times of a wait for output.
  *
  * @param patience the longest time without progress, which the test sets
- * @param latency how long the application takes for the records of a trial
- * @param hasSource true if the application reads no topic, and so waits for no rebalance
+ * @param quiet the time without a change after which the output is examined
+ * @param stalled the time without output after which a restart is due, if it can hide no loss
  * @param restartsLate false if a restart that may hide a loss comes as soon as the output has stalled, as in {@code verdict()}
  */
-public record Timeouts(Duration patience, Duration latency, boolean hasSource, boolean restartsLate) {
+public record Timeouts(Duration patience, Duration quiet, Duration stalled, boolean restartsLate) {
     /** The least time without output after which the application is taken to have nothing left to do. */
     public static final Duration QUIET = Duration.ofSeconds(1);
 
@@ -31,13 +31,17 @@ public record Timeouts(Duration patience, Duration latency, boolean hasSource, b
 
     private static final Duration SOURCE_STALLED = Duration.ofSeconds(3);
 
-    /** Returns the time without a change after which the output is examined. */
-    public Duration quiet() {
-        return QUIET.plus(latency.multipliedBy(2));
-    }
-
-    /** Returns the time without output after which a restart is due, if it can hide no loss. */
-    public Duration stalled() {
-        return (hasSource ? SOURCE_STALLED : CONSUMER_STALLED).plus(latency);
+    /**
+     * Creates those of a verdict.
+     *
+     * @param latency how long the application takes for the records of a trial
+     * @param hasSource true if the application reads no topic, and so waits for no rebalance
+     */
+    public Timeouts(Duration patience, Duration latency, boolean hasSource, boolean restartsLate) {
+        this(
+                patience,
+                QUIET.plus(latency.multipliedBy(2)),
+                (hasSource ? SOURCE_STALLED : CONSUMER_STALLED).plus(latency),
+                restartsLate);
     }
 }

@@ -9,6 +9,7 @@ import io.tidemark.chaos.judge.exact.Guarantees;
 import io.tidemark.chaos.judge.exact.ReplayHistory;
 import io.tidemark.chaos.judge.exact.Target;
 import io.tidemark.chaos.judge.loop.CannotReplay;
+import io.tidemark.chaos.judge.loop.Replays;
 import io.tidemark.chaos.judge.loop.TrialLoop;
 import io.tidemark.chaos.judge.observe.Timing;
 import io.tidemark.chaos.judge.replay.OwnRun.Moment;
@@ -20,7 +21,6 @@ import io.tidemark.chaos.judge.report.RunOutput;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
 import io.tidemark.chaos.judge.run.RunScope;
 import io.tidemark.chaos.judge.run.Waits;
-import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.spi.TestReplayer;
 import io.tidemark.spi.TestReplayer.Demands;
 import io.tidemark.state.GroupState;
@@ -31,9 +31,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -174,8 +174,7 @@ final class Replaying {
                     applications.stream().map(ReplayedApplication::identity).toList(), steps));
             return test.demands().isEmpty() && firstTests.containsKey(shape.get());
         });
-        TrialLoop loop = new TrialLoop(
-                stage, () -> SystemTime.nanos() / 1_000_000, test.patience().toMillis(), ignored);
+        Replays loop = new Replays(stage, waits, test.patience().toMillis(), ignored);
         Consumer<Boolean> conclude = isComplete -> {
             String earlier = test.demands().isEmpty() ? firstTests.getOrDefault(shape.get(), "") : "";
             ReplayHistory history = loop.history().orElse(null);
@@ -198,7 +197,7 @@ final class Replaying {
             }
         };
         try (Finish unused = stage::abandon) {
-            stepUntil(() -> loop.step() || loop.history().isPresent());
+            TrialLoop.run(() -> loop.history().isPresent() ? Optional.empty() : loop.next());
             ReplayHistory first = loop.history().orElseThrow();
             if (burst.endsInDoubt()
                     && !Expectation.of(first.original(), first.undisturbed(), ignored)
@@ -206,7 +205,7 @@ final class Replaying {
                             .isEmpty()) {
                 throw new CutTooEarly();
             }
-            stepUntil(loop::step);
+            TrialLoop.run(loop);
         } catch (ReplayStage.NoInput e) {
             return stage::isInput;
         } catch (CutTooEarly e) {
@@ -217,13 +216,6 @@ final class Replaying {
         }
         conclude.accept(true);
         return stage::isInput;
-    }
-
-    /** The pauses of a wait grow with its length, so it is begun again and again: each run must be seen as promptly as the first. */
-    private void stepUntil(BooleanSupplier step) {
-        while (!waits.until(Timing.MOMENT, step)) {
-            cluster.requireNoHalt();
-        }
     }
 
     /** The test's own run differs from the replays of a burst that only a pause has ended, so it did not wait for a result there. */

@@ -119,10 +119,7 @@ final class Trials {
     }
 
     private static boolean killsAfterCommit(Trial trial) {
-        Step step = trial.step();
-        return trial.isKill()
-                && trial.fault().beginsAtAnswer()
-                && (step.role() == Step.Role.END || (step.role() == Step.Role.COMMIT && !step.isInTransaction()));
+        return trial.isKill() && trial.fault().beginsAtAnswer() && trial.step().isCommit();
     }
 
     /** Returns true if the next trial gets a part of the input first, and the rest after its fault. */
@@ -228,8 +225,7 @@ final class Trials {
             // It may have begun since the last look.
             run.traffic.healAll();
             plan.missed(ending);
-            ended = ending.result(
-                    ending.step().isOutput(), Outcome.NOT_REACHED, "the application did not come to this step again");
+            ended = ending.missed(ending.step().isOutput());
         }
         OwnRecords.Sent first = burst.first();
         injected.put(

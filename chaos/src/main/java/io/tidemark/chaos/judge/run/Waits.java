@@ -1,11 +1,14 @@
 package io.tidemark.chaos.judge.run;
 
+import io.tidemark.chaos.time.SystemTime;
+import io.tidemark.chaos.time.Time;
 import io.tidemark.waiting.Wait;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** Waits for the application, and supervises it meanwhile. Used by one thread. */
-public final class Waits {
+public final class Waits implements Time {
     private static final Duration LEAST_PAUSE = Duration.ofMillis(5);
 
     private final Runnable supervision;
@@ -15,7 +18,7 @@ public final class Waits {
         this.supervision = supervision;
     }
 
-    /** Waits for a condition; returns false if it does not hold in time. */
+    @Override
     public boolean until(Duration most, BooleanSupplier condition) {
         try {
             return Wait.upTo(most, "the pipeline")
@@ -28,12 +31,8 @@ public final class Waits {
         }
     }
 
-    /** Waits for a condition that has a time limit of its own. */
-    public void until(BooleanSupplier condition) {
-        until(Duration.ofNanos(Long.MAX_VALUE), condition);
-    }
-
-    public void pause(Duration time) {
-        until(time, () -> false);
+    @Override
+    public long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(SystemTime.nanos());
     }
 }

@@ -2,9 +2,8 @@ package io.tidemark.chaos.judge.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.chaos.judge.exact.Outcome;
-import io.tidemark.chaos.judge.exact.SameRecords;
-import java.util.List;
+import io.tidemark.chaos.time.Time;
+import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -13,10 +12,6 @@ class RepeatedTestCourseTest {
     private static final long NEVER = Long.MAX_VALUE;
     private static final long PATIENCE_MS = 120_000;
     private static final long DURATION_MS = 500;
-    private static final Outcome BILLED =
-            SameRecords.outcomeOf(List.of("bills"), topic -> List.of(SameRecords.record("key", "order-0")));
-
-    private long nowMs;
 
     @Test
     void endsAtOnceIfNothingIsMissing() {
@@ -44,27 +39,14 @@ class RepeatedTestCourseTest {
     }
 
     private long endMs(long commitMs, long outputMs) {
-        Run run = new Run() {
-            @Override
-            public Stage.Look look() {
-                return new Stage.Look(true, false, nowMs < commitMs ? Set.of("orders") : Set.of(), 0, 0);
-            }
-
-            @Override
-            public Outcome read() {
-                return nowMs < outputMs ? Outcome.of(List.of(), List.of()) : BILLED;
-            }
-
-            @Override
-            public void restart() {
-                throw new AssertionError("The application of a repeated test was restarted");
-            }
-        };
-        Course course =
-                Course.ofRepeatedTest(run, () -> nowMs, PATIENCE_MS, DURATION_MS, new SameRecords(BILLED)::lackingIn);
-        while (course.step().isEmpty()) {
-            nowMs += 5;
-        }
-        return nowMs;
+        Time time = new VirtualTime();
+        new RepeatedTestCourse(
+                        time,
+                        Duration.ofMillis(PATIENCE_MS),
+                        Duration.ofMillis(DURATION_MS),
+                        () -> time.nowMs() >= commitMs,
+                        () -> time.nowMs() < outputMs ? Set.of("bills") : Set.of())
+                .await();
+        return time.nowMs();
     }
 }

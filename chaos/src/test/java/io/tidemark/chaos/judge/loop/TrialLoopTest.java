@@ -9,6 +9,8 @@ import io.tidemark.chaos.judge.exact.Outcome;
 import io.tidemark.chaos.judge.exact.ReplayHistory.Fault;
 import io.tidemark.chaos.judge.exact.SameRecords;
 import io.tidemark.chaos.judge.exact.Target;
+import io.tidemark.chaos.judge.recover.Look;
+import io.tidemark.chaos.time.Time;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +25,7 @@ class TrialLoopTest {
     private static final Outcome BILLED =
             SameRecords.outcomeOf(List.of("bills"), topic -> List.of(SameRecords.record("key", "order-0")));
 
-    private long nowMs;
+    private final Time time = new VirtualTime();
 
     private enum Application {
         CORRECT,
@@ -40,7 +42,7 @@ class TrialLoopTest {
         assertThat(replay(Application.CORRECT).findings())
                 .containsOnlyKeys(BILLS)
                 .containsEntry(BILLS, List.of());
-        assertThat(nowMs).isLessThan(4_000);
+        assertThat(time.nowMs()).isLessThan(4_000);
     }
 
     @Test
@@ -61,7 +63,7 @@ class TrialLoopTest {
         assertThat(replay(Application.NEVER_COMMITS).findings())
                 .containsOnlyKeys(BILLS)
                 .containsEntry(BILLS, List.of());
-        assertThat(nowMs).isLessThan(7_000);
+        assertThat(time.nowMs()).isLessThan(7_000);
     }
 
     @Test
@@ -87,10 +89,8 @@ class TrialLoopTest {
     }
 
     private Guarantees replay(Application application) {
-        TrialLoop loop = new TrialLoop(new OneFault(application), () -> nowMs, PATIENCE_MS, Set.of());
-        while (!loop.step()) {
-            nowMs += 5;
-        }
+        Replays loop = new Replays(new OneFault(application), time, PATIENCE_MS, Set.of());
+        TrialLoop.run(loop);
         return Guarantees.of(loop.history().orElseThrow(), Set.of());
     }
 
@@ -126,6 +126,12 @@ class TrialLoopTest {
         public void openFor(Set<Integer> input) {
             throw new AssertionError("It has no dead letter");
         }
+
+        @Override
+        public void begin() {}
+
+        @Override
+        public void restart() {}
 
         @Override
         public boolean send() {

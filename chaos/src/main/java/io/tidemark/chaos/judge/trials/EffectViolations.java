@@ -1,4 +1,4 @@
-package io.tidemark.chaos.judge.drive;
+package io.tidemark.chaos.judge.trials;
 
 import io.tidemark.chaos.judge.check.ExactlyOnceChecker;
 import io.tidemark.chaos.judge.check.Observation;
@@ -6,6 +6,7 @@ import io.tidemark.chaos.judge.check.Observation.Input;
 import io.tidemark.chaos.judge.effects.Deviation;
 import io.tidemark.chaos.judge.effects.Doubt;
 import io.tidemark.chaos.judge.effects.Place;
+import io.tidemark.chaos.judge.effects.Snapshot;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Policy;
 import io.tidemark.chaos.judge.report.Question;
@@ -19,16 +20,9 @@ import java.util.Set;
 /**
  * Turns the deviations of effects into violations.
  *
- * @param fields those of each input, by its number
  * @param indispensable the place without which nothing would be compared; empty if there is none
- * @param setAside the inputs that have a dead letter
  */
-record EffectViolations(
-        Map<Long, Map<String, List<String>>> fields,
-        Observation.Background background,
-        String indispensable,
-        Set<Long> setAside,
-        Policy policy) {
+record EffectViolations(Snapshot now, Observation.Background background, String indispensable, Policy policy) {
     Violation of(Deviation one) {
         Set<Violation.Trait> traits = EnumSet.noneOf(Violation.Trait.class);
         if (one.place().kind() == Place.Kind.REQUESTS) {
@@ -37,7 +31,7 @@ record EffectViolations(
         if (!one.isFinal() && (one.isUnfinished() || one.input() == null)) {
             traits.add(Violation.Trait.UNFINISHED);
         }
-        if (one.input() != null && setAside.contains(one.input().number())) {
+        if (one.input() != null && now.letters().containsKey(one.input().number())) {
             traits.add(Violation.Trait.SET_ASIDE);
         }
         return withEvidence(one).with(traits);
@@ -69,7 +63,9 @@ record EffectViolations(
                 && !committed.isEmpty()
                 && committed.getOrDefault(String.valueOf(input.partition()), 0L) <= input.offset();
         // A key that is a number is shown as that number, and not as its bytes.
-        String key = fields.getOrDefault(input.number(), Map.of()).getOrDefault("key", List.of()).stream()
+        String key = now.samples().stream()
+                .filter(sample -> sample.input().number() == input.number())
+                .flatMap(sample -> sample.fields().getOrDefault("key", List.of()).stream())
                 .findFirst()
                 .orElse(input.key());
         List<String> details = ExactlyOnceChecker.violation(seen, one.damage(), input, "", "", List.of())

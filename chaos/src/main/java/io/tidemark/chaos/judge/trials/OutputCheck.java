@@ -1,4 +1,4 @@
-package io.tidemark.chaos.judge.drive;
+package io.tidemark.chaos.judge.trials;
 
 import io.tidemark.chaos.judge.check.Observation;
 import io.tidemark.chaos.judge.check.Observation.Input;
@@ -6,7 +6,6 @@ import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.chaos.judge.report.Exhibit;
 import io.tidemark.chaos.judge.report.Violation;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -14,12 +13,14 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** Reads one output of the application, and compares it with the input. */
-interface OutputCheck extends AutoCloseable {
+public interface OutputCheck extends AutoCloseable {
     /** Begins to read. Called when the application has started, which may have created its topics or tables. */
-    void open();
+    default void open() {}
 
     /** Returns a number that is greater than all that the output has from before the run. */
-    long firstFreeNumber();
+    default long firstFreeNumber() {
+        return 0;
+    }
 
     /** Returns the numbers that this output would find in a record. */
     Stream<Long> numbersIn(ConsumerRecord<byte[], byte[]> record);
@@ -29,6 +30,10 @@ interface OutputCheck extends AutoCloseable {
 
     /** Returns the numbers that have come out. */
     Set<Long> numbers();
+
+    default boolean hasOutput() {
+        return count(false) > 0;
+    }
 
     /** Returns true if it has found input that the application has set aside. */
     default boolean hasSetAside() {
@@ -83,20 +88,13 @@ interface OutputCheck extends AutoCloseable {
      */
     boolean isWrongForGood(Consumer<List<Input>> probe);
 
-    /**
-     * Returns why the test seems not to recognize what the application writes.
-     *
-     * @param isOver true if no more output will come
-     */
-    default Optional<Misreading.Sign> misreading(boolean isOver) {
-        return Optional.empty();
-    }
-
     /** Returns true if this step writes the output. */
     boolean writesOutput(Step step);
 
     /** Returns true if this input has to change the output. */
-    boolean expectsOutput(long number);
+    default boolean expectsOutput(long number) {
+        return true;
+    }
 
     /** Returns true if no table and no topic can hold a missing input for a later attempt. */
     boolean leavesNoTrace();
@@ -107,9 +105,6 @@ interface OutputCheck extends AutoCloseable {
     /** Returns true if the next record of a key would cover the loss of the one before. */
     boolean laterRecordsCover();
 
-    /** Says that the input from this number on was processed without a fault, and that the faults come next. */
-    void endLearning(long firstNumber);
-
     /** Reads the output to its end, reports what could not be checked, and returns the violations with their evidence. */
     List<Violation> finish(List<Input> inputs, Observation.Background background);
 
@@ -117,5 +112,5 @@ interface OutputCheck extends AutoCloseable {
     int count(boolean ofAborted);
 
     @Override
-    void close();
+    default void close() {}
 }

@@ -1,11 +1,10 @@
-package io.tidemark.chaos.judge.drive;
+package io.tidemark.chaos.judge.trials;
 
 import io.tidemark.chaos.judge.check.Observation;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.ReportText;
 import io.tidemark.chaos.judge.report.Violation;
-import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.names.RunProperties;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,11 +21,11 @@ import java.util.stream.Stream;
  * Lets a strict run go on after a finding. It writes off the input so far, and checks that further input without a fault comes out
  * right. So each later finding belongs to its own trial.
  */
-final class Resumption {
+public final class Resumption {
     private static final String STOP = "tidemark.verdict.fail.fast";
     private static final String ENDED = "the run had already ended";
 
-    private final Harness harness;
+    private final RunState run;
     private final Backlog backlog;
     private final boolean stopsBySetting;
     private final List<Harm> harms = new ArrayList<>();
@@ -39,14 +38,14 @@ final class Resumption {
      *
      * @param rest for how long its missing output may still come
      */
-    private record Harm(List<Violation> violations, long sinceNanos, Duration rest) {
+    private record Harm(List<Violation> violations, long sinceMs, Duration rest) {
         Stream<Violation> lacking() {
             return violations.stream().filter(one -> one.isOfOneInput() && one.isLack());
         }
     }
 
-    Resumption(Harness harness, Backlog backlog) {
-        this.harness = harness;
+    public Resumption(Backlog backlog) {
+        this.run = backlog.run;
         this.backlog = backlog;
         this.stopsBySetting = RunProperties.isTrue(STOP);
     }
@@ -56,14 +55,12 @@ final class Resumption {
      *
      * @param isComplete false if output is missing
      */
-    boolean goOn(boolean isComplete) {
-        if (!harness.test().policy().has(Option.FINDS_ALL_CAUSES)
-                || !harness.phase().isBroken()
-                || !whyEnded.isEmpty()) {
+    public boolean goOn(boolean isComplete) {
+        if (!run.has(Option.FINDS_ALL_CAUSES) || !run.isBroken() || !whyEnded.isEmpty()) {
             return isComplete;
         }
         List<Violation> found = backlog.violations().stream()
-                .flatMap(one -> harness.coverage().causeOf(one).map(cause -> one.explained(cause, List.of())).stream())
+                .flatMap(one -> run.coverage.causeOf(one).map(cause -> one.explained(cause, List.of())).stream())
                 .toList();
         keep(found);
         whyEnded = obstacle(found);
@@ -73,30 +70,27 @@ final class Resumption {
         found.stream()
                 .sorted(Comparator.comparing(one -> !one.isOfOneInput()))
                 .filter(one -> told.add(one.cause().mistake()))
-                .forEach(one -> harness.progress()
-                        .tell(harness.output()
-                                        .hide(Stream.concat(
-                                                        Stream.of(
-                                                                ReportText.sentence(one),
-                                                                one.cause().when()),
-                                                        Stream.of(one.cause().cure())
-                                                                .filter(cure -> !cure.isEmpty())
-                                                                .map(cure -> "usual cure: " + cure))
-                                                .collect(Collectors.joining("; ")))
-                                + ". The run goes on"));
-        harness.progress()
-                .doing("checking that the application works again after "
-                        + harness.coverage().trials().size() + " trials, of which " + (harms.size() + 1)
-                        + " had findings");
-        found.stream().filter(one -> !one.isOfOneInput()).forEach(harness.coverage()::forget);
-        Duration rest = writeOff() ? harness.test().patience() : Duration.ZERO;
-        harms.add(new Harm(found, SystemTime.nanos(), rest));
-        harness.phase().resume();
+                .forEach(one -> run.tell(Stream.concat(
+                                        Stream.of(
+                                                ReportText.sentence(one),
+                                                one.cause().when()),
+                                        Stream.of(one.cause().cure())
+                                                .filter(cure -> !cure.isEmpty())
+                                                .map(cure -> "usual cure: " + cure))
+                                .collect(Collectors.joining("; "))
+                        + ". The run goes on"));
+        run.progress.doing("checking that the application works again after "
+                + run.coverage.trials().size() + " trials, of which " + (harms.size() + 1)
+                + " had findings");
+        found.stream().filter(one -> !one.isOfOneInput()).forEach(run.coverage::forget);
+        Duration rest = writeOff() ? run.terms.patience() : Duration.ZERO;
+        harms.add(new Harm(found, backlog.application.time().nowMs(), rest));
+        run.resume();
         // The first records may still show what the fault has made the application forget.
         if (works() || (backlog.isPastInput() && works())) {
             return true;
         }
-        harness.phase().markBroken();
+        run.markBroken();
         whyEnded = "after the last finding, the output was wrong without a fault too";
         return false;
     }
@@ -105,25 +99,25 @@ final class Resumption {
         List<Violation> all = Stream.concat(harms.stream().flatMap(harm -> harm.violations().stream()), found.stream())
                 .toList();
         if (!all.isEmpty()) {
-            harness.output().keep(harness.coverage().soFar(all));
+            run.output.keep(run.coverage.soFar(all));
         }
     }
 
     private String obstacle(List<Violation> found) {
-        if (harness.test().selection().stopsAtFinding()) {
+        if (run.terms.selection().stopsAtFinding()) {
             return "the test has set stopAtFirstFinding()";
         }
         if (stopsBySetting) {
             return STOP + " is set";
         }
-        if (harness.phase().hasGivenUp() || found.isEmpty()) {
+        if (run.hasGivenUp() || found.isEmpty()) {
             return ENDED;
         }
-        if (!harness.phase().hasFaults()
+        if (!run.hasFaults()
                 && found.stream().anyMatch(one -> one.cause().trial().isEmpty())) {
             return "the output is wrong without a fault";
         }
-        if (!backlog.canWriteOff()) {
+        if (backlog.any(check -> !check.canWriteOff())) {
             return "the final values of an aggregation stay wrong after a finding";
         }
         return found.stream().anyMatch(one -> one.damage() == Damage.UNPROCESSED) && !backlog.isPastInput()
@@ -133,16 +127,14 @@ final class Resumption {
 
     private boolean writeOff() {
         boolean wasCutShort = backlog.writeOff();
-        writtenOff = harness.input().acknowledged().stream()
-                .map(Observation.Input::number)
-                .collect(Collectors.toSet());
+        writtenOff = backlog.inputs().stream().map(Observation.Input::number).collect(Collectors.toSet());
         return wasCutShort;
     }
 
     private boolean works() {
-        harness.input().sendTogether(harness.input().keys(TrialInput.RECORDS, TrialInput.RECORDS));
+        backlog.application.sendBatch();
         boolean isRight = backlog.awaitEmpty() && backlog.violations().isEmpty();
-        backlog.supervisor().conclude(false);
+        backlog.supervisor.conclude(false);
         if (!isRight) {
             writeOff();
         }
@@ -150,17 +142,15 @@ final class Resumption {
     }
 
     /** Returns why the remaining trials were left out. */
-    String whyEnded() {
-        return harness.phase().hasResumed() && harness.phase().hasGivenUp()
-                ? harness.phase().whyGivenUp()
-                : whyEnded.isEmpty() ? ENDED : whyEnded;
+    public String whyEnded() {
+        return run.hasResumed() && run.hasGivenUp() ? run.whyGivenUp() : whyEnded.isEmpty() ? ENDED : whyEnded;
     }
 
     /** Waits until each cause has a violation that no patience could mend, or has none left. */
     void awaitLateOutput() {
         if (!harms.isEmpty()) {
-            harness.progress().doing("giving missing output the rest of its patience(...)");
-            harness.waits().until(this::isEachCauseProven);
+            run.progress.doing("giving missing output the rest of its patience(...)");
+            backlog.application.time().until(this::isEachCauseProven);
         }
     }
 
@@ -172,7 +162,7 @@ final class Resumption {
                     .filter(one -> lacking.contains(one.number()))
                     .forEach(one -> proven.merge(
                             one.cause().mistake(),
-                            SystemTime.hasPassed(harm.rest(), harm.sinceNanos()),
+                            backlog.application.time().hasPassed(harm.rest(), harm.sinceMs()),
                             Boolean::logicalOr));
         }
         return !proven.containsValue(false);
@@ -183,11 +173,11 @@ final class Resumption {
      *
      * @param last those that the output has at the end, without the totals that were written off
      */
-    List<Violation> all(List<Violation> last) {
+    public List<Violation> all(List<Violation> last) {
         // What went wrong while the application recovered from a finding has no cause of its own.
         List<Violation> all = new ArrayList<>(last.stream()
                 .filter(one -> !writtenOff.contains(one.number())
-                        || harness.coverage().causeOf(one).isPresent())
+                        || run.coverage.causeOf(one).isPresent())
                 .toList());
         Set<Long> wrong = all.stream().map(Violation::number).collect(Collectors.toSet());
         // Late output was missing in the totals of one trial, and was too much in those of another.
@@ -203,8 +193,8 @@ final class Resumption {
                 .skip(timely.size())
                 .filter(harm ->
                         harm.violations().stream().noneMatch(one -> one.isOfOneInput() && wrong.contains(one.number())))
-                .forEach(harm -> harness.coverage()
-                        .cameLate(harm.violations().get(0).cause().trial()));
+                .forEach(harm ->
+                        run.coverage.cameLate(harm.violations().get(0).cause().trial()));
         return all;
     }
 }

@@ -1,0 +1,45 @@
+package io.tidemark.chaos.judge.loop;
+
+import io.tidemark.chaos.judge.recover.Look;
+import io.tidemark.chaos.time.Time;
+import java.time.Duration;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Waits for the end of a run of a repeated test, which has sent its own input. It ends as soon as the input is committed and no record
+ * is lacking. Lacking records may still come, for example from a timer, so they get more time than the whole test has taken.
+ */
+public final class RepeatedTestCourse extends Course {
+    private final Duration grace;
+    private final BooleanSupplier isCommitted;
+    private final Supplier<Set<String>> topicsThatLack;
+    private Set<String> lacking = Set.of();
+
+    /** @param duration the time that the test has taken without a fault */
+    public RepeatedTestCourse(
+            Time time,
+            Duration patience,
+            Duration duration,
+            BooleanSupplier isCommitted,
+            Supplier<Set<String>> topicsThatLack) {
+        super(time, patience.plus(duration.multipliedBy(3)));
+        this.grace = duration.multipliedBy(2).plusSeconds(1);
+        this.isCommitted = isCommitted;
+        this.topicsThatLack = topicsThatLack;
+    }
+
+    @Override
+    protected Look look() {
+        boolean isDone = isCommitted.getAsBoolean();
+        Set<String> before = lacking;
+        lacking = isDone ? topicsThatLack.get() : Set.of();
+        return new Look(isDone ? 0 : 1, 0, !lacking.equals(before));
+    }
+
+    @Override
+    protected Duration quiet() {
+        return lacking.isEmpty() ? Duration.ZERO : grace;
+    }
+}

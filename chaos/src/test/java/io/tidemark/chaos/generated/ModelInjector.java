@@ -1,0 +1,124 @@
+package io.tidemark.chaos.generated;
+
+import io.tidemark.chaos.generated.Application.Flush;
+import io.tidemark.chaos.generated.Application.Work;
+import io.tidemark.chaos.judge.effects.Rounds;
+import io.tidemark.chaos.judge.inject.Profile;
+import io.tidemark.chaos.judge.inject.Trial;
+import io.tidemark.chaos.judge.observe.Step;
+import io.tidemark.chaos.judge.observe.Step.Role;
+import io.tidemark.chaos.judge.observe.Timing;
+import io.tidemark.chaos.judge.report.TrialResult;
+import io.tidemark.chaos.judge.report.TrialResult.Outcome;
+import io.tidemark.chaos.judge.trials.Backlog;
+import io.tidemark.chaos.judge.trials.Injector;
+import io.tidemark.chaos.judge.trials.OutputCheck;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/** Injects the trials of the judge's plan into the network of a model. */
+final class ModelInjector implements Injector {
+    private final ModelSubject subject;
+    private final ModelNetwork network;
+    private final Application form;
+    private final Backlog backlog;
+    private final SplittableRandom random;
+    private Trial trial;
+    private boolean holdsBack;
+    private boolean isSingle;
+    private int requestsBefore;
+
+    ModelInjector(ModelSubject subject, Backlog backlog, long seed) {
+        this.subject = subject;
+        this.network = subject.backend.network;
+        this.form = subject.form;
+        this.backlog = backlog;
+        this.random = new SplittableRandom(seed);
+        subject.endLearning();
+    }
+
+    @Override
+    public List<Profile> profiles() {
+        return List.of(new Profile(subject.cycles().get(0), List.of(0), false, Set.of(), true));
+    }
+
+    @Override
+    public List<?> running() {
+        return List.of(subject.starts());
+    }
+
+    @Override
+    public void arm(Trial next, boolean withoutFurtherRecords) {
+        Step step = next.step();
+        trial = next;
+        holdsBack = withoutFurtherRecords;
+        subject.beginTrial(next.name());
+        isSingle = subject.needsSingleInput(holdsBack);
+        boolean isOfAPoll = form.booksTogether() || step.role() == Role.COMMIT;
+        int requests = form.flush() == Flush.AT_ONCE ? (isOfAPoll ? 2 : Rounds.SIZE) : (isOfAPoll ? 1 : 3);
+        // A send in a transaction takes effect only with its end.
+        boolean takesEffect = next.fault().beginsAtAnswer() && !step.isInTransaction();
+        requestsBefore = isSingle ? 0 : random.nextInt(requests);
+        network.arm(new ModelNetwork.Fault(next.fault().kind(), subject.requestOf(step), takesEffect), requestsBefore);
+    }
+
+    @Override
+    public void send(boolean isFirst) {
+        subject.send(isSingle && isFirst ? 1 : Rounds.SIZE);
+        // A real fault begins at the first or the second request of its step.
+        subject.until(Timing.MOMENT.plusMillis(requestsBefore * form.around().workMs()), this::isDue);
+    }
+
+    @Override
+    public void sendMore() {
+        if (!holdsBack && !backlog.any(OutputCheck::laterRecordsCover) && form.work() != Work.OVERWRITE) {
+            subject.send(Rounds.SIZE);
+        }
+    }
+
+    @Override
+    public boolean allowsReplayOrder() {
+        return false;
+    }
+
+    @Override
+    public boolean isDue() {
+        return !network.isArmed();
+    }
+
+    @Override
+    public TrialResult endFault(boolean isAtOutput) {
+        boolean hasBegun = isDue();
+        network.disarm();
+        if (!hasBegun) {
+            return trial.missed(isAtOutput);
+        }
+        if (!trial.isKill()) {
+            subject.disturb();
+            if (random.nextBoolean()) {
+                sendMore();
+            }
+        }
+        return trial.result(isAtOutput, Outcome.SURVIVED, trial.name());
+    }
+
+    @Override
+    public void awaitSource() {}
+
+    @Override
+    public Ended close() {
+        return new Ended(List.of(), List.of(), false);
+    }
+
+    @Override
+    public boolean hasStuckProducer() {
+        return false;
+    }
+
+    @Override
+    public Optional<String> overlap(boolean isRepetition) {
+        return Optional.empty();
+    }
+}
