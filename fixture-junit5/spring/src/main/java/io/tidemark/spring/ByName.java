@@ -80,7 +80,7 @@ final class ByName {
                 .orElse(null);
     }
 
-    /** Returns the value of a field that has no getter; null if the object has no such field. */
+    /** Returns the value of a field that has no getter; null if the object has no such field. A verdict checks each {@link AssumedField}. */
     static @Nullable Object field(Object object, String name) {
         DirectFieldAccessor fields = new DirectFieldAccessor(object);
         return fields.isReadableProperty(name) ? fields.getPropertyValue(name) : null;

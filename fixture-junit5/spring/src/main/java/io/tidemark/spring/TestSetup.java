@@ -209,6 +209,7 @@ final class TestSetup implements RunScope.Part {
 
     @Override
     public void report(Coverage coverage) {
+        AssumedField.ALL.forEach(field -> field.reportIfMissing(coverage));
         mockCalls.forEach(method -> coverage.ask(new Question(
                 "calls of the mock " + method,
                 "The application calls " + method
