@@ -8,9 +8,11 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+import io.tidemark.Cluster;
 import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.rules.GeneralRules;
 import io.tidemark.rules.ModuleCode;
+import io.tidemark.waiting.Wait;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
@@ -34,6 +36,20 @@ class ChaosRulesTest {
             .should()
             .accessTargetWhere(describe("the target reads the system's clock", ChaosRulesTest::readsTheClock))
             .because("the clock has one adapter; call SystemTime instead");
+
+    private static final ArchRule MODELS_GIVE_THE_TIME = noClasses()
+            .that()
+            .resideInAnyPackage(
+                    "..judge.loop",
+                    "..judge.trials",
+                    "..judge.record",
+                    "..judge.recover",
+                    "..judge.effects",
+                    "..judge.exact")
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(SystemTime.class, Cluster.class, Wait.class, Thread.class)
+            .because("generated models run these packages in virtual time; take a Time instead");
 
     private static final String RECORDED =
             "records the calls of any version of kafka-clients, whose interfaces have different methods";
@@ -73,6 +89,7 @@ class ChaosRulesTest {
     @Test
     void oneClassReadsTheClock() {
         ONE_CLASS_READS_THE_CLOCK.check(MODULE.classes());
+        MODELS_GIVE_THE_TIME.check(MODULE.classes());
     }
 
     private static boolean readsTheClock(JavaAccess<?> access) {

@@ -1,5 +1,7 @@
 package io.tidemark.gallery;
 
+import io.tidemark.gallery.spring.PriceApplication;
+import io.tidemark.requests.ClientFault;
 import static io.tidemark.chaos.judge.exact.Guarantee.EXACTLY_ONCE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,7 +31,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
- * Measures verdicts on correct applications with Kafka's default timing, beside those of a release. Each runs in a new JVM. The
+ * Measures verdicts on applications with Kafka's default timing, beside those of a release. Each runs in a new JVM. The
  * calls are those that the release has, and a setting makes them run as {@code verify()} does.
  */
 public final class VerdictBenchmark {
@@ -37,12 +39,13 @@ public final class VerdictBenchmark {
     private static final Path RESULTS = Path.of("target", "benchmark");
     private static final Path FIRST_RESULT = RESULTS.resolve("first-result.txt");
     private static final String WRONG_GUIDE = "WRONG_GUIDE";
+    private static final String LOST_UPDATE = "LOST_UPDATE";
     private static final String REPLAY = "REPLAY";
     private static final String REPLAY_WITH_OLD_ROWS = "REPLAY_WITH_OLD_ROWS";
 
     private VerdictBenchmark() {}
 
-    /** @param arguments the compiled checkout of the release, and then the applications: GUIDE, SPRING_STREAMS, AFTER_A_FIX, REPLAY or pairs */
+    /** @param arguments the compiled checkout of the release, and then the applications: GUIDE, SPRING_STREAMS, LOST_UPDATE, AFTER_A_FIX, REPLAY or pairs */
     public static void main(String[] arguments) throws Exception {
         Files.createDirectories(RESULTS);
         System.out.println("| application | this checkout | the release | ratio |\n|---|---|---|---|");
@@ -199,7 +202,12 @@ public final class VerdictBenchmark {
                     }
                 });
                 ExactlyOnceVerdict verdict = test.verdict();
-                System.out.println((arguments[0].equals(WRONG_GUIDE) ? verdict : verdict.assertHolds()).report());
+                System.out.println(verdict.report());
+                if (arguments[0].equals(WRONG_GUIDE) || arguments[0].equals(LOST_UPDATE)) {
+                    assertThat(verdict.findings()).isNotEmpty();
+                } else {
+                    verdict.assertHolds();
+                }
                 if (!results.isEmpty()) {
                     Files.writeString(FIRST_RESULT, results.get(0).toString());
                 }
@@ -213,6 +221,13 @@ public final class VerdictBenchmark {
                     ExactlyOnce.on(cluster).from("orders").inputExample("{\"id\": \"order-${n}\", \"amount\": 30}");
             if (application.equals("GUIDE") || application.equals(WRONG_GUIDE)) {
                 return orders.pipeline(2, shop(database, application.equals(WRONG_GUIDE)));
+            }
+            if (application.equals(LOST_UPDATE)) {
+                JdbcTemplate jdbc = new JdbcTemplate(new DriverManagerDataSource(database.url()));
+                jdbc.execute("create table product(code varchar primary key, price int)");
+                return orders.beforeEachInput(number -> jdbc.update("insert into product values (?, 10)", "order-" + number))
+                        .only(ClientFault.SERVICE_ERROR, ClientFault.BROKEN_CONNECTION, ClientFault.SERVICE_OUTAGE)
+                        .pipeline(1, SpringBootPipeline.of(PriceApplication.class, "spring.datasource.url=" + database.url()));
             }
             if (application.equals("SPRING_STREAMS")) {
                 return orders.atLeastOnce()

@@ -131,7 +131,9 @@ record Application(
         /** Counts the orders in one row, which then looks like a stored offset. */
         COUNTER,
         /** Stores a random code with the order, and posts it. */
-        POSTED_CODE
+        POSTED_CODE,
+        /** A trigger adds a row to another table for each write of an order, and no statement names that table. */
+        TRIGGER
     }
 
     /** A mistake beside those of the guard and the handling. */

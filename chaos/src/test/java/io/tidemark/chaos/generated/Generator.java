@@ -68,7 +68,7 @@ final class Generator {
             return buffered(plain, Flush.WINDOW);
         }
         if (tens == EXACT_VALUES) {
-            return exact(plain, EXACT_EXTRAS.get(random.nextInt(EXACT_EXTRAS.size())));
+            return exact(plain, seed % 10 >= 8 ? Extra.TRIGGER : EXACT_EXTRAS.get(random.nextInt(EXACT_EXTRAS.size())));
         }
         if (tens == OTHER_WIRES) {
             return seed % 10 < 3 ? unrouted(plain) : binary(plain);
@@ -197,7 +197,7 @@ final class Generator {
     }
 
     private Application exact(Application plain, Extra extra) {
-        Work work = extra == Extra.POSTED_CODE || extra == Extra.COUNTER ? Work.UPSERT : Work.ADD;
+        Work work = extra == Extra.TRANSFER || extra == Extra.SMALL_FEE ? Work.ADD : Work.UPSERT;
         return new Application(
                 Store.SQL,
                 work,
@@ -228,6 +228,9 @@ final class Generator {
     private Application wrong(Application correct) {
         if (correct.around().route() != Route.PROXY) {
             return correct.with(Flaw.UNGUARDED_ARCHIVE);
+        }
+        if (correct.extra() == Extra.TRIGGER) {
+            return correct.with(Guard.NONE);
         }
         if (EXACT_EXTRAS.contains(correct.extra())) {
             return correct.with(Flaw.UNGUARDED_EXTRA);

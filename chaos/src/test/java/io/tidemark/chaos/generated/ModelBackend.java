@@ -140,7 +140,17 @@ final class ModelBackend implements Backend, Database {
                 () -> {
                     List<Change> applied = stores.write(changes);
                     changes.forEach(change -> reader.onStatement(change, applied.contains(change)));
+                    applied.forEach(this::fireTrigger);
                 });
+    }
+
+    private void fireTrigger(Change change) {
+        if (application.extra() == Application.Extra.TRIGGER
+                && change.table().name().equals(application.target())) {
+            Table points = Table.allOf(application).get(Naming.POINTS);
+            stores.write(List.of(new Change(Change.Verb.INSERT, points, Rows.of("order_id", change.key()))));
+            reader.onTrigger(points);
+        }
     }
 
     @Override

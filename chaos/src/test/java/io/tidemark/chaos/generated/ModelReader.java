@@ -64,6 +64,11 @@ final class ModelReader {
         changedTables.put(table, change.table());
     }
 
+    /** A table has changed that no statement names. */
+    void onTrigger(Table table) {
+        changedTables.put(table.name(), table);
+    }
+
     void onRecord(String topic, String key, Map<String, String> message) {
         writes.computeIfAbsent(
                 "PRODUCE to " + topic, name -> new Write(name, "", Set.of(topic), Set.of(), "", Set.of()));

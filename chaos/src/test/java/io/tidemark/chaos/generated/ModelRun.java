@@ -94,10 +94,11 @@ final class ModelRun {
                 .flatMap(one -> one.places().stream())
                 .flatMap(line -> LINE.matcher(line).results())
                 .forEach(line -> lines.add(line.group(1)));
-        String text = report.conclusion()
+        String text = report.conclusion() + " after " + subject.nowMs() / 1000 + " s"
                 + "\n    trials: "
                 + report.trials().stream()
-                        .map(one -> one.name() + ": " + one.outcome())
+                        .map(one -> one.name() + ": " + one.outcome() + " after "
+                                + one.time().toSeconds() + " s")
                         .toList()
                 + "\n    findings: "
                 + report.violations().stream()

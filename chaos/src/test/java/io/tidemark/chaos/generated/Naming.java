@@ -25,6 +25,7 @@ record Naming(
     static final String REPLIES = "replies";
     static final String QUOTES = "/quotes";
     static final String ARCHIVE = "archive";
+    static final String POINTS = "bonus_points";
     static final String SHOP = "shop";
 
     /** Nothing in it says that the table is a log. */

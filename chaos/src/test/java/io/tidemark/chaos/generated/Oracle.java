@@ -202,6 +202,10 @@ final class Oracle {
                     .filter(posted -> !stored.contains(posted.get("code")))
                     .forEach(posted -> harm.add(new Harm(Kind.WRONG_VALUE, posted.get("order_id"))));
         }
+        if (application.extra() == Extra.TRIGGER) {
+            compareOrders(
+                    due, rejected, idsIn(truth.rows(Table.allOf(application).get(Naming.POINTS)).stream()), harm);
+        }
         if (application.extra() == Extra.OUTBOX) {
             compareOrders(
                     due, rejected, idsIn(truth.messages(Naming.RELAYED).stream().distinct()), harm);

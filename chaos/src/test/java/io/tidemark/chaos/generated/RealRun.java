@@ -55,6 +55,12 @@ final class RealRun implements Truth, AutoCloseable {
                 RealRun run =
                         new RealRun(cluster, database, services, form.around().encoding())) {
             database.create(Table.allOf(form).values());
+            if (form.extra() == Application.Extra.TRIGGER) {
+                ((SqlDatabase) database)
+                        .createTrigger(
+                                Table.allOf(form).get(form.target()),
+                                Table.allOf(form).get(Naming.POINTS));
+            }
             return run.judge(server, design, form, allowed);
         }
     }

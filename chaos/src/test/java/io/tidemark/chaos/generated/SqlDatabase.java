@@ -20,6 +20,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.h2.api.Trigger;
 
 /** The tables of an application in H2, PostgreSQL or MariaDB. */
 final class SqlDatabase implements RealDatabase {
@@ -65,6 +66,50 @@ final class SqlDatabase implements RealDatabase {
             write(table.initial().stream()
                     .map(row -> new Change(Change.Verb.INSERT, table, row))
                     .toList());
+        }
+    }
+
+    /** Lets each insert and update of a table add its {@code order_id} to another. */
+    void createTrigger(Table table, Table copies) {
+        String name = nameOf(copies);
+        String onEachRow = " on " + nameOf(table) + " for each row ";
+        String insert = "insert into " + name + " (order_id) values (new.order_id)";
+        List<String> statements =
+                switch (product) {
+                    case POSTGRESQL ->
+                        List.of(
+                                "create or replace function " + name + "() returns trigger language plpgsql as 'begin "
+                                        + insert + "; return null; end'",
+                                "create trigger " + name + " after insert or update" + onEachRow + "execute function "
+                                        + name + "()");
+                    case MARIADB ->
+                        Stream.of("insert", "update")
+                                .map(event ->
+                                        "create trigger " + name + "_" + event + " after " + event + onEachRow + insert)
+                                .toList();
+                    default ->
+                        List.of("create trigger " + name + " after insert, update" + onEachRow + "call '"
+                                + H2Trigger.class.getName() + "'");
+                };
+        statements.forEach(sql -> attempt(() -> execute(sql, List.of())));
+    }
+
+    /** Copies the first column of a row to the table that has the name of the trigger. */
+    public static final class H2Trigger implements Trigger {
+        private String copies;
+
+        @Override
+        public void init(Connection connection, String schema, String name, String table, boolean isBefore, int type) {
+            copies = name;
+        }
+
+        @Override
+        public void fire(Connection connection, Object[] before, Object[] after) throws SQLException {
+            try (PreparedStatement insert =
+                    connection.prepareStatement("insert into " + copies + " (order_id) values (?)")) {
+                insert.setObject(1, after[0]);
+                insert.executeUpdate();
+            }
         }
     }
 

@@ -57,6 +57,9 @@ record Table(String name, String key, Map<String, Type> columns, List<Map<String
         if (application.extra() == Extra.OUTBOX) {
             tables.add(empty(Naming.OUTBOX, "order_id").and("state", Type.TEXT).and("last_error", Type.TEXT));
         }
+        if (application.extra() == Extra.TRIGGER) {
+            tables.add(empty(Naming.POINTS, "").and("order_id", Type.TEXT));
+        }
         if (application.extra() == Extra.COUNTER) {
             String column = application.names().column();
             Table counter = empty(Naming.SHOP, "customer").and(column, Type.NUMBER);

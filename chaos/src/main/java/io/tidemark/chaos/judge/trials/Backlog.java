@@ -96,7 +96,7 @@ public final class Backlog {
     boolean writeOff() {
         boolean wasShort = wasCutShort;
         wasCutShort = false;
-        hasProvenLack |= size() > 0 && !wasShort;
+        hasProvenLack |= (size() > 0 || supervisor.hasWaitedInVain) && !wasShort;
         checks.forEach(OutputCheck::writeOff);
         size();
         compare();

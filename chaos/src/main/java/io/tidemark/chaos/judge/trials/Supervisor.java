@@ -25,6 +25,9 @@ public final class Supervisor {
     /** True as long as the application has committed all input after each trial. */
     boolean commitsAll;
 
+    /** True if a wait has lasted for the whole patience. Later input may have overwritten what it lacked. */
+    boolean hasWaitedInVain;
+
     private final RunState run;
     private boolean hasRestartedInDoubt;
     private boolean isUnproven;
@@ -55,6 +58,7 @@ public final class Supervisor {
 
     void note(Decision decision) {
         hasRestartedInDoubt |= decision == Decision.RESTART_IN_DOUBT;
+        hasWaitedInVain |= decision == Decision.GIVE_UP;
         if (decision == Decision.GIVE_UP_UNPROVEN) {
             isUnproven = true;
             run.giveUp(
