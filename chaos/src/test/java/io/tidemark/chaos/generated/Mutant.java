@@ -50,6 +50,12 @@ enum Mutant {
             "if (true) {",
             JudgeProperties.Property.HARM_NEVER_PASSES,
             53),
+    LOOP_GIVES_UP_AT_THE_FIRST_SILENCE(
+            "loop/Course",
+            "return !isInVain(open);",
+            "return false;",
+            JudgeProperties.Property.NO_HARM_IS_NEVER_BROKEN,
+            221),
     EXACT_SUM_HAS_A_TOLERANCE(
             "effects/Rate",
             "(isExact ? Math.min(",
