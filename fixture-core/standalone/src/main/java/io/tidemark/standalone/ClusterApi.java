@@ -2,6 +2,7 @@ package io.tidemark.standalone;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterNode;
+import io.tidemark.chaos.Chaos;
 import io.tidemark.standalone.ClusterJson.NodeJson;
 import io.tidemark.standalone.ClusterJson.PartitionJson;
 import io.tidemark.state.PartitionState;
@@ -20,7 +21,7 @@ final class ClusterApi {
     private static final String REQUESTS = "GET /, GET /brokers/{id}, POST /brokers/{id}/{action},"
             + " GET /clients/{user}, GET /controllers/{id}, POST /controllers/{id}/{action}, GET /partitions/{topic}/{partition},"
             + " POST /clock/advance?ms={ms}, POST /heal, POST /reset,"
-            + " GET /faults, POST /faults, GET /faults/{id}, POST /faults/{id}/heal";
+            + " GET /bootstrap, GET /faults, POST /faults, GET /faults/{id}, POST /faults/{id}/heal";
 
     private final Cluster cluster;
     private final String clientListener;
@@ -51,6 +52,14 @@ final class ClusterApi {
             case "clients" -> {
                 request.requireMethod(GET);
                 yield clientConfig(request);
+            }
+            case "bootstrap" -> {
+                request.requireMethod(GET);
+                if (request.path().size() > 1) {
+                    throw unknown(request);
+                }
+                // Asking for the address is no fault, so there is nothing to close.
+                yield Map.of("address", Chaos.on(cluster).bootstrapAddress());
             }
             case "faults" -> onFaults(request);
             case "clock", "heal", "reset" -> onCluster(request);

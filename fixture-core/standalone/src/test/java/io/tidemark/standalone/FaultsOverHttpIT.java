@@ -2,6 +2,7 @@ package io.tidemark.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -96,6 +98,8 @@ class FaultsOverHttpIT {
             slowColdReads 2 5ms
             forgetConnections
             forgetIdleConnections 1000ms
+            moveAllBrokers
+            moveAllBrokersInTurn 1ms
             """;
 
     private final ObjectMapper json = new ObjectMapper();
@@ -165,6 +169,19 @@ class FaultsOverHttpIT {
     }
 
     @Test
+    void theOneBootstrapAddressLeadsToBrokersThatHaveMoved() throws Exception {
+        String address = ask("GET", "/bootstrap").get("address").asText();
+        JsonNode before = ask("GET", "/brokers/1");
+
+        inject("moveAllBrokers");
+
+        assertThat(ask("GET", "/brokers/1")).isNotEqualTo(before);
+        produce(Map.of("bootstrap.servers", address));
+        ask("POST", "/heal");
+        assertThat(ask("GET", "/brokers/1")).isEqualTo(before);
+    }
+
+    @Test
     void refusesAWrongTextAndChangesNothing() throws Exception {
         inject("elect orders 0 " + orders().get("followers").get(0));
         List<JsonNode> before = List.of(ask("GET", "/"), orders(), ask("GET", "/faults"));
@@ -189,6 +206,7 @@ class FaultsOverHttpIT {
             mode = EnumSource.Mode.EXCLUDE,
             names = {"HEAL", "HEAL_LINKS"})
     void injectsAndHealsEveryFaultOfASchedule(FaultType type) throws Exception {
+        assumeFalse(type == FaultType.DROP_CONNECTS && OS.WINDOWS.isCurrentOs(), "Windows cannot drop connects");
         produce();
         try (var member = new KafkaConsumer<>(
                         settings("group.id", "billing"), new StringDeserializer(), new StringDeserializer());
@@ -248,8 +266,11 @@ class FaultsOverHttpIT {
     }
 
     private void produce() throws Exception {
-        try (var producer =
-                new KafkaProducer<>(settings("acks", "1"), new StringSerializer(), new StringSerializer())) {
+        produce(settings("acks", "1"));
+    }
+
+    private static void produce(Map<String, Object> settings) throws Exception {
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
             producer.send(new ProducerRecord<>("orders", "order")).get();
         }
     }
