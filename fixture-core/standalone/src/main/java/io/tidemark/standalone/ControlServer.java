@@ -3,6 +3,7 @@ package io.tidemark.standalone;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.http.HttpGuard;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -20,6 +21,7 @@ final class ControlServer {
     private static final int THREADS = 4;
 
     private static final int OK = 200;
+    private static final int INVALID = 400;
     private static final int CONFLICT = 409;
     private static final int FAILED = 500;
 
@@ -73,6 +75,9 @@ final class ControlServer {
                 status = OK;
             } catch (RequestException e) {
                 status = e.status();
+                answer = error(e);
+            } catch (UnsupportedByBackendException e) {
+                status = INVALID;
                 answer = error(e);
             } catch (IllegalStateException e) {
                 status = CONFLICT;

@@ -57,7 +57,7 @@ final class InjectedFaults {
             Injected fault = new Injected(++lastId, text, chaos, chaos.declared(), null);
             all.put(fault.id(), fault);
             return fault.json();
-        } catch (IllegalArgumentException | UnsupportedOperationException e) {
+        } catch (IllegalArgumentException e) {
             throw RequestException.invalid(String.valueOf(e.getMessage()));
         }
     }

@@ -6,6 +6,7 @@ import io.tidemark.backend.Capability;
 import io.tidemark.backend.InProcessBackend;
 import io.tidemark.backend.NodeSpec;
 import io.tidemark.broker.faults.event.NodeListener;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
@@ -41,7 +42,15 @@ record PublishedAddress(String listener, String host, int port, int firstId) {
 
         @Override
         public Set<Capability> capabilities() {
-            return real.capabilities();
+            // These faults would act on the ports that the fixture knows, which clients do not use.
+            Set<Capability> capabilities = EnumSet.copyOf(real.capabilities());
+            capabilities.remove(Capability.ADDRESS_FAULTS);
+            return capabilities;
+        }
+
+        @Override
+        public String limitation() {
+            return "for faults of addresses, start the program without --publish";
         }
 
         @Override

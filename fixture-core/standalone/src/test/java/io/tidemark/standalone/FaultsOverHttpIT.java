@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.tidemark.broker.network.PortReservation;
 import io.tidemark.chaos.schedule.FaultType;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -198,6 +199,21 @@ class FaultsOverHttpIT {
 
         assertThat(List.of(ask("GET", "/"), orders(), ask("GET", "/faults"))).isEqualTo(before);
         produce();
+    }
+
+    @Test
+    void refusesAFaultThatWouldMissThePublishedAddress(@TempDir Path folder) throws Exception {
+        try (PortReservation free = PortReservation.reserve("127.0.0.1", 0);
+                StandaloneProcess published =
+                        StandaloneProcess.start(folder, "--publish", "localhost:" + free.port())) {
+            published.awaitBootstrapServers();
+
+            HttpResponse<String> response =
+                    published.send("POST", "/faults", BodyPublishers.ofString("dropConnects 1"));
+
+            assertThat(response.statusCode()).isEqualTo(400);
+            assertThat(response.body()).contains("without --publish");
+        }
     }
 
     @Tag("long")
