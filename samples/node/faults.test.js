@@ -19,7 +19,8 @@ test('an order that times out behind a stalled follower is still written', async
   const producer = kafka().producer({ retry: { retries: 0 } });
   await producer.connect();
   const { followers } = await cluster.send('GET', '/partitions/orders/0');
-  const stall = await cluster.send('POST', '/faults', `stallReplication ${followers[0]}`);
+  // stallReplication would also stall __consumer_offsets, so that no consumer could join its group.
+  const stall = await cluster.send('POST', '/faults', `stallPartition ${followers[0]} orders 0`);
 
   const sent = producer.send({ topic: 'orders', acks: -1, timeout: 500, messages: [{ value: 'order-1' }] });
   await assert.rejects(sent, /timed out/).finally(() => producer.disconnect());
