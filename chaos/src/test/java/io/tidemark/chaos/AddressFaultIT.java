@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterNode;
+import io.tidemark.PartitionHandle;
 import io.tidemark.chaos.RawClient.Connect;
 import io.tidemark.security.Security;
 import io.tidemark.settings.HeldReplicas;
@@ -147,6 +148,23 @@ class AddressFaultIT {
         assertThat(RawClient.connect(moved, SOON)).isEqualTo(Connect.REFUSED);
         order(first, "ink");
         assertThat(cluster.topic("orders")).hasValues("book", "pen", "ink");
+    }
+
+    @Test
+    void aCoordinatorSendsItsMarkersToTheNewAddressOfALeader() {
+        start();
+        PartitionHandle orders = cluster.partition("orders", 0);
+        chaos.openTransaction("payments", orders, "first").commit();
+        int other = cluster.transaction("payments").coordinator() % 3 + 1;
+        chaos.leadership().elect("orders", 0, other);
+        chaos.openTransaction("payments", orders, "second").commit();
+
+        chaos.moveBroker(other).maybe();
+        cluster.awaitHealthy(SOON);
+        chaos.leadership().elect("orders", 0, other);
+        chaos.openTransaction("payments", orders, "third").commit();
+
+        assertThat(cluster.topic("orders")).readCommitted().eventually().hasValues("first", "second", "third");
     }
 
     @ParameterizedTest

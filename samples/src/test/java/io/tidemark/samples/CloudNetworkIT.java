@@ -69,8 +69,12 @@ class CloudNetworkIT {
         // docs: moved
         String service = chaos.bootstrapAddress();
         var careless = producer(cluster, Map.of("bootstrap.servers", service, "metadata.recovery.strategy", "none"));
-        var careful =
-                producer(cluster, Map.of("bootstrap.servers", service, "metadata.recovery.strategy", "rebootstrap"));
+        var careful = producer(
+                cluster,
+                Map.of(
+                        "bootstrap.servers", service,
+                        "metadata.recovery.strategy", "rebootstrap",
+                        "metadata.recovery.rebootstrap.trigger.ms", "1000"));
         send(careless, "orders");
         send(careful, "orders");
 
