@@ -18,6 +18,9 @@ import io.tidemark.broker.types.ApiStatus;
 public final class UnsupportedByBackendException extends UnsupportedOperationException {
     private static final long serialVersionUID = 1L;
 
+    /** The {@link #backend()} if the operating system lacks what the test needs. JUnit then aborts the test on every backend. */
+    public static final String ANY = "any";
+
     private final String backend;
 
     /** @param backend the name of the backend, as in the system property {@code tidemark.backend} */
@@ -29,5 +32,10 @@ public final class UnsupportedByBackendException extends UnsupportedOperationExc
     /** Returns the name of the backend, as in the system property {@code tidemark.backend}. */
     public String backend() {
         return backend;
+    }
+
+    /** Returns true if the backend with this name is one that cannot do it. */
+    public boolean appliesTo(String name) {
+        return backend.equals(name) || backend.equals(ANY);
     }
 }

@@ -127,7 +127,8 @@ public final class AddressFaults implements AutoCloseable {
             broker.takePortsBack(ports);
             String failure = "Cannot drop the connects to " + broker + ": " + e.getMessage();
             if (e instanceof UnsupportedOperationException) {
-                UnsupportedByBackendException unsupported = new UnsupportedByBackendException(control.name(), failure);
+                UnsupportedByBackendException unsupported =
+                        new UnsupportedByBackendException(UnsupportedByBackendException.ANY, failure);
                 unsupported.initCause(e);
                 throw unsupported;
             }

@@ -104,7 +104,7 @@ public final class ClusterRule implements TestRule {
     /** Returns true if the backend that was chosen for the whole run cannot do what the test needs. */
     static boolean isUnsupported(Throwable failure) {
         return failure instanceof UnsupportedByBackendException refusal
-                && refusal.backend().equals(BackendType.DEFAULT.resolved().toString());
+                && refusal.appliesTo(BackendType.DEFAULT.resolved().toString());
     }
 
     private void run(Statement base, Description description) throws Throwable {

@@ -58,7 +58,7 @@ final class TestRunState implements StoredResource {
         }
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof UnsupportedByBackendException refusal
-                    && refusal.backend().equals(defaultBackend.resolved().toString())) {
+                    && refusal.appliesTo(defaultBackend.resolved().toString())) {
                 return new TestAbortedException(refusal.getMessage(), failure);
             }
         }

@@ -45,8 +45,9 @@ class CloudNetworkIT {
     @KafkaCluster(topics = @Topic(name = "audit"))
     void aHostVanishes(Cluster cluster, Chaos chaos) throws Exception {
         // docs: vanished
-        var careless = producer(cluster, Map.of());
-        var careful = producer(cluster, Map.of("socket.connection.setup.timeout.ms", "500"));
+        var careless = producer(cluster, Map.of("delivery.timeout.ms", "7000"));
+        var careful =
+                producer(cluster, Map.of("delivery.timeout.ms", "7000", "socket.connection.setup.timeout.ms", "500"));
         send(careless, "audit");
         send(careful, "audit");
         // The producers learn of a new leader, and have no connection to it yet.
@@ -68,7 +69,15 @@ class CloudNetworkIT {
     void allPodsReturnWithOtherAddresses(Cluster cluster, Chaos chaos) throws Exception {
         // docs: moved
         String service = chaos.bootstrapAddress();
-        var careless = producer(cluster, Map.of("bootstrap.servers", service, "metadata.recovery.strategy", "none"));
+        var careless = producer(
+                cluster,
+                Map.of(
+                        "bootstrap.servers",
+                        service,
+                        "metadata.recovery.strategy",
+                        "none",
+                        "delivery.timeout.ms",
+                        "5000"));
         var careful = producer(
                 cluster,
                 Map.of(
@@ -92,14 +101,14 @@ class CloudNetworkIT {
         // docs: pinned
         String service = chaos.kill(1).pinBootstrapAddress(1);
 
-        var careless = producer(cluster, Map.of("bootstrap.servers", service));
+        var careless = producer(cluster, Map.of("bootstrap.servers", service, "max.block.ms", "3000"));
         var careful = producer(cluster, Map.of("bootstrap.servers", service + "," + cluster.bootstrapServers()));
 
         send(careful, "orders");
         assertThatThrownBy(() -> send(careless, "orders")).hasCauseInstanceOf(TimeoutException.class);
 
-        chaos.heal();
-        send(careless, "orders");
+        chaos.heal().kill(1); // the address avoids dead brokers again
+        send(producer(cluster, Map.of("bootstrap.servers", service)), "orders");
         // docs: end
         assertThat(cluster.topic("orders")).hasRecords(2);
     }
@@ -107,7 +116,7 @@ class CloudNetworkIT {
     // docs: clients
     private static Producer<String, String> producer(Cluster cluster, Map<String, String> settings) {
         Map<String, String> config = new HashMap<>(settings);
-        config.putAll(Map.of("request.timeout.ms", "1000", "delivery.timeout.ms", "6000", "max.block.ms", "6000"));
+        config.put("request.timeout.ms", "1000");
         return cluster.clients().producer(String.class, String.class, config);
     }
 
