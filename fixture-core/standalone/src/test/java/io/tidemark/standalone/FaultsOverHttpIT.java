@@ -202,6 +202,7 @@ class FaultsOverHttpIT {
     }
 
     @Test
+    @Tag("long")
     void refusesAFaultThatWouldMissThePublishedAddress(@TempDir Path folder) throws Exception {
         try (PortReservation free = PortReservation.reserve("127.0.0.1", 0);
                 StandaloneProcess published =
