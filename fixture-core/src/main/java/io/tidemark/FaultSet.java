@@ -77,6 +77,11 @@ public final class FaultSet implements AutoCloseable {
         steps.addUndo(undo);
     }
 
+    /** Adds a change of leaders, which is undone by the election of the preferred ones. */
+    public void addChangeOfLeaders() {
+        addChange(() -> cluster.running().healing().elect(cluster.leadership()::electPreferred));
+    }
+
     /** Adds a transaction that {@link #close()} aborts if it is still open. */
     public void addTransaction(OpenTransaction open) {
         aborts.add(() -> new TransactionCleanup(cluster.members())

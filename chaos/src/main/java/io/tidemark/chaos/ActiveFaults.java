@@ -77,7 +77,7 @@ final class ActiveFaults {
 
     /** Changes leaders; the next heal gives partitions back to their preferred leaders. */
     void leadershipFault(String kind, String target, Runnable doIt) {
-        toHeal.addChange(() -> cluster.leadership().electPreferred());
+        toHeal.addChangeOfLeaders();
         action(kind, target, doIt);
     }
 

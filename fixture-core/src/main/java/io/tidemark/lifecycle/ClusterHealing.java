@@ -24,6 +24,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Ends all faults of a cluster, or some of them, and brings its nodes back. Thread-safe. */
@@ -38,6 +39,9 @@ public final class ClusterHealing {
 
     /** The undos of heals that found no quorum. */
     private final Queue<Runnable> dueUndos = new ConcurrentLinkedQueue<>();
+
+    /** The elections that may have been left out, because a controller ended meanwhile. */
+    private final Queue<Runnable> disturbedElections = new ConcurrentLinkedQueue<>();
 
     ClusterHealing(
             ClusterNodes nodes,
@@ -80,7 +84,7 @@ public final class ClusterHealing {
         }
         recover(nodes.all(), false, nodes.timeoutMs(), node -> {});
         returnMovedBrokers(nodes.timeoutMs());
-        runAll(dueUndos);
+        runUndos();
         runAll(postponed);
     }
 
@@ -130,15 +134,39 @@ public final class ClusterHealing {
             for (Runnable undo = steps.undos.poll(); undo != null; undo = steps.undos.poll()) {
                 dueUndos.add(undo);
             }
-            if (!dueUndos.isEmpty()
-                    && !nodes.connectivity().connectedBrokerIds().isEmpty()) {
-                runAll(dueUndos);
+            while (!dueUndos.isEmpty() && hasQuorum()) {
+                runUndos();
                 // An undo may move a leader back, whose high watermark lags until its followers have fetched.
                 recover(Set.of(), timeout, listener);
             }
         }
         steps.isRecoveryDue = false;
         return recovers;
+    }
+
+    private boolean hasQuorum() {
+        return !nodes.connectivity().connectedBrokerIds().isEmpty();
+    }
+
+    private synchronized void runUndos() {
+        runAll(dueUndos);
+        dueUndos.addAll(disturbedElections);
+        disturbedElections.clear();
+    }
+
+    /** Runs an undo that skips the elections that it finds impossible. It is due again if a controller has ended meanwhile. */
+    public void elect(Runnable election) {
+        List<Object> before = runsOfControllers();
+        election.run();
+        if (before.contains(NodeState.STARTING) || !hasQuorum() || !before.equals(runsOfControllers())) {
+            disturbedElections.add(() -> elect(election));
+        }
+    }
+
+    private List<Object> runsOfControllers() {
+        return nodes.controllers().stream()
+                .flatMap(voter -> Stream.<Object>of(voter.current(), voter.state()))
+                .toList();
     }
 
     private void returnMovedBrokers(long timeoutMs) {
