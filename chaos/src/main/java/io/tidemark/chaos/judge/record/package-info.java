@@ -2,7 +2,7 @@
  * Internal: records the history of a verdict without a description. The {@link io.tidemark.chaos.judge.record.Recorder} sends the
  * baseline, ends each trial with a snapshot, and adds the experiments that tell the effect of a fault from chance. It concludes
  * nothing: it asks the checker what to try next. It reaches the application and the clock only through a
- * {@link io.tidemark.chaos.judge.record.Subject}, so it also runs models in virtual time. Used by one thread.
+ * {@link io.tidemark.chaos.judge.record.Subject} and its {@link io.tidemark.chaos.judge.record.ApplicationUnderTest}, so it also runs models in virtual time. Used by one thread.
  */
 @NullMarked
 package io.tidemark.chaos.judge.record;

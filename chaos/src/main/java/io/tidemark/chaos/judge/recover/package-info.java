@@ -1,5 +1,5 @@
 /**
- * Internal: decides how long a verdict waits for missing output, and when it restarts the application. {@link
+ * Internal: decides how long a run waits for missing output, and when it restarts the application. {@link
  * io.tidemark.chaos.judge.recover.Recovery} is the state machine of one wait. The package is pure: it reads no clock and
  * touches no cluster, so models can run it in virtual time.
  *
