@@ -43,6 +43,8 @@ class DocsTest {
     /** The tests from which the README's table quotes single lines. */
     private static final List<Path> QUOTED = List.of(
             Path.of("src/test/java/io/tidemark/samples/DemoIT.java"),
+            Path.of("src/test/java/io/tidemark/samples/DocsFeaturesIT.java"),
+            Path.of("src/test/java/io/tidemark/samples/CloudNetworkIT.java"),
             ROOT.resolve("fixture-core/containers/src/test/java/io/tidemark/containers/ContainerBackendIT.java"));
 
     private static final String START = "// docs: ";
