@@ -1,7 +1,5 @@
 package io.tidemark.gallery;
 
-import io.tidemark.gallery.spring.PriceApplication;
-import io.tidemark.requests.ClientFault;
 import static io.tidemark.chaos.judge.exact.Guarantee.EXACTLY_ONCE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,6 +10,8 @@ import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
 import io.tidemark.chaos.exactlyonce.Pipeline;
 import io.tidemark.gallery.plain.Sql;
 import io.tidemark.gallery.spring.LastVersionApplication;
+import io.tidemark.gallery.spring.PriceApplication;
+import io.tidemark.requests.ClientFault;
 import io.tidemark.spring.SpringBootPipeline;
 import java.io.File;
 import java.io.PrintStream;
@@ -225,9 +225,13 @@ public final class VerdictBenchmark {
             if (application.equals(LOST_UPDATE)) {
                 JdbcTemplate jdbc = new JdbcTemplate(new DriverManagerDataSource(database.url()));
                 jdbc.execute("create table product(code varchar primary key, price int)");
-                return orders.beforeEachInput(number -> jdbc.update("insert into product values (?, 10)", "order-" + number))
+                return orders.beforeEachInput(
+                                number -> jdbc.update("insert into product values (?, 10)", "order-" + number))
                         .only(ClientFault.SERVICE_ERROR, ClientFault.BROKEN_CONNECTION, ClientFault.SERVICE_OUTAGE)
-                        .pipeline(1, SpringBootPipeline.of(PriceApplication.class, "spring.datasource.url=" + database.url()));
+                        .pipeline(
+                                1,
+                                SpringBootPipeline.of(
+                                        PriceApplication.class, "spring.datasource.url=" + database.url()));
             }
             if (application.equals("SPRING_STREAMS")) {
                 return orders.atLeastOnce()

@@ -17,8 +17,14 @@ record AssumedField(String type, String name, String unseen) {
     private static final String INNER_POOLS = "data sources inside of others";
 
     static final List<AssumedField> ALL = List.of(
-            new AssumedField("beans.factory.support.FactoryBeanRegistrySupport", "factoryBeanObjectCache", "spies of repositories"),
-            new AssumedField("scheduling.config.ScheduledTask", "future", "writes of the scheduled tasks in the test's own context"),
+            new AssumedField(
+                    "beans.factory.support.FactoryBeanRegistrySupport",
+                    "factoryBeanObjectCache",
+                    "spies of repositories"),
+            new AssumedField(
+                    "scheduling.config.ScheduledTask",
+                    "future",
+                    "writes of the scheduled tasks in the test's own context"),
             new AssumedField("kafka.core.KafkaTemplate", "producerFactory", INNER_CLIENTS),
             new AssumedField("kafka.core.KafkaTemplate", "consumerFactory", INNER_CLIENTS),
             new AssumedField("kafka.core.RoutingKafkaTemplate", "factoryMatchers", INNER_CLIENTS),
@@ -27,15 +33,23 @@ record AssumedField(String type, String name, String unseen) {
             new AssumedField("kafka.listener.AbstractMessageListenerContainer", "consumerFactory", INNER_CLIENTS),
             new AssumedField("jdbc.datasource.DelegatingDataSource", "targetDataSource", INNER_POOLS),
             new AssumedField("jdbc.datasource.lookup.AbstractRoutingDataSource", "targetDataSources", INNER_POOLS),
-            new AssumedField("jdbc.datasource.lookup.AbstractRoutingDataSource", "defaultTargetDataSource", INNER_POOLS),
-            new AssumedField("jdbc.datasource.init.DataSourceInitializer", "databasePopulator", "changes by SQL scripts at each start"));
+            new AssumedField(
+                    "jdbc.datasource.lookup.AbstractRoutingDataSource", "defaultTargetDataSource", INNER_POOLS),
+            new AssumedField(
+                    "jdbc.datasource.init.DataSourceInitializer",
+                    "databasePopulator",
+                    "changes by SQL scripts at each start"));
 
     /** Reports nothing if the application does not have the class. */
     void reportIfMissing(Coverage coverage) {
         String className = "org.springframework." + type;
         if (ByName.isPresent(className)
-                && ReflectionUtils.findField(ClassUtils.resolveClassName(className, ByName.class.getClassLoader()), name) == null) {
-            coverage.notChecked(unseen, "this version of " + className + " has no field " + name + ", through which Tidemark finds them");
+                && ReflectionUtils.findField(
+                                ClassUtils.resolveClassName(className, ByName.class.getClassLoader()), name)
+                        == null) {
+            coverage.notChecked(
+                    unseen,
+                    "this version of " + className + " has no field " + name + ", through which Tidemark finds them");
         }
     }
 }

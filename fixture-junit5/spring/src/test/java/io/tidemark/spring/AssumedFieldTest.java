@@ -17,15 +17,17 @@ class AssumedFieldTest {
     @Test
     void missingFieldIsReported() {
         assertThat(gapsOf(List.of(new AssumedField("kafka.core.KafkaTemplate", "renamed", "inner clients"))))
-                .containsExactly(new Gap(
-                        Gap.Kind.NOT_CHECKED,
-                        "inner clients",
-                        "this version of org.springframework.kafka.core.KafkaTemplate has no field renamed, through which Tidemark finds them"));
+                .containsExactly(
+                        new Gap(
+                                Gap.Kind.NOT_CHECKED,
+                                "inner clients",
+                                "this version of org.springframework.kafka.core.KafkaTemplate has no field renamed, through which Tidemark finds them"));
     }
 
     @Test
     void libraryThatTheApplicationLacksIsNotReported() {
-        assertThat(gapsOf(List.of(new AssumedField("absent.Library", "field", "anything")))).isEmpty();
+        assertThat(gapsOf(List.of(new AssumedField("absent.Library", "field", "anything"))))
+                .isEmpty();
     }
 
     private static List<Gap> gapsOf(List<AssumedField> fields) {
