@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -58,8 +59,7 @@ public final class Checker {
         List<Deviation> all = Stream.concat(exclusions.applyTo(earlier).stream(), current.stream())
                 .toList();
         boolean isOutdated =
-                !Exclusions.ofBaseline(findings(current), model.baseline().numbers())
-                                .isEmpty()
+                !Exclusions.ofBaseline(findings(current), finishedInBaseline()).isEmpty()
                         || now.places().values().stream()
                                 .anyMatch(place -> !Detour.isForDeadLetters(place) && model.hasComeLate(place, now));
         boolean isAllLeftOut = !exclusions.incomparable().isEmpty()
@@ -79,6 +79,15 @@ public final class Checker {
                 exclusions.incomparable(),
                 why,
                 isOutdated);
+    }
+
+    /** Returns the inputs whose effects the baseline has seen. With windows, those of its last round come only with later input. */
+    private Set<Long> finishedInBaseline() {
+        List<Sample> all = model.baseline().samples();
+        return all.stream()
+                .limit(all.size() - (model.allowances().hasWindows() ? Rounds.SIZE : 0))
+                .map(Sample::number)
+                .collect(Collectors.toSet());
     }
 
     /** Returns the first one for each input in each place, or for each total. */
@@ -159,7 +168,7 @@ public final class Checker {
         List<Deviation> totals = model.compareTotals(rest, now, outcomes.undone());
         List<Deviation> all =
                 Stream.concat(outcomes.deviations().stream(), totals.stream()).toList();
-        Exclusions.ofBaseline(all, model.baseline().numbers())
+        Exclusions.ofBaseline(all, finishedInBaseline())
                 .forEach(one -> exclusions.add(
                         one,
                         "the effects of input that was processed without a fault have changed afterwards: "
