@@ -201,10 +201,14 @@ abstract class OneReplay implements TrialLoop.Run {
 
         @Override
         protected Look look() {
+            boolean wasCaughtUp = isCaughtUp;
             boolean hasMoved = hasMoved();
             Set<String> before = open;
-            hasJustRead =
-                    !isFaultDue() && !isAtWork() && (lastRead == null || time.hasPassed(BETWEEN_READINGS, readMs));
+            // The look that sees the last commit reads nothing, so that a slow reading falls into the quiet time.
+            hasJustRead = !isFaultDue()
+                    && !isAtWork()
+                    && wasCaughtUp == isCaughtUp
+                    && (lastRead == null || time.hasPassed(BETWEEN_READINGS, readMs));
             if (hasJustRead) {
                 readMs = time.nowMs();
                 Outcome outcome = stage.read();
@@ -230,7 +234,7 @@ abstract class OneReplay implements TrialLoop.Run {
 
         @Override
         protected boolean isAtRest() {
-            return hasJustRead;
+            return hasJustRead && readMs - movedMs >= quiet().toMillis();
         }
 
         @Override
