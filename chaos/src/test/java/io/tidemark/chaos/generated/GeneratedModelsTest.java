@@ -18,7 +18,17 @@ class GeneratedModelsTest {
                 Seeds.chosenOr(LongStream.concat(
                         LongStream.range(0, 20),
                         LongStream.of(
-                                1_066, 1_144, 1_242, 1_265, 1_268, 1_964, 700_374, 700_774, 700_984, 102_020_167))),
+                                1_066,
+                                1_144,
+                                1_242,
+                                1_265,
+                                1_268,
+                                1_964,
+                                700_374,
+                                700_774,
+                                700_984,
+                                102_020_167,
+                                102_020_516))),
                 Integer.getInteger("tidemark.judge.threads", 1),
                 (design, tally) -> new JudgeProperties(design, ModelRun::verify, tally).check(true));
     }

@@ -57,6 +57,21 @@ public record Baseline(
                         && !writesTo(place));
     }
 
+    /**
+     * Returns true if the first batch has changed old rows of a large table, and the later ones no further rows. Only their digests
+     * were known before, so that batch does not show what an input adds to each of them.
+     */
+    public static boolean hasLateRows(List<Snapshot> snapshots) {
+        Snapshot last = snapshots.get(snapshots.size() - 1);
+        return last.places().values().stream().anyMatch(place -> {
+            Place first = snapshots.get(0).stateOf(place);
+            return first.size() == place.size()
+                    && first.old().count() > place.old().count()
+                    && snapshots.get(1).stateOf(place).old().count()
+                            == place.old().count();
+        });
+    }
+
     List<Sample> samples() {
         return last().since(first());
     }

@@ -105,6 +105,11 @@ public final class Recorder {
             quiescence.await(batch, false, () -> {});
             snapshots.add(subject.lookClosely());
         }
+        if (Baseline.hasLateRows(snapshots)) {
+            snapshots.remove(0);
+            quiescence.await(() -> subject.send(Rounds.SIZE), false, () -> {});
+            snapshots.add(subject.lookClosely());
+        }
         Baseline recorded = new Baseline(startMs, List.copyOf(snapshots), subject.writes(), quiescence.restless());
         recorded = policy.has(Option.FURTHER_TRIALS) ? new SingleInput(this).extend(recorded, allowances) : recorded;
         baseline = recorded;
