@@ -9,6 +9,7 @@ import io.tidemark.chaos.judge.observe.Focus;
 import io.tidemark.chaos.judge.observe.Traffic;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
 import io.tidemark.chaos.judge.run.Life;
+import io.tidemark.chaos.judge.run.Program;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -60,9 +61,8 @@ class ReleasedStartIT {
     @Test
     void startHasJUnitInItsStack() {
         try (Gateways gateways = new Gateways(cluster)) {
-            lifeOf(gateways, () -> assertThat(Thread.currentThread().getStackTrace())
-                            .anyMatch(frame -> frame.getClassName().startsWith("org.junit.platform.")))
-                    .start();
+            start(gateways, () -> assertThat(Thread.currentThread().getStackTrace())
+                    .anyMatch(frame -> frame.getClassName().startsWith("org.junit.platform.")));
         }
     }
 
@@ -92,7 +92,7 @@ class ReleasedStartIT {
         };
         try (Gateways gateways = new Gateways(cluster)) {
             Life killed = lifeOf(gateways, () -> {});
-            lifeOf(gateways, worker).start();
+            start(gateways, worker);
             Thread parent = killed.gateway().threads().call(() -> new Thread(worker));
             parent.start();
             parent.join();
@@ -106,20 +106,24 @@ class ReleasedStartIT {
         }
     }
 
+    private void start(Gateways gateways, Runnable start) {
+        lifeOf(gateways, start).start(factoryOf(start));
+    }
+
     private Life lifeOf(Gateways gateways, Runnable start) {
-        return Life.open(
-                new Traffic(gateways, Focus.ALL),
-                0,
-                0,
-                PipelineProgram.factory(
-                        cluster, PipelineProgram.Work.UNKNOWN, new DatabaseLogins(Map.of()), instance -> {
-                            // Nothing connects to it.
-                            instance.addressOf("ledger-db", "127.0.0.1", 1);
-                            return Pipeline.of(() -> {
-                                start.run();
-                                return () -> {};
-                            });
-                        }));
+        return Life.open(new Traffic(gateways, Focus.ALL), 0, 0, factoryOf(start));
+    }
+
+    private Program.Factory factoryOf(Runnable start) {
+        return PipelineProgram.factory(
+                cluster, PipelineProgram.Work.UNKNOWN, new DatabaseLogins(Map.of()), instance -> {
+                    // Nothing connects to it.
+                    instance.addressOf("ledger-db", "127.0.0.1", 1);
+                    return Pipeline.of(() -> {
+                        start.run();
+                        return () -> {};
+                    });
+                });
     }
 
     /** Waits like an empty pool. */

@@ -4,6 +4,7 @@ import io.tidemark.chaos.generated.Application.Flush;
 import io.tidemark.chaos.generated.Application.Work;
 import io.tidemark.chaos.judge.effects.Rounds;
 import io.tidemark.chaos.judge.inject.Profile;
+import io.tidemark.chaos.judge.inject.StepFault;
 import io.tidemark.chaos.judge.inject.Trial;
 import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.chaos.judge.observe.Step.Role;
@@ -59,7 +60,7 @@ final class ModelInjector implements Injector {
         boolean isOfAPoll = form.booksTogether() || step.role() == Role.COMMIT;
         int requests = form.flush() == Flush.AT_ONCE ? (isOfAPoll ? 2 : Rounds.SIZE) : (isOfAPoll ? 1 : 3);
         // A send in a transaction takes effect only with its end.
-        boolean takesEffect = next.fault().beginsAtAnswer() && !step.isInTransaction();
+        boolean takesEffect = next.fault().has(StepFault.Trait.AT_RESPONSE) && !step.isInTransaction();
         requestsBefore = isSingle ? 0 : random.nextInt(requests);
         network.arm(new ModelNetwork.Fault(next.fault().kind(), subject.requestOf(step), takesEffect), requestsBefore);
     }

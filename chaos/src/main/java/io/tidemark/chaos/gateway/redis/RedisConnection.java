@@ -16,8 +16,10 @@ import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
-/** Sends commands in pipelines, within a budget of time and memory. After an exception, it must be closed. */
+/** Sends commands in pipelines, within a budget of time and memory. Each call has that budget, and connects if the last one has failed. */
 final class RedisConnection implements Closeable {
     private static final int SILENCE_MS = 5_000;
     private static final int BUDGET_MS = 10_000;
@@ -29,7 +31,9 @@ final class RedisConnection implements Closeable {
     /** So little fits into the buffers of a socket. A write has no timeout, and must not wait for a server that hangs. */
     private static final int PIPELINE_BYTES = 8_192;
 
-    private final Socket socket = new Socket(Proxy.NO_PROXY);
+    private final InetSocketAddress server;
+    private final RedisLogin login;
+    private @Nullable Socket socket;
     private InputStream in = InputStream.nullInputStream();
     private long deadlineNanos;
     private long bytesLeft;
@@ -39,11 +43,20 @@ final class RedisConnection implements Closeable {
         private static final long serialVersionUID = 1L;
     }
 
-    void connect(InetSocketAddress server, RedisLogin login) throws IOException {
-        socket.connect(server, SILENCE_MS);
-        socket.setSoTimeout(SILENCE_MS);
-        socket.setTcpNoDelay(true);
-        in = new BufferedInputStream(socket.getInputStream());
+    RedisConnection(InetSocketAddress server, RedisLogin login) {
+        this.server = server;
+        this.login = login;
+    }
+
+    private Socket connect() throws IOException {
+        Socket open = new Socket(Proxy.NO_PROXY);
+        socket = open;
+        open.connect(
+                server.isUnresolved() ? new InetSocketAddress(server.getHostString(), server.getPort()) : server,
+                SILENCE_MS);
+        open.setSoTimeout(SILENCE_MS);
+        open.setTcpNoDelay(true);
+        in = new BufferedInputStream(open.getInputStream());
         List<List<String>> commands = new ArrayList<>();
         if (!login.user().isEmpty()) {
             commands.add(List.of("AUTH", login.user(), login.password()));
@@ -53,17 +66,13 @@ final class RedisConnection implements Closeable {
         if (login.database() != 0) {
             commands.add(List.of("SELECT", Integer.toString(login.database())));
         }
-        for (Reply reply : call(commands)) {
+        for (Reply reply : send(open, commands)) {
             if (reply instanceof Reply.Refusal refusal) {
                 throw new IOException(
                         "Redis at " + server + " has refused the login to " + login + " with " + refusal.code());
             }
         }
-    }
-
-    void renewBudget() {
-        deadlineNanos = SystemTime.nanos() + TimeUnit.MILLISECONDS.toNanos(BUDGET_MS);
-        bytesLeft = BUDGET_BYTES;
+        return open;
     }
 
     Reply call(String... command) throws IOException {
@@ -72,6 +81,17 @@ final class RedisConnection implements Closeable {
 
     /** Returns an answer for each command. A word has one character for each byte. */
     List<Reply> call(List<List<String>> commands) throws IOException {
+        deadlineNanos = SystemTime.nanos() + TimeUnit.MILLISECONDS.toNanos(BUDGET_MS);
+        bytesLeft = BUDGET_BYTES;
+        try {
+            return send(socket == null ? connect() : socket, commands);
+        } catch (IOException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private List<Reply> send(Socket open, List<List<String>> commands) throws IOException {
         List<Reply> replies = new ArrayList<>();
         StringBuilder pipeline = new StringBuilder();
         for (int count = 1; count <= commands.size(); count++) {
@@ -79,7 +99,7 @@ final class RedisConnection implements Closeable {
             pipeline.append("*" + command.size() + "\r\n");
             command.forEach(word -> pipeline.append("$" + word.length() + "\r\n" + word + "\r\n"));
             if (count == commands.size() || pipeline.length() >= PIPELINE_BYTES) {
-                socket.getOutputStream().write(pipeline.toString().getBytes(ISO_8859_1));
+                open.getOutputStream().write(pipeline.toString().getBytes(ISO_8859_1));
                 pipeline.setLength(0);
                 while (replies.size() < count) {
                     replies.add(reply(0));
@@ -156,7 +176,12 @@ final class RedisConnection implements Closeable {
     }
 
     @Override
-    public void close() throws IOException {
-        socket.close();
+    public void close() {
+        try (Socket unused = socket) {
+            socket = null;
+        } catch (IOException e) {
+            LoggerFactory.getLogger(RedisConnection.class)
+                    .debug("The connection to {} did not close in order", server, e);
+        }
     }
 }

@@ -1,7 +1,6 @@
 package io.tidemark.chaos.gateway.redis;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,10 +23,8 @@ public final class RedisDumps implements AutoCloseable {
     /** Before Redis 7, the time of an expiry is known only from the time that is left. */
     private static final int SAME_EXPIRY_MS = 1_000;
 
-    private final InetSocketAddress server;
-    private final RedisLogin login;
-    private @Nullable RedisConnection connection;
-    private boolean hasExpireTime;
+    private final RedisConnection redis;
+    private @Nullable Boolean knowsExpireTime;
 
     /**
      * The content of a key.
@@ -43,8 +40,7 @@ public final class RedisDumps implements AutoCloseable {
     }
 
     public RedisDumps(InetSocketAddress server, RedisLogin login) {
-        this.server = server;
-        this.login = login;
+        this.redis = new RedisConnection(server, login);
     }
 
     public long size() throws IOException {
@@ -62,7 +58,7 @@ public final class RedisDumps implements AutoCloseable {
      * if the server does not tell.
      */
     public String version() throws IOException {
-        if (!(connected().call("INFO") instanceof Reply.Text info)) {
+        if (!(redis.call("INFO") instanceof Reply.Text info)) {
             return "";
         }
         List<String> lines = info.value()
@@ -91,6 +87,10 @@ public final class RedisDumps implements AutoCloseable {
 
     /** Returns those of the keys that exist. */
     public Map<String, Value> read(List<String> keys, Map<String, Value> known) throws IOException {
+        if (knowsExpireTime == null) {
+            knowsExpireTime = !(redis.call("PEXPIRETIME", "tidemark") instanceof Reply.Refusal);
+        }
+        boolean hasExpireTime = knowsExpireTime;
         List<Reply> dumps = callEach(keys, key -> List.of("DUMP", key));
         long nowMs = hasExpireTime ? 0 : timeMs();
         List<Reply> expiries = callEach(keys, key -> List.of(hasExpireTime ? "PEXPIRETIME" : "PTTL", key));
@@ -180,7 +180,7 @@ public final class RedisDumps implements AutoCloseable {
         List<List<String>> commands = keys.stream().map(command).toList();
         List<Reply> replies;
         try {
-            replies = connected().call(commands);
+            replies = redis.call(commands);
         } catch (RedisConnection.TooLargeException e) {
             throw new IOException("its values are too large", e);
         }
@@ -192,31 +192,8 @@ public final class RedisDumps implements AutoCloseable {
         return replies;
     }
 
-    private RedisConnection connected() throws IOException {
-        RedisConnection redis = connection;
-        if (redis == null) {
-            redis = new RedisConnection();
-            connection = redis;
-            redis.renewBudget();
-            redis.connect(
-                    server.isUnresolved() ? new InetSocketAddress(server.getHostString(), server.getPort()) : server,
-                    login);
-            hasExpireTime = !(redis.call("PEXPIRETIME", "tidemark") instanceof Reply.Refusal);
-        }
-        redis.renewBudget();
-        return redis;
-    }
-
     @Override
     public void close() {
-        RedisConnection open = connection;
-        connection = null;
-        try {
-            if (open != null) {
-                open.close();
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        redis.close();
     }
 }

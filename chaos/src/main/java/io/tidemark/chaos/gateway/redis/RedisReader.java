@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Passes the keys of one database of a Redis server to a caller as rows, and keeps none. It uses only commands that change
@@ -33,9 +32,7 @@ public final class RedisReader implements AutoCloseable {
 
     private static final int ELEMENT_BYTES = 100;
 
-    private final InetSocketAddress server;
-    private final RedisLogin login;
-    private @Nullable RedisConnection connection;
+    private final RedisConnection redis;
 
     /** @param name with one character for each byte */
     public record Key(String name, KeyType type, boolean isExpiring) {}
@@ -65,19 +62,13 @@ public final class RedisReader implements AutoCloseable {
 
     /** Creates a reader, which connects when it first reads. */
     public RedisReader(InetSocketAddress server, RedisLogin login) {
-        this.server = server;
-        this.login = login;
+        this.redis = new RedisConnection(server, login);
     }
 
     /** Returns the number of keys; 0 if the server does not tell. */
     public long size() throws IOException {
-        try {
-            Reply size = connected().call("DBSIZE");
-            return size instanceof Reply.Refusal ? 0 : size.number();
-        } catch (IOException e) {
-            close();
-            throw e;
-        }
+        Reply size = redis.call("DBSIZE");
+        return size instanceof Reply.Refusal ? 0 : size.number();
     }
 
     /** Passes on each key that begins with the prefix once, in any order. The prefix has no wildcards. */
@@ -86,7 +77,7 @@ public final class RedisReader implements AutoCloseable {
             SeenNames seen = new SeenNames();
             String cursor = "0";
             do {
-                Reply page = connected().call("SCAN", cursor, "MATCH", prefix + "*", "COUNT", "" + 5 * PAGE);
+                Reply page = redis.call("SCAN", cursor, "MATCH", prefix + "*", "COUNT", "" + 5 * PAGE);
                 if (page instanceof Reply.Refusal refusal) {
                     throw new UnlistedException("Redis refuses to list its keys with " + refusal.code());
                 }
@@ -100,25 +91,8 @@ public final class RedisReader implements AutoCloseable {
                 read(typed(names, receiver), receiver);
             } while (!cursor.equals("0") && !receiver.hasEnough());
         } catch (RedisConnection.TooLargeException e) {
-            close();
             throw new UnlistedException("the keys of Redis are too large");
-        } catch (IOException e) {
-            close();
-            throw e;
         }
-    }
-
-    private RedisConnection connected() throws IOException {
-        RedisConnection open = connection;
-        if (open != null) {
-            open.renewBudget();
-            return open;
-        }
-        RedisConnection redis = new RedisConnection();
-        connection = redis;
-        redis.renewBudget();
-        redis.connect(server, login);
-        return redis;
     }
 
     private List<Key> typed(List<String> all, Receiver receiver) throws IOException {
@@ -127,10 +101,10 @@ public final class RedisReader implements AutoCloseable {
                 .forEach(name -> receiver.onUnreadable(name, "one has a name of more than " + LONGEST_KEY + " bytes"));
         List<String> names =
                 all.stream().filter(name -> name.length() <= LONGEST_KEY).toList();
-        List<Reply> types = connected()
-                .call(names.stream().map(name -> List.of("TYPE", name)).toList());
-        List<Reply> lives = connected()
-                .call(names.stream().map(name -> List.of("PTTL", name)).toList());
+        List<Reply> types =
+                redis.call(names.stream().map(name -> List.of("TYPE", name)).toList());
+        List<Reply> lives =
+                redis.call(names.stream().map(name -> List.of("PTTL", name)).toList());
         List<Key> keys = new ArrayList<>();
         for (int index = 0; index < names.size(); index++) {
             String name = names.get(index);
@@ -151,10 +125,9 @@ public final class RedisReader implements AutoCloseable {
     }
 
     private void read(List<Key> keys, Receiver receiver) throws IOException {
-        List<Reply> sizes = connected()
-                .call(keys.stream()
-                        .map(key -> List.of(key.type().sizeCommand(), key.name()))
-                        .toList());
+        List<Reply> sizes = redis.call(keys.stream()
+                .map(key -> List.of(key.type().sizeCommand(), key.name()))
+                .toList());
         List<Key> batch = new ArrayList<>();
         long bytes = 0;
         for (int index = 0; index < keys.size() && !receiver.hasEnough(); index++) {
@@ -184,12 +157,10 @@ public final class RedisReader implements AutoCloseable {
     private void readWhole(List<Key> keys, Receiver receiver) throws IOException {
         List<Reply> replies;
         try {
-            replies = connected()
-                    .call(keys.stream()
-                            .map(key -> key.type().contentCommand(key.name()))
-                            .toList());
+            replies = redis.call(keys.stream()
+                    .map(key -> key.type().contentCommand(key.name()))
+                    .toList());
         } catch (RedisConnection.TooLargeException e) {
-            close();
             for (Key key : keys) {
                 if (keys.size() == 1) {
                     receiver.onUnreadable(key.name(), "one is too large");
@@ -214,11 +185,9 @@ public final class RedisReader implements AutoCloseable {
         do {
             Reply page;
             try {
-                page = connected()
-                        .call(List.of(key.type().pageCommand(key.name(), from, PAGE)))
+                page = redis.call(List.of(key.type().pageCommand(key.name(), from, PAGE)))
                         .get(0);
             } catch (RedisConnection.TooLargeException e) {
-                close();
                 receiver.onUnreadable(key.name(), "one is too large");
                 return;
             }
@@ -243,11 +212,7 @@ public final class RedisReader implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
-        RedisConnection open = connection;
-        connection = null;
-        if (open != null) {
-            open.close();
-        }
+    public void close() {
+        redis.close();
     }
 }

@@ -4,6 +4,7 @@ import io.tidemark.Cluster;
 import io.tidemark.chaos.judge.inject.Leaders;
 import io.tidemark.chaos.judge.inject.Nemesis;
 import io.tidemark.chaos.judge.inject.Profile;
+import io.tidemark.chaos.judge.inject.StepFault;
 import io.tidemark.chaos.judge.inject.Trial;
 import io.tidemark.chaos.judge.observe.Groups;
 import io.tidemark.chaos.judge.observe.Hit;
@@ -165,7 +166,7 @@ final class LiveInjector implements Injector {
                 .orElseGet(() -> trial.missed(isAtOutput));
         if (!trial.isKill() && result.outcome() != Outcome.NOT_REACHED) {
             application.session().note(result.story());
-            if (trial.fault().needsRecordsAfterwards()) {
+            if (!trial.fault().has(StepFault.Trait.COVERED_BY_LATER_INPUT)) {
                 workload.sendMore();
             }
         }
@@ -222,8 +223,9 @@ final class LiveInjector implements Injector {
                 .findFirst()
                 // Whether a restart may have hidden a loss is decided when it is made.
                 .filter(instance -> instance != Groups.RESTART && (!wasStable || instance != victim))
-                .filter(instance ->
-                        !trial.isKill() && !trial.fault().rebalances() && instances.plannedStarts() == plannedStarts)
+                .filter(instance -> !trial.isKill()
+                        && !trial.fault().has(StepFault.Trait.REBALANCES)
+                        && instances.plannedStarts() == plannedStarts)
                 .map(instance -> wasStable ? OTHER_REBALANCE : EARLIER_REBALANCE);
         found.filter(any -> isRepetition).ifPresent(usualOverlaps::add);
         return found.filter(overlap -> !usualOverlaps.contains(overlap));

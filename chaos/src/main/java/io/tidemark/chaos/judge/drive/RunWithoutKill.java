@@ -5,6 +5,7 @@ import io.tidemark.ClusterSecrets;
 import io.tidemark.chaos.judge.check.GroupProgress;
 import io.tidemark.chaos.judge.exact.Outcome;
 import io.tidemark.chaos.judge.exact.SameRecords;
+import io.tidemark.chaos.judge.loop.Course;
 import io.tidemark.chaos.judge.loop.RepeatedTestCourse;
 import io.tidemark.chaos.judge.observe.Traffic;
 import io.tidemark.chaos.judge.observe.Trigger;
@@ -17,8 +18,8 @@ import io.tidemark.spi.TestRepeater.Settings;
 import io.tidemark.spi.TestRun;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /** The first run of a test. It records the requests of the application, and the state to which the other runs are compared. */
@@ -138,27 +139,21 @@ final class RunWithoutKill implements TestRun {
         return plan.requests().stream().anyMatch(request -> request.kind().apiKey() == null);
     }
 
-    /**
-     * Waits until the application of a later run has finished, if any topic is compared.
-     *
-     * @param isOver ends the wait
-     * @return false if the application has not committed as much as in this run, for example because it does so only when it
-     *     is stopped
-     */
-    boolean awaitWork(Cluster cluster, Traffic traffic, BooleanSupplier isOver) {
-        if (settings.sameRecords().isEmpty()) {
-            return false;
-        }
-        BooleanSupplier isCommitted = () -> GroupProgress.backlog(progress, cluster, traffic.groups()::commitsFor)
+    /** Returns a wait until the application of a later run has finished. It ends at once unless it is needed and a topic is compared. */
+    Course untilDone(Session later, boolean isNeeded) {
+        boolean waits = isNeeded && !settings.sameRecords().isEmpty();
+        return new RepeatedTestCourse(
+                new Waits(later.cluster::requireNoHalt),
+                PATIENCE,
+                duration,
+                () -> !waits || isCommitted(later),
+                () -> waits ? records.lackingIn(outcomeOf(later.cluster)) : Set.of());
+    }
+
+    /** Returns true if the application of a later run has committed as much as in this run. It may do so only when it is stopped. */
+    boolean isCommitted(Session later) {
+        return GroupProgress.backlog(progress, later.cluster, later.traffic.groups()::commitsFor)
                 .isEmpty();
-        new RepeatedTestCourse(
-                        new Waits(cluster::requireNoHalt),
-                        PATIENCE,
-                        duration,
-                        isCommitted,
-                        () -> records.lackingIn(outcomeOf(cluster)))
-                .awaitOr(isOver);
-        return !isOver.getAsBoolean() && isCommitted.getAsBoolean();
     }
 
     /** Returns true if records are missing in the compared topics. */

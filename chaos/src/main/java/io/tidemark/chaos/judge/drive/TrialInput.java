@@ -9,7 +9,6 @@ import io.tidemark.chaos.judge.trials.Backlog;
 import io.tidemark.chaos.judge.trials.OutputCheck;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -30,9 +29,6 @@ final class TrialInput implements Workload {
     static final int RECORDS = 14;
     static final int KEYS = 7;
 
-    private static final Duration LONGEST_LATENCY = Duration.ofSeconds(1);
-    /** A fault that holds a request has to end before the client gives up on it, after 30 seconds. */
-    private static final Duration LONGEST_SLOWNESS = Duration.ofSeconds(12);
     /** Neither UTF-8 nor valid in a common format. */
     private static final String UNREADABLE = "fffeff";
 
@@ -100,13 +96,8 @@ final class TrialInput implements Workload {
     }
 
     @Override
-    public Duration latency() {
-        return Collections.min(List.of(backlog.latency(), LONGEST_LATENCY));
-    }
-
-    @Override
-    public Duration slowness() {
-        return Collections.min(List.of(backlog.latency().minus(latency()), LONGEST_SLOWNESS));
+    public Duration duration() {
+        return backlog.latency();
     }
 
     @Override

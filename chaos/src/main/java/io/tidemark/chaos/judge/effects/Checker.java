@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,6 +18,10 @@ import java.util.stream.Stream;
 public final class Checker {
     private final Model model;
     private final Policy policy;
+
+    /** The inputs whose effects the baseline has seen. With windows, those of its last round come only with later input. */
+    private final Set<Long> finishedInBaseline;
+
     private final Exclusions exclusions = new Exclusions();
     private final List<Phase> read = new ArrayList<>();
 
@@ -38,6 +41,11 @@ public final class Checker {
         this.model = new Model(baseline, allowances);
         this.policy = policy;
         this.rest = baseline.last();
+        List<Sample> all = baseline.samples();
+        this.finishedInBaseline = all.stream()
+                .limit(all.size() - (allowances.hasWindows() ? Rounds.SIZE : 0))
+                .map(Sample::number)
+                .collect(Collectors.toSet());
     }
 
     public static Assessment check(History history, Allowances allowances, Policy policy) {
@@ -52,14 +60,14 @@ public final class Checker {
     public Assessment check(History history) {
         history.phases().subList(read.size(), history.phases().size()).forEach(this::read);
         Snapshot now = history.now();
-        Outcomes outcomes = outcomes(now, Rounds.SIZE, rule -> true);
+        Outcomes outcomes = outcomes(now, Rounds.SIZE);
         List<Deviation> current = exclusions.applyTo(Stream.concat(
                         outcomes.deviations().stream(), model.compareTotals(rest, now, outcomes.undone()).stream())
                 .toList());
         List<Deviation> all = Stream.concat(exclusions.applyTo(earlier).stream(), current.stream())
                 .toList();
         boolean isOutdated =
-                !Exclusions.ofBaseline(findings(current), finishedInBaseline()).isEmpty()
+                !Exclusions.ofBaseline(findings(current), finishedInBaseline).isEmpty()
                         || now.places().values().stream()
                                 .anyMatch(place -> !Detour.isForDeadLetters(place) && model.hasComeLate(place, now));
         boolean isAllLeftOut = !exclusions.incomparable().isEmpty()
@@ -81,15 +89,6 @@ public final class Checker {
                 isOutdated);
     }
 
-    /** Returns the inputs whose effects the baseline has seen. With windows, those of its last round come only with later input. */
-    private Set<Long> finishedInBaseline() {
-        List<Sample> all = model.baseline().samples();
-        return all.stream()
-                .limit(all.size() - (model.allowances().hasWindows() ? Rounds.SIZE : 0))
-                .map(Sample::number)
-                .collect(Collectors.toSet());
-    }
-
     /** Returns the first one for each input in each place, or for each total. */
     private List<Deviation> findings(List<Deviation> all) {
         Set<List<Object>> seen = new HashSet<>();
@@ -102,14 +101,14 @@ public final class Checker {
                 .toList();
     }
 
-    private Outcomes outcomes(Snapshot now, int firstInput, Predicate<Rule> which) {
+    private Outcomes outcomes(Snapshot now, int firstInput) {
         List<Sample> samples = now.samples()
                 .subList(
                         Math.min(firstInput, now.samples().size()),
                         now.samples().size());
         Set<String> written = new HashSet<>(answers);
         written.addAll(answersIn(now));
-        return new Outcomes(model, policy, now, samples, model.compareInputs(now, samples, which), written);
+        return new Outcomes(model, policy, now, samples, model.compareInputs(now, samples), written);
     }
 
     private static List<String> answersIn(Snapshot snapshot) {
@@ -121,7 +120,7 @@ public final class Checker {
 
     /** Returns how the input between two snapshots deviates, whatever came before. */
     public List<Deviation> deviationsBetween(Snapshot before, Snapshot after) {
-        Outcomes outcomes = outcomes(after, before.samples().size(), rule -> true);
+        Outcomes outcomes = outcomes(after, before.samples().size());
         return exclusions.applyTo(Stream.concat(
                         outcomes.deviations().stream(), model.compareTotals(before, after, outcomes.undone()).stream())
                 .toList());
@@ -164,11 +163,11 @@ public final class Checker {
 
     private void onInput(Phase phase) {
         Snapshot now = phase.end();
-        Outcomes outcomes = outcomes(now, Rounds.SIZE, rule -> true);
+        Outcomes outcomes = outcomes(now, Rounds.SIZE);
         List<Deviation> totals = model.compareTotals(rest, now, outcomes.undone());
         List<Deviation> all =
                 Stream.concat(outcomes.deviations().stream(), totals.stream()).toList();
-        Exclusions.ofBaseline(all, finishedInBaseline())
+        Exclusions.ofBaseline(all, finishedInBaseline)
                 .forEach(one -> exclusions.add(
                         one,
                         "the effects of input that was processed without a fault have changed afterwards: "
@@ -204,8 +203,7 @@ public final class Checker {
 
     private void onSingle(Phase phase) {
         Snapshot now = phase.end();
-        for (Deviation one :
-                outcomes(now, now.samples().size() - 1, rule -> true).deviations()) {
+        for (Deviation one : outcomes(now, now.samples().size() - 1).deviations()) {
             String place = one.place().name();
             if (one.isFinal() && one.damage() == Damage.UNEXPECTED) {
                 earlier.add(one);

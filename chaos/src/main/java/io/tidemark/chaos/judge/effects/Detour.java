@@ -1,5 +1,6 @@
 package io.tidemark.chaos.judge.effects;
 
+import io.tidemark.chaos.judge.check.DeadLetters;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.effects.Names;
 import java.util.ArrayList;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -26,7 +26,6 @@ record Detour(
         boolean isOnTheWay,
         boolean excusesLoss,
         boolean isAnswer) {
-    private static final Pattern DEAD_LETTERS = Pattern.compile("(?i)(^|[._-])dl[tq]($|[._-])|dead[._-]?letter");
 
     /** @param answers the places that were written when the only faults had been kills */
     static Map<Long, List<Detour>> all(Model model, Snapshot now, Set<String> answers) {
@@ -56,7 +55,7 @@ record Detour(
     }
 
     static boolean isForDeadLetters(Place place) {
-        return DEAD_LETTERS.matcher(place.topic()).find();
+        return DeadLetters.hasUsualName(place.topic());
     }
 
     /** Returns true if undisturbed input like this one goes there too. */
@@ -172,19 +171,11 @@ record Detour(
     }
 
     Deviation deviation(Sample sample, Doubt doubt) {
-        return new Deviation(
-                Damage.UNEXPECTED,
-                place,
-                sample.input(),
-                "",
-                "",
-                "left " + place.count(Math.max(1, effects.size()))
-                        + (isOnTheWay && place.kind() == Place.Kind.TABLE
-                                ? ", where none stays without a fault"
-                                : ", which gets none without a fault"),
-                TwinComparison.wheres(effects),
-                false,
-                place.kind() != Place.Kind.TABLE,
-                doubt);
+        String usual = isOnTheWay && place.kind() == Place.Kind.TABLE ? ", where none stays" : ", which gets none";
+        String what = "left " + place.count(Math.max(1, effects.size())) + usual + " without a fault";
+        return Deviation.ofInput(Damage.UNEXPECTED, place, sample, "", what)
+                .shownBy(effects)
+                .settledIf(place.kind() != Place.Kind.TABLE)
+                .with(doubt);
     }
 }

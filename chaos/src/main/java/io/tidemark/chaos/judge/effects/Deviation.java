@@ -28,6 +28,19 @@ public record Deviation(
         boolean isUnfinished,
         boolean isFinal,
         @Nullable Doubt doubt) {
+    private static final int MOST_PLACES = 6;
+
+    /** Returns one of a single input that is done, and that further work may mend. */
+    static Deviation ofInput(Damage damage, Place place, Sample sample, String field, String what) {
+        return new Deviation(damage, place, sample.input(), field, "", what, List.of(), false, false, null);
+    }
+
+    /** Returns one of a total, which further work may mend. */
+    static Deviation ofTotal(Damage damage, Place place, Gauge total, String what) {
+        return new Deviation(
+                damage, place, null, total.field(), total.nameIn(place), what, List.of(), false, false, null);
+    }
+
     /** Returns the name by which a test leaves it out of the comparison. */
     public String name() {
         return field.isEmpty() ? place.name() : place.name() + "." + field;
@@ -52,7 +65,17 @@ public record Deviation(
 
     /** Returns it as one that no further work can mend. */
     Deviation settled() {
-        return new Deviation(damage, place, input, field, subject, what, evidence, isUnfinished, true, doubt);
+        return settledIf(true);
+    }
+
+    Deviation settledIf(boolean isSettled) {
+        return new Deviation(damage, place, input, field, subject, what, evidence, isUnfinished, isSettled, doubt);
+    }
+
+    Deviation shownBy(List<Effect> effects) {
+        List<String> where =
+                effects.stream().limit(MOST_PLACES).map(Effect::where).toList();
+        return new Deviation(damage, place, input, field, subject, what, where, isUnfinished, isFinal, doubt);
     }
 
     Deviation with(@Nullable Doubt other) {

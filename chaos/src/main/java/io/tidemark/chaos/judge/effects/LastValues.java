@@ -190,19 +190,9 @@ record LastValues(Place place, List<Effect> afterSingle, List<Effect> afterRound
                             : found.map(row -> "is " + shown(row, field, number) + " instead of ")
                                             .orElse("lacks ")
                                     + shown(wanted, field, number);
-                    return new Deviation(
-                            Damage.WRONG_VALUE,
-                            now.stateOf(place),
-                            null,
-                            field,
-                            cell.nameIn(place),
-                            what,
-                            List.of(),
-                            false,
-                            false,
-                            fields().size() > 1 && Doubts.isBookkeeping(field)
-                                    ? new Doubts(place).ofValue(field, true, true)
-                                    : null);
+                    boolean hasSign = fields().size() > 1 && Doubts.isBookkeeping(field);
+                    return Deviation.ofTotal(Damage.WRONG_VALUE, now.stateOf(place), cell, what)
+                            .with(hasSign ? new Doubts(place).ofValue(field, true, true) : null);
                 });
     }
 

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -263,12 +262,12 @@ public final class Model {
     }
 
     /** Returns how the effects of these inputs differ from those of their twins. */
-    List<Deviation> compareInputs(Snapshot now, List<Sample> samples, Predicate<Rule> which) {
+    List<Deviation> compareInputs(Snapshot now, List<Sample> samples) {
         ids.add(now.samples());
         List<Deviation> found = new ArrayList<>();
         for (Rule rule : rules.values()) {
             Place place = now.places().get(rule.place().name());
-            if (place != null && which.test(rule)) {
+            if (place != null) {
                 rule.compareInputs(place, samples, twins::hasTwin, baseline.timesAt(now))
                         .forEach(one -> found.add(weighed(one)));
             }

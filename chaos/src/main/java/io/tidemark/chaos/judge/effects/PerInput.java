@@ -236,17 +236,10 @@ final class PerInput {
         for (Sample sample : samples) {
             List<Effect> own = effects.getOrDefault(sample.number(), List.of());
             if (sample.input().fate() == InputFate.ABORTED && !own.isEmpty()) {
-                found.add(new Deviation(
-                        Damage.ABORTED_VISIBLE,
-                        place,
-                        sample.input(),
-                        "",
-                        "",
-                        "was aborted in the input, and left " + place.count(own.size()),
-                        TwinComparison.wheres(own),
-                        false,
-                        true,
-                        null));
+                String what = "was aborted in the input, and left " + place.count(own.size());
+                found.add(Deviation.ofInput(Damage.ABORTED_VISIBLE, place, sample, "", what)
+                        .shownBy(own)
+                        .settled());
             }
         }
         if (!isOverwritten() || samples.size() % Rounds.SIZE == 0) {

@@ -85,7 +85,7 @@ public record Place(
         return kind == Kind.TOPIC ? name : "";
     }
 
-    Place with(List<Effect> others) {
+    public Place with(List<Effect> others) {
         return new Place(name, service, kind, others, generated, traits, old, floats);
     }
 
@@ -93,16 +93,13 @@ public record Place(
         return new Place(name, service, kind, effects, generated, traits, old, columns);
     }
 
-    Place with(Trait trait) {
-        return new Place(
-                name,
-                service,
-                kind,
-                effects,
-                generated,
-                Stream.concat(traits.stream(), Stream.of(trait)).collect(Collectors.toSet()),
-                old,
-                floats);
+    public Place with(Set<Trait> more) {
+        Set<Trait> all = Stream.concat(traits.stream(), more.stream()).collect(Collectors.toUnmodifiableSet());
+        return new Place(name, service, kind, effects, generated, all, old, floats);
+    }
+
+    public Place named(String other) {
+        return new Place(other, service, kind, effects, generated, traits, old, floats);
     }
 
     Place emptied() {
@@ -127,7 +124,7 @@ public record Place(
     }
 
     /** Returns a topic as the table of the last record of each key, and any other place as it is. */
-    Place compacted() {
+    public Place compacted() {
         if (kind != Kind.TOPIC) {
             return this;
         }

@@ -122,6 +122,6 @@ public final class PreparedRows {
                 effects.add(row.deleted());
             }
         }
-        return place.with(effects).with(Place.Trait.PREPARED);
+        return place.with(effects).with(Set.of(Place.Trait.PREPARED));
     }
 }

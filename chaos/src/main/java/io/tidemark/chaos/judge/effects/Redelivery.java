@@ -70,18 +70,11 @@ public record Redelivery(Model model) {
                 && !SecretRule.hidesUnder(place.name())
                 && !SecretRule.hidesUnder(change.row());
         Doubts doubts = new Doubts(place);
-        return new Deviation(
-                Damage.UNEXPECTED,
-                place,
-                sample.input(),
-                field,
-                "",
-                "changed " + place.name() + "." + field + " once more when it was delivered again"
-                        + (isShown ? ", from " + shown(change.before()) + " to " + shown(change.after()) : ""),
-                List.of(),
-                false,
-                true,
-                doubts.ofPlace()
+        String what = "changed " + place.name() + "." + field + " once more when it was delivered again"
+                + (isShown ? ", from " + shown(change.before()) + " to " + shown(change.after()) : "");
+        return Deviation.ofInput(Damage.UNEXPECTED, place, sample, field, what)
+                .settled()
+                .with(doubts.ofPlace()
                         .orElseGet(() -> doubts.ofValue(field, !change.doubt().isEmpty(), true)));
     }
 

@@ -114,17 +114,9 @@ record RunningSum(PerInput inputs, String field, String feature, int sign, Strin
         if (chains(now, place) <= chains(before, place)) {
             return Optional.empty();
         }
-        return Optional.of(new Deviation(
-                Damage.WRONG_VALUE,
-                place,
-                null,
-                field,
-                place.name() + "." + field,
-                "has a value that is not an earlier one " + (sign < 0 ? "minus" : "plus") + " the " + feature
-                        + " of its input, as each value is without a fault",
-                List.of(),
-                false,
-                false,
-                new Doubts(place).ofValue(field, Totals.hasDoubtfulName(field), true)));
+        String what = "has a value that is not an earlier one " + (sign < 0 ? "minus" : "plus") + " the " + feature
+                + " of its input, as each value is without a fault";
+        return Optional.of(Deviation.ofTotal(Damage.WRONG_VALUE, place, new Gauge(field, null), what)
+                .with(new Doubts(place).ofValue(field, Totals.hasDoubtfulName(field), true)));
     }
 }

@@ -116,19 +116,12 @@ record SharedValue(Field original, Field copy) {
                 doubts.mayBeLog(),
                 true,
                 "another value in " + copy.name() + " than in " + original.name());
+        String what = "has " + doubt.narrower() + ". Without a fault, they are equal";
         return disagreeing(now, inBoth(now, samples)).stream()
-                .map(sample -> new Deviation(
-                        Damage.UNEXPECTED,
-                        now.stateOf(original.place()),
-                        sample.input(),
-                        original.path(),
-                        "",
-                        "has another value in " + copy.name() + " than in " + original.name()
-                                + ". Without a fault, they are equal",
-                        TwinComparison.wheres(copy.inputs().byInput(place).getOrDefault(sample.number(), List.of())),
-                        false,
-                        false,
-                        doubt))
+                .map(sample -> Deviation.ofInput(
+                                Damage.UNEXPECTED, now.stateOf(original.place()), sample, original.path(), what)
+                        .shownBy(copy.inputs().byInput(place).getOrDefault(sample.number(), List.of()))
+                        .with(doubt))
                 .toList();
     }
 }

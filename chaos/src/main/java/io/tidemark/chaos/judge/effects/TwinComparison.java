@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares the effects of one input in one place with those of its twin, and its repeats with each other. */
 final class TwinComparison {
-    private static final int MOST_PLACES = 6;
 
     private final PerInput rule;
     private final Contents contents;
@@ -204,11 +203,7 @@ final class TwinComparison {
 
     private void add(Damage damage, String field, String what, @Nullable Doubt doubt, boolean isUnfinished) {
         boolean isFinal = damage != Damage.LOST && (field.isEmpty() || !rule.mayBeUpdated(place));
-        found.add(new Deviation(
-                damage, place, sample.input(), field, "", what, wheres(own), isUnfinished, isFinal, doubt));
-    }
-
-    static List<String> wheres(List<Effect> effects) {
-        return effects.stream().limit(MOST_PLACES).map(Effect::where).toList();
+        found.add(new Deviation(damage, place, sample.input(), field, "", what, List.of(), isUnfinished, isFinal, doubt)
+                .shownBy(own));
     }
 }

@@ -5,7 +5,6 @@ import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.secrets.SecretRule;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,7 +22,7 @@ record Entries(Set<String> ignored, Set<Target> compacted) {
         List<Entry> entries = new ArrayList<>();
         for (Place place : outcome.places()) {
             Target target = Target.of(place);
-            for (Effect effect : compacted.contains(target) ? lastOfEachKey(place) : place.effects()) {
+            for (Effect effect : (compacted.contains(target) ? place.compacted() : place).effects()) {
                 boolean isOrdered =
                         target.kind() == Target.Kind.TOPIC && !effect.key().isEmpty();
                 entries.add(new Entry(
@@ -40,12 +39,6 @@ record Entries(Set<String> ignored, Set<Target> compacted) {
                 .map(this::normalized)
                 .sorted(Comparator.comparing(entry -> entry.target().kind()))
                 .toList();
-    }
-
-    private static List<Effect> lastOfEachKey(Place topic) {
-        Map<String, Effect> last = new LinkedHashMap<>();
-        topic.effects().forEach(record -> last.put(record.key(), record));
-        return List.copyOf(last.values());
     }
 
     private Entry normalized(Entry entry) {

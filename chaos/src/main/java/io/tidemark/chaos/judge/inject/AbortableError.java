@@ -2,8 +2,6 @@ package io.tidemark.chaos.judge.inject;
 
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.chaos.judge.observe.Hit;
-import io.tidemark.chaos.judge.observe.Step;
-import io.tidemark.chaos.judge.observe.Step.Role;
 import io.tidemark.requests.ClientFault;
 
 /** A send in a transaction fails, so that the application must abort. */
@@ -14,12 +12,11 @@ final class AbortableError extends StepFault {
     private static final short ABORTABLE_PRODUCE = 11;
 
     AbortableError() {
-        super(ClientFault.ABORTED_TRANSACTION, "an aborted transaction at", NEEDS);
-    }
-
-    @Override
-    public boolean appliesTo(Step step) {
-        return step.role() == Role.PRODUCE && step.isInTransaction();
+        super(
+                ClientFault.ABORTED_TRANSACTION,
+                "an aborted transaction at",
+                NEEDS,
+                step -> step.isSend() && step.isInTransaction());
     }
 
     @Override

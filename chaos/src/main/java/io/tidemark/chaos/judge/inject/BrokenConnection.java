@@ -4,32 +4,22 @@ import io.tidemark.chaos.judge.observe.Hit;
 import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.chaos.judge.observe.Step.Role;
 import io.tidemark.requests.ClientFault;
+import java.util.function.Predicate;
 
 /** The connection to a service breaks: before a request arrives, or when the service has done the work. */
 final class BrokenConnection extends ServiceFault {
-    private final boolean isAfterWork;
 
-    BrokenConnection(boolean isAfterWork) {
-        super(
-                isAfterWork ? ClientFault.LOSE_SERVICE_ANSWER : ClientFault.BROKEN_CONNECTION,
-                isAfterWork ? "a lost answer to" : "a broken connection at",
-                false);
-        this.isAfterWork = isAfterWork;
-    }
+    static final StepFault BEFORE_WORK = new BrokenConnection(
+            ClientFault.BROKEN_CONNECTION, "a broken connection at", Step::isToService, Trait.BREAKS_CONNECTIONS);
+    static final StepFault AFTER_WORK = new BrokenConnection(
+            ClientFault.LOSE_SERVICE_ANSWER,
+            "a lost answer to",
+            step -> step.role() == Role.SERVICE,
+            Trait.BREAKS_CONNECTIONS,
+            Trait.AT_RESPONSE);
 
-    @Override
-    public boolean appliesTo(Step step) {
-        return isAfterWork ? step.role() == Role.SERVICE : step.isToService();
-    }
-
-    @Override
-    public boolean beginsAtAnswer() {
-        return isAfterWork;
-    }
-
-    @Override
-    public boolean breaksConnections() {
-        return true;
+    private BrokenConnection(ClientFault kind, String words, Predicate<Step> isPossibleAt, Trait... traits) {
+        super(kind, words, false, isPossibleAt, traits);
     }
 
     @Override
@@ -39,6 +29,6 @@ final class BrokenConnection extends ServiceFault {
 
     @Override
     String end(Hit hit, Nemesis nemesis) {
-        return isAfterWork ? "lost the answer to " + hit.request() : "lost its connection " + hit.point();
+        return has(Trait.AT_RESPONSE) ? "lost the answer to " + hit.request() : "lost its connection " + hit.point();
     }
 }

@@ -9,22 +9,12 @@ import java.util.stream.Stream;
 /** The groups of the instance get another coordinator while a request is on its way. */
 final class CoordinatorMove extends StepFault {
     CoordinatorMove() {
-        super(ClientFault.MOVE_COORDINATOR, "a new coordinator before", Zombie.NEEDS);
-    }
-
-    @Override
-    public boolean appliesTo(Step step) {
-        return step.changesKafka();
+        super(ClientFault.MOVE_COORDINATOR, "a new coordinator before", Zombie.NEEDS, Step::changesKafka);
     }
 
     @Override
     public Stream<Step> steps(Profile profile) {
         return profile.isInGroup() ? profile.cycle().with(Role.COMMIT) : Stream.empty();
-    }
-
-    @Override
-    public void begin(Hit hit, Nemesis nemesis) {
-        hit.exchange().hold();
     }
 
     @Override

@@ -13,18 +13,18 @@ import java.util.stream.Stream;
 /** One instance has all partitions and falls behind, so that a poll has records of several. Its first request fails. */
 final class ErrorInBacklog extends ServiceFault {
     ErrorInBacklog() {
-        super(ClientFault.SERVICE_ERROR, "an error in a backlog at", true);
+        super(
+                ClientFault.SERVICE_ERROR,
+                "an error in a backlog at",
+                true,
+                Step::isToService,
+                Trait.NEEDS_FURTHER_INPUT);
     }
 
     @Override
     public Stream<Step> steps(Profile profile) {
         boolean showsItsPolls = profile.isInGroup() && profile.cycle().has(Cycle.Trait.COMMITS_PROMPTLY);
         return super.steps(profile).filter(Step::isOutput).limit(showsItsPolls ? 1 : 0);
-    }
-
-    @Override
-    public boolean needsFurtherInput() {
-        return true;
     }
 
     @Override

@@ -12,12 +12,11 @@ import java.util.stream.Stream;
 /** A service fails until the application sends the record to a retry or dead letter topic, and that send fails too. */
 final class FailedDeadLetter extends ServiceFault {
     FailedDeadLetter() {
-        super(ClientFault.FAILED_SEND, "a failed dead letter after errors of", false);
-    }
-
-    @Override
-    public boolean appliesTo(Step step) {
-        return step.role() == Role.SERVICE;
+        super(
+                ClientFault.FAILED_SEND,
+                "a failed dead letter after errors of",
+                false,
+                step -> step.role() == Role.SERVICE);
     }
 
     @Override

@@ -11,12 +11,7 @@ final class FailedSend extends StepFault {
     static final String NEEDS = "needs a send outside of a transaction";
 
     FailedSend() {
-        super(ClientFault.FAILED_SEND, "a failed", NEEDS);
-    }
-
-    @Override
-    public boolean appliesTo(Step step) {
-        return step.isPlainSend();
+        super(ClientFault.FAILED_SEND, "a failed", NEEDS, Step::isPlainSend);
     }
 
     @Override

@@ -11,20 +11,20 @@ public final class Faults {
 
     public static List<StepFault> all() {
         return List.of(
-                new Kill(true),
-                new Kill(false),
+                Kill.AFTER,
+                Kill.BEFORE,
                 new KillDuringSlowStep(false),
                 new KillDuringSlowStep(true),
                 new TimedKill(1),
                 new TimedKill(2),
                 new TimedKill(3),
                 new ServiceError(),
-                new BrokenConnection(true),
+                BrokenConnection.AFTER_WORK,
                 new FailedSend(),
                 new AbortableError(),
                 new SlowRequest(),
                 new OrderlyStop(),
-                new BrokenConnection(false),
+                BrokenConnection.BEFORE_WORK,
                 new LostAnswer(),
                 new RetriableError(),
                 new ServiceAway(),
@@ -39,12 +39,12 @@ public final class Faults {
                 new RepeatedErrors(),
                 new CoordinatorMove(),
                 new SlowSend(),
-                new UnorderedTimestamps(false),
-                new UnorderedTimestamps(true),
-                new Tombstones(),
-                new DuplicateInput(),
-                new UnreadableInput(),
-                new AddedPartitions());
+                InputFault.timestamps(false),
+                InputFault.timestamps(true),
+                InputFault.tombstones(),
+                InputFault.duplicates(),
+                InputFault.unreadable(),
+                InputFault.addedPartition());
     }
 
     /** Returns the kinds that every application must survive. */
@@ -60,7 +60,7 @@ public final class Faults {
     }
 
     public static StepFault kill(boolean isAfterwards) {
-        return new Kill(isAfterwards);
+        return isAfterwards ? Kill.AFTER : Kill.BEFORE;
     }
 
     public static StepFault newMember() {

@@ -8,6 +8,7 @@ import io.tidemark.requests.ClientFault;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The instance is killed just before or just after a request. */
@@ -17,29 +18,18 @@ final class Kill extends StepFault {
     /** The time that the other instances get to take over before a killed one starts again. */
     private static final Duration TAKEOVER = Duration.ofSeconds(4);
 
-    private final boolean isAfterwards;
+    static final Kill AFTER =
+            new Kill("a kill after", step -> step.isOutput() || step.changesKafka(), Trait.AT_RESPONSE);
+    static final Kill BEFORE = new Kill("a kill before", step -> step.role() == Role.COMMIT && !step.isInTransaction());
 
-    Kill(boolean isAfterwards) {
-        super(ClientFault.KILL, isAfterwards ? "a kill after" : "a kill before", NEEDS);
-        this.isAfterwards = isAfterwards;
-    }
-
-    @Override
-    public boolean appliesTo(Step step) {
-        return isAfterwards
-                ? step.isOutput() || step.changesKafka()
-                : step.role() == Role.COMMIT && !step.isInTransaction();
+    private Kill(String words, Predicate<Step> isPossibleAt, Trait... traits) {
+        super(ClientFault.KILL, words, NEEDS, isPossibleAt, traits);
     }
 
     @Override
     public Stream<Step> steps(Profile profile) {
         return super.steps(profile)
                 .sorted(Comparator.comparing(Step::isInTransaction).thenComparing(step -> step.role() == Role.END));
-    }
-
-    @Override
-    public boolean beginsAtAnswer() {
-        return isAfterwards;
     }
 
     @Override

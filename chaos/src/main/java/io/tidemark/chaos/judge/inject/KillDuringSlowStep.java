@@ -18,13 +18,9 @@ final class KillDuringSlowStep extends StepFault {
         super(
                 ClientFault.KILL,
                 awaitsPeriodicCommit ? "a kill at a periodic commit during a slow" : "a kill during a slow",
-                Kill.NEEDS);
+                Kill.NEEDS,
+                Step::isOutput);
         this.awaitsPeriodicCommit = awaitsPeriodicCommit;
-    }
-
-    @Override
-    public boolean appliesTo(Step step) {
-        return step.isOutput();
     }
 
     @Override

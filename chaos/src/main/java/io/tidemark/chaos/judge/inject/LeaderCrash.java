@@ -8,7 +8,6 @@ import io.tidemark.chaos.gateway.Gateways;
 import io.tidemark.chaos.judge.observe.Cycle;
 import io.tidemark.chaos.judge.observe.Hit;
 import io.tidemark.chaos.judge.observe.Step;
-import io.tidemark.chaos.judge.observe.Step.Role;
 import io.tidemark.chaos.judge.observe.Timing;
 import io.tidemark.requests.ClientFault;
 import io.tidemark.state.NodeState;
@@ -21,22 +20,16 @@ import java.util.stream.Stream;
 /** A leader crashes with records that its followers do not have yet, in a cluster that survives the loss of a broker. */
 final class LeaderCrash extends StepFault {
     LeaderCrash() {
-        super(ClientFault.LEADER_CRASH, "a leader crash after", "needs a send to a topic with 2 replicas in sync");
-    }
-
-    @Override
-    public boolean appliesTo(Step step) {
-        return step.role() == Role.PRODUCE;
+        super(
+                ClientFault.LEADER_CRASH,
+                "a leader crash after",
+                "needs a send to a topic with 2 replicas in sync",
+                Step::isSend);
     }
 
     @Override
     public Stream<Step> steps(Profile profile) {
         return super.steps(profile).filter(step -> profile.replicated().contains(step.target()));
-    }
-
-    @Override
-    public void begin(Hit hit, Nemesis nemesis) {
-        hit.exchange().hold();
     }
 
     @Override

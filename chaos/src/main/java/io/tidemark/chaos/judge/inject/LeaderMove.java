@@ -14,12 +14,11 @@ final class LeaderMove extends StepFault {
     private static final int MOST_PARTITIONS_OF_A_TOPIC = 3;
 
     LeaderMove() {
-        super(ClientFault.MOVE_LEADER, "a leader change before", "needs topics with 2 replicas in sync");
-    }
-
-    @Override
-    public boolean appliesTo(Step step) {
-        return step.role() != Role.OTHER;
+        super(
+                ClientFault.MOVE_LEADER,
+                "a leader change before",
+                "needs topics with 2 replicas in sync",
+                step -> step.role() != Role.OTHER);
     }
 
     @Override

@@ -7,17 +7,12 @@ import io.tidemark.requests.ClientFault;
 /** A broker handles a request, and the connection breaks before the answer. */
 final class LostAnswer extends StepFault {
     LostAnswer() {
-        super(ClientFault.LOSE_ANSWER, "a lost answer to", "needs a write or a commit to Kafka");
-    }
-
-    @Override
-    public boolean appliesTo(Step step) {
-        return step.changesKafka();
-    }
-
-    @Override
-    public boolean beginsAtAnswer() {
-        return true;
+        super(
+                ClientFault.LOSE_ANSWER,
+                "a lost answer to",
+                "needs a write or a commit to Kafka",
+                Step::changesKafka,
+                Trait.AT_RESPONSE);
     }
 
     @Override

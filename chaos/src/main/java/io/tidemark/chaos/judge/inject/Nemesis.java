@@ -51,7 +51,7 @@ public final class Nemesis {
     public Trigger arm(Trial trial, Consumer<Hit> onBegun) {
         StepFault fault = trial.fault();
         Request wanted = trial.request();
-        boolean skipsOne = fault.beginsInMidBatch()
+        boolean skipsOne = fault.has(StepFault.Trait.IN_MID_BATCH)
                 && !workload.isSingle()
                 && traffic.cycle(trial.step().stage()).repeated().contains(trial.step());
         Set<Gateway> passedOnce = new HashSet<>();
@@ -61,7 +61,7 @@ public final class Nemesis {
                         : step.equals(trial.step())
                                 && fault.canBeginAt(exchange)
                                 && !(skipsOne && passedOnce.add(exchange.gateway())),
-                fault.beginsAtAnswer(),
+                fault.has(StepFault.Trait.AT_RESPONSE),
                 wanted == null ? Trigger.Needs.NEW_INPUT : Trigger.Needs.NOTHING,
                 hit -> {
                     traffic.journal().onFault(hit.instance(), trial.name());

@@ -12,21 +12,22 @@ import io.tidemark.requests.ClientFault;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A member joins the group in the middle of a batch, while all requests of that step are delayed. */
 class NewMember extends StepFault {
     NewMember() {
-        this("a new member during");
+        this("a new member during", Step::isOutput);
     }
 
-    NewMember(String words) {
-        super(ClientFault.NEW_MEMBER, words, "needs a classic group, or another group with 2 instances");
-    }
-
-    @Override
-    public boolean appliesTo(Step step) {
-        return step.isOutput();
+    NewMember(String words, Predicate<Step> isPossibleAt) {
+        super(
+                ClientFault.NEW_MEMBER,
+                words,
+                "needs a classic group, or another group with 2 instances",
+                isPossibleAt,
+                Trait.REBALANCES);
     }
 
     @Override
@@ -43,11 +44,6 @@ class NewMember extends StepFault {
             nemesis.instances.leave(
                     Collections.min(profile.instances(), Comparator.comparing(nemesis.traffic::isJoining)));
         }
-    }
-
-    @Override
-    public boolean rebalances() {
-        return true;
     }
 
     @Override

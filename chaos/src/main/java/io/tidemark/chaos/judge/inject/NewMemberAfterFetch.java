@@ -5,7 +5,6 @@ import io.tidemark.chaos.judge.observe.Cycle;
 import io.tidemark.chaos.judge.observe.GroupActivity;
 import io.tidemark.chaos.judge.observe.Hit;
 import io.tidemark.chaos.judge.observe.Step;
-import io.tidemark.chaos.judge.observe.Step.Role;
 import io.tidemark.chaos.judge.observe.Timing;
 import io.tidemark.chaos.judge.observe.Toxic;
 import io.tidemark.chaos.judge.report.Damage;
@@ -14,12 +13,7 @@ import java.util.stream.Stream;
 /** A rebalance comes right after a fetch, while an application that collects records has not begun to write them. */
 final class NewMemberAfterFetch extends NewMember {
     NewMemberAfterFetch() {
-        super("a new member after");
-    }
-
-    @Override
-    public boolean appliesTo(Step step) {
-        return step.role() == Role.FETCH;
+        super("a new member after", Step::isFetch);
     }
 
     @Override

@@ -13,12 +13,11 @@ import java.util.stream.Stream;
 /** The instance is told to stop while it has records in hand, as in a deployment. */
 final class OrderlyStop extends StepFault {
     OrderlyStop() {
-        super(ClientFault.ORDERLY_STOP, "an orderly stop during", Kill.NEEDS);
-    }
-
-    @Override
-    public boolean appliesTo(Step step) {
-        return step.isOutput() || step.role() == Role.FETCH;
+        super(
+                ClientFault.ORDERLY_STOP,
+                "an orderly stop during",
+                Kill.NEEDS,
+                step -> step.isOutput() || step.isFetch());
     }
 
     @Override

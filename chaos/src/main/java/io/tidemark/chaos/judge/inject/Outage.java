@@ -3,6 +3,7 @@ package io.tidemark.chaos.judge.inject;
 import io.tidemark.chaos.gateway.BackOffClock;
 import io.tidemark.chaos.judge.observe.Activity;
 import io.tidemark.chaos.judge.observe.Hit;
+import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.logged.CodeLine;
 import io.tidemark.requests.ClientFault;
@@ -15,8 +16,8 @@ import java.util.Set;
 abstract class Outage extends ServiceFault {
     static final Duration LONGEST = Duration.ofSeconds(10);
 
-    Outage(String words, boolean answersWithError) {
-        super(ClientFault.SERVICE_OUTAGE, words, answersWithError);
+    Outage(String words, boolean answersWithError, Trait... traits) {
+        super(ClientFault.SERVICE_OUTAGE, words, answersWithError, Step::isToService, traits);
     }
 
     /** Fails this request and the later ones. */
@@ -76,11 +77,6 @@ abstract class Outage extends ServiceFault {
         return CodeLine.ofApplication(List.of(thread.getStackTrace()), thread.getContextClassLoader())
                 .findAny()
                 .isPresent();
-    }
-
-    @Override
-    public boolean rebalances() {
-        return true;
     }
 
     @Override

@@ -10,7 +10,7 @@ final class RepeatedErrors extends Outage {
     private static final int ERRORS = 12;
 
     RepeatedErrors() {
-        super("repeated errors of", true);
+        super("repeated errors of", true, Trait.REBALANCES);
     }
 
     @Override

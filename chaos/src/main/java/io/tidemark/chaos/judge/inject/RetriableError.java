@@ -12,12 +12,7 @@ import java.util.stream.Stream;
 /** A broker refuses a request with an error after which clients send it again. Later requests may be on their way. */
 final class RetriableError extends StepFault {
     RetriableError() {
-        super(ClientFault.RETRIABLE_ERROR, "a retriable error of", FailedSend.NEEDS);
-    }
-
-    @Override
-    public boolean appliesTo(Step step) {
-        return step.changesKafka();
+        super(ClientFault.RETRIABLE_ERROR, "a retriable error of", FailedSend.NEEDS, Step::changesKafka);
     }
 
     @Override

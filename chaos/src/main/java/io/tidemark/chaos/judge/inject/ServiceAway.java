@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** A service breaks the connection of every request. Logins succeed, or a pool would hide the outage by waiting. */
 final class ServiceAway extends Outage {
     ServiceAway() {
-        super("an outage at", false);
+        super("an outage at", false, Trait.REBALANCES, Trait.BREAKS_CONNECTIONS);
     }
 
     @Override
@@ -21,11 +21,6 @@ final class ServiceAway extends Outage {
         return super.steps(profile)
                 .sorted(Comparator.comparing(Step::role))
                 .filter(step -> services.add(step.target()));
-    }
-
-    @Override
-    public boolean breaksConnections() {
-        return true;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.tidemark.chaos.judge.inject;
 import io.tidemark.chaos.gateway.Exchange;
 import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.requests.ClientFault;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A fault of a request to another service than Kafka. */
@@ -11,18 +12,16 @@ abstract class ServiceFault extends StepFault {
     private final boolean answersWithError;
 
     /** @param answersWithError true if the gateway must know the protocol */
-    ServiceFault(ClientFault kind, String words, boolean answersWithError) {
+    ServiceFault(
+            ClientFault kind, String words, boolean answersWithError, Predicate<Step> isPossibleAt, Trait... traits) {
         super(
                 kind,
                 words,
                 "needs a service behind instance.jdbcUrl() or instance.addressOf()"
-                        + (answersWithError ? ", with a known protocol and without TLS" : ""));
+                        + (answersWithError ? ", with a known protocol and without TLS" : ""),
+                isPossibleAt,
+                traits);
         this.answersWithError = answersWithError;
-    }
-
-    @Override
-    public boolean appliesTo(Step step) {
-        return step.isToService();
     }
 
     @Override

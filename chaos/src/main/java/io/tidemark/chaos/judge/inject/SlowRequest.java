@@ -1,24 +1,17 @@
 package io.tidemark.chaos.judge.inject;
 
 import io.tidemark.chaos.judge.observe.Hit;
-import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.chaos.judge.observe.Timing;
 import io.tidemark.requests.ClientFault;
 
 /** One request is slow while the others go on. If a commit overtakes it, the instance is killed before it arrives. */
 final class SlowRequest extends StepFault {
     SlowRequest() {
-        super(ClientFault.SLOW_REQUEST, "one slow", "needs a send, or a request to a service");
-    }
-
-    @Override
-    public boolean appliesTo(Step step) {
-        return step.isOutput() || step.isToService();
-    }
-
-    @Override
-    public void begin(Hit hit, Nemesis nemesis) {
-        hit.exchange().hold();
+        super(
+                ClientFault.SLOW_REQUEST,
+                "one slow",
+                "needs a send, or a request to a service",
+                step -> step.isOutput() || step.isToService());
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.tidemark.chaos.judge.inject;
 
 import io.tidemark.chaos.judge.observe.Hit;
 import io.tidemark.chaos.judge.observe.Step;
-import io.tidemark.chaos.judge.observe.Step.Role;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.requests.ClientFault;
 import java.time.Duration;
@@ -13,22 +12,7 @@ final class SlowSend extends StepFault {
     private static final Duration DELAY = Duration.ofSeconds(12);
 
     SlowSend() {
-        super(ClientFault.SLOW_SEND, "a late answer to", "needs a send");
-    }
-
-    @Override
-    public boolean appliesTo(Step step) {
-        return step.role() == Role.PRODUCE;
-    }
-
-    @Override
-    public boolean beginsAtAnswer() {
-        return true;
-    }
-
-    @Override
-    public void begin(Hit hit, Nemesis nemesis) {
-        hit.exchange().hold();
+        super(ClientFault.SLOW_SEND, "a late answer to", "needs a send", Step::isSend, Trait.AT_RESPONSE);
     }
 
     @Override

@@ -7,6 +7,8 @@ import io.tidemark.chaos.judge.observe.Step.Role;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Violation;
 import io.tidemark.requests.ClientFault;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** One thing that a real cluster, network or machine does to an application at one of its steps. It has no state. */
@@ -14,15 +16,39 @@ public abstract class StepFault {
     private final ClientFault kind;
     private final String words;
     private final String needs;
+    private final Predicate<Step> isPossibleAt;
+    private final Set<Trait> traits;
+
+    /** What a run has to know of a fault. */
+    public enum Trait {
+        /** It begins when the request was handled, before the response is delivered. */
+        AT_RESPONSE,
+        /** It begins at the second record of a batch, so that work is done before it and left after it. */
+        IN_MID_BATCH,
+        /** It does nothing unless the workload sends further records meanwhile. */
+        NEEDS_FURTHER_INPUT,
+        /** Records after the fault would cover what it has done. */
+        COVERED_BY_LATER_INPUT,
+        /** It breaks connections to a service. */
+        BREAKS_CONNECTIONS,
+        /** It makes the groups rebalance, or lets all instances fail. */
+        REBALANCES
+    }
 
     /**
      * @param words what comes before the step in the name of a trial, for example {@code a kill after}
      * @param needs what an application lacks if the fault applies to none of its steps
      */
-    StepFault(ClientFault kind, String words, String needs) {
+    StepFault(ClientFault kind, String words, String needs, Predicate<Step> isPossibleAt, Trait... traits) {
         this.kind = kind;
         this.words = words;
         this.needs = needs;
+        this.isPossibleAt = isPossibleAt;
+        this.traits = Set.of(traits);
+    }
+
+    public final boolean has(Trait trait) {
+        return traits.contains(trait);
     }
 
     public final ClientFault kind() {
@@ -42,7 +68,9 @@ public abstract class StepFault {
     }
 
     /** Returns true if the fault is possible at a step. */
-    public abstract boolean appliesTo(Step step);
+    public final boolean appliesTo(Step step) {
+        return isPossibleAt.test(step);
+    }
 
     /** Returns the steps at which the fault is worth a trial, the most telling ones first. */
     public Stream<Step> steps(Profile profile) {
@@ -54,26 +82,13 @@ public abstract class StepFault {
         return true;
     }
 
-    /** Returns true if it begins when the request was handled, before the answer is delivered. */
-    public boolean beginsAtAnswer() {
-        return false;
-    }
-
-    /** Returns true if it begins at the second record of a batch, so that work is done before it and left after it. */
-    public boolean beginsInMidBatch() {
-        return false;
-    }
-
-    /** Returns true if it does nothing unless the workload sends further records meanwhile. */
-    public boolean needsFurtherInput() {
-        return false;
-    }
-
     /** Runs before the records of the trial are sent. */
     public void prepare(Profile profile, Nemesis nemesis) {}
 
-    /** Begins the fault. It runs on the loop of the gateways, and must not wait. */
-    public abstract void begin(Hit hit, Nemesis nemesis);
+    /** Begins the fault; by default, it holds the request. It runs on the loop of the gateways, and must not wait. */
+    public void begin(Hit hit, Nemesis nemesis) {
+        hit.exchange().hold();
+    }
 
     /**
      * Returns when the fault has lasted long enough. The nemesis then removes toxics, delivers what was held, and heals
@@ -83,21 +98,6 @@ public abstract class StepFault {
      * @throws CannotInject if the cluster does not allow it
      */
     abstract String end(Hit hit, Nemesis nemesis);
-
-    /** Returns false if records after the fault would cover what it has done. */
-    public boolean needsRecordsAfterwards() {
-        return true;
-    }
-
-    /** Returns true if it breaks connections to a service. */
-    public boolean breaksConnections() {
-        return false;
-    }
-
-    /** Returns true if the fault itself makes the groups rebalance, or lets all instances fail. */
-    public boolean rebalances() {
-        return false;
-    }
 
     /** Returns what usually mends an application to which this fault does such damage. */
     public final String cure(Symptoms seen) {
@@ -132,7 +132,7 @@ public abstract class StepFault {
     }
 
     private boolean refuses() {
-        return (this instanceof ServiceFault && !beginsAtAnswer()) || kind == ClientFault.FAILED_SEND;
+        return (this instanceof ServiceFault && !has(Trait.AT_RESPONSE)) || kind == ClientFault.FAILED_SEND;
     }
 
     /** Returns true if the application has noticed an error, and has set aside an input that had some of its effects. */
@@ -150,10 +150,7 @@ public abstract class StepFault {
 
     Cure choose(Symptoms seen) {
         return switch (seen.damage()) {
-            case LOST, UNPROCESSED ->
-                seen.commitsBesideTransaction() && !(this instanceof InputFault)
-                        ? Cure.NO_AUTO_COMMIT
-                        : cureOfLoss(seen);
+            case LOST, UNPROCESSED -> seen.commitsBesideTransaction() ? Cure.NO_AUTO_COMMIT : cureOfLoss(seen);
             case DUPLICATED -> seen.cureOfRepeat();
             case REORDERED -> Cure.ONE_AT_A_TIME;
             case WRONG_VALUE -> seen.cureOfWrongValue();

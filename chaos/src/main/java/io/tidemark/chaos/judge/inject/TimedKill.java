@@ -2,7 +2,6 @@ package io.tidemark.chaos.judge.inject;
 
 import io.tidemark.chaos.judge.observe.Hit;
 import io.tidemark.chaos.judge.observe.Step;
-import io.tidemark.chaos.judge.observe.Step.Role;
 import io.tidemark.requests.ClientFault;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -13,13 +12,8 @@ final class TimedKill extends StepFault {
 
     /** @param fifths the part of the time for a batch after which it is killed */
     TimedKill(int fifths) {
-        super(ClientFault.KILL, "a kill at " + fifths + "/5 of the work after", Kill.NEEDS);
+        super(ClientFault.KILL, "a kill at " + fifths + "/5 of the work after", Kill.NEEDS, Step::isFetch);
         this.fifths = fifths;
-    }
-
-    @Override
-    public boolean appliesTo(Step step) {
-        return step.role() == Role.FETCH;
     }
 
     @Override

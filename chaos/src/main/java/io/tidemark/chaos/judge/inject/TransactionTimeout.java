@@ -3,19 +3,17 @@ package io.tidemark.chaos.judge.inject;
 import io.tidemark.broker.protocol.message.EndTxnRequest;
 import io.tidemark.chaos.gateway.Gateways;
 import io.tidemark.chaos.judge.observe.Hit;
-import io.tidemark.chaos.judge.observe.Step;
 import io.tidemark.chaos.judge.observe.Step.Role;
 import io.tidemark.requests.ClientFault;
 
 /** The coordinator aborts a transaction just before its commit, unless the application has set a long timeout. */
 final class TransactionTimeout extends StepFault {
     TransactionTimeout() {
-        super(ClientFault.ABORTED_TRANSACTION, "a transaction timeout before", AbortableError.NEEDS);
-    }
-
-    @Override
-    public boolean appliesTo(Step step) {
-        return step.role() == Role.END;
+        super(
+                ClientFault.ABORTED_TRANSACTION,
+                "a transaction timeout before",
+                AbortableError.NEEDS,
+                step -> step.role() == Role.END);
     }
 
     @Override

@@ -1,9 +1,16 @@
 package io.tidemark.chaos.judge.inject;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /** The input and the output of a trial. The defaults are those of a repeated test, which writes its own input. */
 public interface Workload {
+    Duration LONGEST_LATENCY = Duration.ofSeconds(1);
+
+    /** A fault that holds a request has to end before the client gives up on it, after 30 seconds. */
+    Duration LONGEST_SLOWNESS = Duration.ofSeconds(12);
+
     /** Sends further records, which show where the application continues. */
     default void sendMore() {}
 
@@ -22,14 +29,19 @@ public interface Workload {
         return false;
     }
 
-    /** Returns how long the application takes for the records of a trial, one second at most. */
-    default Duration latency() {
+    /** Returns how long the application takes for the records of a trial. */
+    default Duration duration() {
         return Duration.ZERO;
+    }
+
+    /** Returns the same, up to a second. */
+    default Duration latency() {
+        return Collections.min(List.of(duration(), LONGEST_LATENCY));
     }
 
     /** Returns how long a slow application, or one on a busy machine, needs beyond {@link #latency}. */
     default Duration slowness() {
-        return Duration.ZERO;
+        return Collections.min(List.of(duration().minus(latency()), LONGEST_SLOWNESS));
     }
 
     /** Sends the last records again. */

@@ -23,12 +23,7 @@ final class Zombie extends StepFault {
     static final String NEEDS = "needs a consumer group";
 
     Zombie() {
-        super(ClientFault.REBALANCE, "a zombie before", NEEDS);
-    }
-
-    @Override
-    public boolean appliesTo(Step step) {
-        return true;
+        super(ClientFault.REBALANCE, "a zombie before", NEEDS, any -> true, Trait.REBALANCES);
     }
 
     @Override
@@ -47,11 +42,6 @@ final class Zombie extends StepFault {
                                 && step.isToService()
                                 && cycle.opaque().contains(step)));
         return cycle.has(Role.COMMIT) ? Stream.concat(cycle.with(Role.COMMIT), outputs) : cycle.atWork();
-    }
-
-    @Override
-    public boolean rebalances() {
-        return true;
     }
 
     @Override

@@ -53,6 +53,17 @@ public abstract class Course {
         this.changedMs = time.nowMs();
     }
 
+    /** Waits until something is no longer missing, and returns false if it stays so for this time. */
+    public static boolean awaitWithin(Time time, Duration patience, BooleanSupplier isThere) {
+        return new Course(time, patience) {
+                    @Override
+                    protected Look look() {
+                        return new Look(isThere.getAsBoolean() ? 0 : 1, 0, false);
+                    }
+                }.await()
+                == End.FINISHED;
+    }
+
     protected abstract Look look();
 
     protected Duration quiet() {

@@ -51,7 +51,8 @@ public final class TrialLoop {
         }
     }
 
-    private static void lead(Run run) {
+    /** Leads one run, for a caller whose test framework asks for each. */
+    public static void lead(Run run) {
         run.begin();
         Course.End end;
         do {

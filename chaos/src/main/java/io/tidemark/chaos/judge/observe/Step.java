@@ -62,4 +62,12 @@ public record Step(
     public boolean isPlainSend() {
         return role == Role.PRODUCE && !isInTransaction;
     }
+
+    public boolean isFetch() {
+        return role == Role.FETCH;
+    }
+
+    public boolean isSend() {
+        return role == Role.PRODUCE;
+    }
 }

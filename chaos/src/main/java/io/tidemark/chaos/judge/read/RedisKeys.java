@@ -97,8 +97,7 @@ final class RedisKeys {
         for (boolean isExpiring : gap().isEmpty() ? forms() : List.<Boolean>of()) {
             Place place = table(isExpiring).place();
             if (place != null) {
-                places.add(Traits.add(
-                        place,
+                places.add(place.with(
                         isExpiring
                                 ? Set.of(Trait.EXPIRING, Trait.NEWLY_READ)
                                 : isNewlyRead ? Set.of(Trait.NEWLY_READ) : Set.of()));

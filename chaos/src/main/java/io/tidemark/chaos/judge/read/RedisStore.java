@@ -297,10 +297,6 @@ final class RedisStore implements Store {
 
     @Override
     public void disconnect() {
-        try {
-            reader.close();
-        } catch (IOException e) {
-            LoggerFactory.getLogger(RedisStore.class).debug("The connection to {} did not close in order", service, e);
-        }
+        reader.close();
     }
 }

@@ -121,7 +121,7 @@ final class SqlTable {
     Optional<Place> place() {
         return Optional.ofNullable(failure.isEmpty() ? held.place() : null)
                 .map(place -> shape == null ? place : place.withFloats(shape.floats()))
-                .map(place -> isNewlyRead ? Traits.add(place, Set.of(Place.Trait.NEWLY_READ)) : place);
+                .map(place -> isNewlyRead ? place.with(Set.of(Place.Trait.NEWLY_READ)) : place);
     }
 
     boolean hasChanged() {

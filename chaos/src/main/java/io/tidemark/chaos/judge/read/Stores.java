@@ -100,17 +100,7 @@ final class Stores implements AutoCloseable {
             long count = changes.getOrDefault(store.service(), 0L) + ownWrites;
             attempt(store, isFresh, !writes.isEmpty(), () -> store.read(writes, count, isFresh));
             store.names().forEach(name -> owners.putIfAbsent(name, store));
-            for (Place table : store.places()) {
-                places.add(new Place(
-                        nameOf(store, table.name()),
-                        table.service(),
-                        table.kind(),
-                        table.effects(),
-                        table.generated(),
-                        table.traits(),
-                        table.old(),
-                        table.floats()));
-            }
+            store.places().forEach(table -> places.add(table.named(nameOf(store, table.name()))));
         });
         occasion = occasion == Survey.Occasion.AFTER_OWN_WRITES ? Survey.Occasion.BASELINE : occasion;
         return places;

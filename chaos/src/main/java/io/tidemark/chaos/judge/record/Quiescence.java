@@ -105,12 +105,7 @@ final class Quiescence {
 
     /** Waits until the application has got all input, and is no longer at it. */
     void awaitInput() {
-        new Course(application.time(), patience) {
-            @Override
-            protected Look look() {
-                return new Look(isWorking() ? 1 : 0, 0, false);
-            }
-        }.await();
+        Course.awaitWithin(application.time(), patience, () -> !isWorking());
     }
 
     /** Waits until nothing has changed for this time. */

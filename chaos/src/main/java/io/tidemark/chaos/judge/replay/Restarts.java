@@ -11,61 +11,25 @@ import io.tidemark.chaos.judge.run.Program;
 record Restarts(Program.Factory factory, Run run, Tables tables) implements Program.Factory {
     @Override
     public Program behind(Gateway gateway) {
-        Program program = factory.behind(gateway);
-        return run.hasOutcome() ? new Restarted(program, gateway, run, tables) : program;
+        return factory.behind(gateway);
     }
 
-    private record Restarted(Program program, Gateway gateway, Run run, Tables tables) implements Program {
-        @Override
-        public void start() {
-            if (tables.writtenAtStart().isEmpty()) {
-                startProgram();
-            } else {
-                run.withoutInput(gateway, () -> tables.during(this::startProgram));
-            }
+    @Override
+    public void start(Program program, Gateway gateway) {
+        if (!run.hasOutcome()) {
+            program.start();
+        } else if (tables.writtenAtStart().isEmpty()) {
+            restart(program);
+        } else {
+            run.withoutInput(gateway, () -> tables.during(() -> restart(program)));
         }
+    }
 
-        private void startProgram() {
-            try {
-                program.start();
-            } catch (RuntimeException e) {
-                throw new NotRestarted(TestRecording.reasonOf(e), e);
-            }
-        }
-
-        @Override
-        public void stop() {
-            program.stop();
-        }
-
-        @Override
-        public void kill() {
-            program.kill();
-        }
-
-        @Override
-        public boolean isProcess() {
-            return program.isProcess();
-        }
-
-        @Override
-        public boolean hasEnded() {
-            return program.hasEnded();
-        }
-
-        @Override
-        public void expectCrashes() {
-            program.expectCrashes();
-        }
-
-        @Override
-        public void requireRunning() {
-            program.requireRunning();
-        }
-
-        @Override
-        public String lastOutput() {
-            return program.lastOutput();
+    private static void restart(Program program) {
+        try {
+            program.start();
+        } catch (RuntimeException e) {
+            throw new NotRestarted(TestRecording.reasonOf(e), e);
         }
     }
 }

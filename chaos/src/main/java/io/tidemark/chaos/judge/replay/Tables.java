@@ -114,14 +114,9 @@ final class Tables {
     /** Returns the changes between two checkpoints, without the rows that the starts of the last run have written too. */
     List<Place> between(Checkpoint from, Checkpoint to) {
         return stores.changes(from, to).stream()
-                .map(table -> new Place(
-                        table.name(),
-                        table.service(),
-                        table.kind(),
-                        table.effects().stream()
-                                .filter(row -> !ofStarts.contains(row))
-                                .toList(),
-                        table.generated()))
+                .map(table -> table.with(table.effects().stream()
+                        .filter(row -> !ofStarts.contains(row))
+                        .toList()))
                 .filter(table -> !table.effects().isEmpty())
                 .toList();
     }

@@ -5,6 +5,7 @@ import io.tidemark.chaos.judge.inject.Faults;
 import io.tidemark.chaos.judge.inject.Leaders;
 import io.tidemark.chaos.judge.inject.Nemesis;
 import io.tidemark.chaos.judge.inject.Profile;
+import io.tidemark.chaos.judge.inject.StepFault;
 import io.tidemark.chaos.judge.inject.Trial;
 import io.tidemark.chaos.judge.inject.Workload;
 import io.tidemark.chaos.judge.observe.Cycle;
@@ -24,7 +25,6 @@ import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.requests.ClientFault;
 import io.tidemark.state.PartitionState;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,10 +40,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Chooses the faults for one burst, injects one in each run, and keeps what has happened. */
 final class Trials {
-    private static final Duration LONGEST_LATENCY = Duration.ofSeconds(1);
-
-    /** A fault that holds a request has to end before the client gives up on it. */
-    private static final Duration LONGEST_SLOWNESS = Duration.ofSeconds(12);
 
     private final Burst burst;
     private final int stages;
@@ -97,7 +93,8 @@ final class Trials {
         }
         openNanos = SystemTime.nanos();
         trial = plan.next(false);
-        while (trial.filter(one -> one.fault().needsFurtherInput()).isPresent()) {
+        while (trial.filter(one -> one.fault().has(StepFault.Trait.NEEDS_FURTHER_INPUT))
+                .isPresent()) {
             coverage.notTried(trial.get().name(), "needs more input than a test sends");
             trial = plan.next(false);
         }
@@ -119,7 +116,9 @@ final class Trials {
     }
 
     private static boolean killsAfterCommit(Trial trial) {
-        return trial.isKill() && trial.fault().beginsAtAnswer() && trial.step().isCommit();
+        return trial.isKill()
+                && trial.fault().has(StepFault.Trait.AT_RESPONSE)
+                && trial.step().isCommit();
     }
 
     /** Returns true if the next trial gets a part of the input first, and the rest after its fault. */
@@ -278,13 +277,8 @@ final class Trials {
         }
 
         @Override
-        public Duration latency() {
-            return Collections.min(List.of(latency, LONGEST_LATENCY));
-        }
-
-        @Override
-        public Duration slowness() {
-            return Collections.min(List.of(latency.minus(latency()), LONGEST_SLOWNESS));
+        public Duration duration() {
+            return latency;
         }
     }
 }

@@ -242,7 +242,7 @@ public final class Instances implements AutoCloseable {
             slot.last = life;
             slot.isDisturbed = false;
             slot.consumers = new ConsumerThreads();
-            life.start();
+            life.start(slot.factory);
             // Spring Boot configures its logging anew at a start.
             LogTap.refresh();
             slot.isStarted = true;

@@ -23,9 +23,9 @@ public record Life(int instance, Program pipeline, Gateway gateway, Gateways gat
         return new Life(instance, pipeline, gateway, gateways);
     }
 
-    public void start() {
+    public void start(Program.Factory factory) {
         try {
-            run(pipeline::start);
+            run(() -> factory.start(pipeline, gateway));
         } catch (RuntimeException e) {
             // An application that was killed while it starts fails here. Its restart follows.
             if (!isCut()) {

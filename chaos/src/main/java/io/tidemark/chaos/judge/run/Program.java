@@ -31,6 +31,11 @@ public interface Program {
     interface Factory {
         Program behind(Gateway gateway);
 
+        /** Starts a program that it has created. */
+        default void start(Program program, Gateway gateway) {
+            program.start();
+        }
+
         /** Adds what only the programs know to the report, when all have stopped. */
         default void report(Coverage coverage) {}
     }

@@ -1,7 +1,9 @@
 package io.tidemark.chaos.judge.trials;
 
+import io.tidemark.chaos.judge.inject.StepFault;
 import io.tidemark.chaos.judge.inject.Symptoms;
 import io.tidemark.chaos.judge.inject.Trial;
+import io.tidemark.chaos.judge.inject.Workload;
 import io.tidemark.chaos.judge.loop.Course;
 import io.tidemark.chaos.judge.loop.TrialLoop;
 import io.tidemark.chaos.judge.observe.Cycle;
@@ -14,7 +16,6 @@ import io.tidemark.chaos.judge.report.Question;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.TrialResult.Outcome;
 import io.tidemark.chaos.judge.report.Violation;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -24,8 +25,6 @@ import org.jspecify.annotations.Nullable;
 final class TrialRun implements TrialLoop.Run {
     /** How often records are sent for a step that only some records cause. */
     private static final int MOST_TRIES = 4;
-
-    private static final Duration LONGEST_LATENCY = Duration.ofSeconds(1);
 
     final Trial trial;
     final boolean holdsBack;
@@ -84,11 +83,11 @@ final class TrialRun implements TrialLoop.Run {
     }
 
     private Supervisor.Fault faultOf(boolean hasBegun) {
-        boolean breaksConnections = trial.fault().breaksConnections();
+        boolean breaksConnections = trial.fault().has(StepFault.Trait.BREAKS_CONNECTIONS);
         return new Supervisor.Fault(
                 breaksConnections ? "a broken connection to " + trial.step().target() : trial.name(),
                 hasBegun && breaksConnections,
-                hasBegun && trial.fault().needsRecordsAfterwards() ? injector::sendMore : () -> {});
+                hasBegun && !trial.fault().has(StepFault.Trait.COVERED_BY_LATER_INPUT) ? injector::sendMore : () -> {});
     }
 
     @Override
@@ -105,7 +104,7 @@ final class TrialRun implements TrialLoop.Run {
         return ended != null
                 ? backlog.untilFinished()
                 : backlog.untilEmptyFor((isRare ? Timing.COMMIT_INTERVAL : Timing.MOMENT)
-                        .plus(Collections.min(List.of(backlog.latency(), LONGEST_LATENCY))));
+                        .plus(Collections.min(List.of(backlog.latency(), Workload.LONGEST_LATENCY))));
     }
 
     @Override
@@ -160,9 +159,10 @@ final class TrialRun implements TrialLoop.Run {
     /** Waits for the records that come again, which would otherwise count for the next trial. Returns false if output goes missing. */
     private boolean awaitRepeats() {
         if (supervisor.commitsAll && !backlog.isAllCommitted()) {
-            supervisor.commitsAll = application
-                    .time()
-                    .until(Timing.REBALANCE.plus(backlog.latency().multipliedBy(2)), backlog::isAllCommitted);
+            supervisor.commitsAll = Course.awaitWithin(
+                    application.time(),
+                    Timing.REBALANCE.plus(backlog.latency().multipliedBy(2)),
+                    backlog::isAllCommitted);
             if (!backlog.awaitEmpty()) {
                 return false;
             }

@@ -1,6 +1,7 @@
 package io.tidemark.chaos.judge.trials;
 
 import io.tidemark.chaos.judge.inject.Trial;
+import io.tidemark.chaos.judge.loop.Course;
 import io.tidemark.chaos.judge.loop.TrialLoop;
 import io.tidemark.chaos.judge.observe.Cycle;
 import io.tidemark.chaos.judge.observe.Timing;
@@ -180,7 +181,8 @@ public final class Trials implements TrialLoop.Workload {
     public static boolean awaitEnd(Backlog backlog, Resumption resumption, boolean isComplete) {
         boolean hasAll = isComplete && backlog.awaitEmpty();
         if (hasAll && backlog.application.commits() == ApplicationUnderTest.Commits.SOME) {
-            backlog.application.time().until(Timeouts.QUIET.plus(backlog.latency()), backlog::isAllCommitted);
+            Course.awaitWithin(
+                    backlog.application.time(), Timeouts.QUIET.plus(backlog.latency()), backlog::isAllCommitted);
         }
         if (isComplete) {
             backlog.supervisor.conclude(hasAll);

@@ -25,12 +25,12 @@ class CuresTest {
 
     @Test
     void duplicateGetsTheCureForWhatIsOutsideOfTheTransaction() {
-        assertThat(cure(new Kill(true), Damage.DUPLICATED, SEND, COMMIT)).contains("one Kafka transaction");
-        assertThat(cure(new Kill(true), Damage.DUPLICATED, SEND, ATOMIC_COMMIT, END))
+        assertThat(cure(Kill.AFTER, Damage.DUPLICATED, SEND, COMMIT)).contains("one Kafka transaction");
+        assertThat(cure(Kill.AFTER, Damage.DUPLICATED, SEND, ATOMIC_COMMIT, END))
                 .contains("send to bills inside");
-        assertThat(cure(new Kill(true), Damage.DUPLICATED, ATOMIC_SEND, END, COMMIT))
+        assertThat(cure(Kill.AFTER, Damage.DUPLICATED, ATOMIC_SEND, END, COMMIT))
                 .contains("sendOffsetsToTransaction");
-        assertThat(cure(new Kill(true), Damage.DUPLICATED, ATOMIC_SEND, ATOMIC_COMMIT, END))
+        assertThat(cure(Kill.AFTER, Damage.DUPLICATED, ATOMIC_SEND, ATOMIC_COMMIT, END))
                 .contains("the offset after the last");
     }
 
@@ -53,11 +53,11 @@ class CuresTest {
         Step changelog = new Step(0, Role.PRODUCE, "send", "billing-counts-changelog", false);
         Step atomicChangelog = new Step(0, Role.PRODUCE, "send", "billing-counts-changelog", true);
 
-        assertThat(cure(new Kill(true), Damage.WRONG_VALUE, changelog, SEND, COMMIT))
+        assertThat(cure(Kill.AFTER, Damage.WRONG_VALUE, changelog, SEND, COMMIT))
                 .contains("exactly_once_v2");
-        assertThat(cure(new Kill(true), Damage.WRONG_VALUE, atomicChangelog, ATOMIC_SEND, ATOMIC_COMMIT, END))
+        assertThat(cure(Kill.AFTER, Damage.WRONG_VALUE, atomicChangelog, ATOMIC_SEND, ATOMIC_COMMIT, END))
                 .doesNotContain("exactly_once_v2");
-        assertThat(cure(new Kill(true), Damage.WRONG_VALUE, SEND, COMMIT)).doesNotContain("exactly_once_v2");
+        assertThat(cure(Kill.AFTER, Damage.WRONG_VALUE, SEND, COMMIT)).doesNotContain("exactly_once_v2");
     }
 
     @Test
@@ -79,10 +79,10 @@ class CuresTest {
 
     @Test
     void repeatedRequestGetsTheHeaderThatTheVerdictReads() {
-        assertThat(List.of(new Kill(true), new Zombie()))
+        assertThat(List.of(Kill.AFTER, new Zombie()))
                 .allSatisfy(fault -> assertThat(fault.cure(inSpring(Damage.DUPLICATED, Violation.Trait.OF_REQUEST)))
                         .contains("Idempotency-Key"));
-        assertThat(new Kill(true).cure(inSpring(Damage.DUPLICATED))).doesNotContain("Idempotency-Key");
+        assertThat(Kill.AFTER.cure(inSpring(Damage.DUPLICATED))).doesNotContain("Idempotency-Key");
     }
 
     @Test
@@ -96,7 +96,7 @@ class CuresTest {
 
     @Test
     void damageThatOneChangeMendsIsOneMistake() {
-        String repeat = new Kill(true).mistake(inSpring(Damage.DUPLICATED));
+        String repeat = Kill.AFTER.mistake(inSpring(Damage.DUPLICATED));
         String skip = new ServiceError().mistake(inSpring(Damage.LOST));
 
         assertThat(new Zombie().mistake(inSpring(Damage.WRONG_VALUE))).isEqualTo(repeat);
@@ -105,9 +105,9 @@ class CuresTest {
         assertThat(List.of(
                         repeat,
                         skip,
-                        new Kill(true).mistake(inSpring(Damage.LOST)),
+                        Kill.AFTER.mistake(inSpring(Damage.LOST)),
                         new FailedSend().mistake(inSpring(Damage.LOST)),
-                        new Kill(true).mistake(inSpring(Damage.DUPLICATED, Violation.Trait.OF_REQUEST))))
+                        Kill.AFTER.mistake(inSpring(Damage.DUPLICATED, Violation.Trait.OF_REQUEST))))
                 .doesNotHaveDuplicates();
     }
 
