@@ -1,8 +1,13 @@
 package io.tidemark.chaos.generated;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +30,8 @@ class GeneratedApplicationsIT {
     private final BlockingQueue<Integer> slots =
             new LinkedBlockingQueue<>(IntStream.rangeClosed(1, 15).boxed().toList());
 
+    private final Map<DatabaseServer.Product, ReadWriteLock> databases = new ConcurrentHashMap<>();
+
     @Test
     void propertiesHoldForRealApplications() throws InterruptedException {
         Seeds.check("judge-applications", Seeds.chosenOr(LongStream.of(237, 596)), AT_A_TIME, this::check);
@@ -46,13 +53,25 @@ class GeneratedApplicationsIT {
     }
 
     private void check(Design design, Tally tally) throws Exception {
+        DatabaseServer.Product product = DatabaseServer.Product.of(design);
+        Lock turn = turnOf(design, product);
         int slot = slots.take();
-        try (DatabaseServer server = new DatabaseServer(DatabaseServer.Product.of(design), slot)) {
+        turn.lock();
+        try (DatabaseServer server = new DatabaseServer(product, slot)) {
             tally.addDatabase(Table.allOf(design.wrong()).isEmpty() ? "no database" : server.product.name());
             new JudgeProperties(design, (same, form, allowed) -> RealRun.verify(server, design, form, allowed), tally)
                     .check(design.seed() % ONE_VARIANT_IN == 0);
         } finally {
+            turn.unlock();
             slots.add(slot);
         }
+    }
+
+    /** Designs share the database of a server. With a listed trigger, all its tables are watched, so such a design runs alone. */
+    private Lock turnOf(Design design, DatabaseServer.Product product) {
+        ReadWriteLock database = databases.computeIfAbsent(product, first -> new ReentrantReadWriteLock());
+        return design.correct().extra() == Application.Extra.TRIGGER && product != DatabaseServer.Product.H2
+                ? database.writeLock()
+                : database.readLock();
     }
 }

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** A real application behind its gateways, as the recorder of a history sees it. */
@@ -43,6 +44,7 @@ final class LiveSubject implements Subject {
     private Map<Long, Snapshot.Letter> letters = Map.of();
     private List<Sample> samples = List.of();
     private boolean mustReadClosely;
+    private Predicate<Place> isForeign = place -> false;
 
     LiveSubject(LiveApplication application, Backlog backlog, Description.Effects settings) {
         this.application = application;
@@ -85,9 +87,9 @@ final class LiveSubject implements Subject {
     public boolean read() {
         Map<String, Place> before = places;
         Map<Long, Snapshot.Letter> earlier = letters;
-        places = mustReadClosely
-                ? prepared.effectsIn(reader.readFresh())
-                : withoutTicks(prepared.effectsIn(reader.read()));
+        Map<String, Place> read = mustReadClosely ? reader.readFresh() : reader.read();
+        read.values().removeIf(isForeign);
+        places = mustReadClosely ? prepared.effectsIn(read) : withoutTicks(prepared.effectsIn(read));
         mustReadClosely = false;
         letters = application.fates().letters();
         return !places.equals(before) || !letters.equals(earlier);
@@ -189,6 +191,7 @@ final class LiveSubject implements Subject {
     @Override
     public void onLearned(Model model) {
         input.onLearned(model);
+        isForeign = model::isForeign;
         Snapshot now = look();
         reader.readOthers().stream()
                 .filter(topic -> !model.numbersIn(topic, now).isEmpty())

@@ -37,8 +37,13 @@ public record Accounting(Model model, History history, Assessment assessment, Co
         history.now().places().values().stream()
                 .filter(place -> model.ruleOf(place.name()).isEmpty()
                         && !place.hasContentOf(model.baseline().last().stateOf(place)))
-                .filter(place -> writesTo(place.name()).isEmpty())
+                .filter(place -> writesTo(place.name()).isEmpty() && !model.isForeign(place))
                 .forEach(place -> accountFor(place.name()));
+        model.baseline().last().places().values().stream()
+                .filter(model::isForeign)
+                .forEach(place -> coverage.notChecked(
+                        place.name(),
+                        "no statement names it, and its changes do not follow the input. Another test may write it"));
         assessment.doubted().stream()
                 .collect(Collectors.groupingBy(
                         one -> Objects.requireNonNull(one.doubt()).nameIn(coverage.policy()),

@@ -39,6 +39,10 @@ public final class Model {
                 .filter(place ->
                         baseline.hasChanged(place) && !baseline.restless().contains(place.name()))
                 .forEach(place -> rules.put(place.name(), Rule.learn(place, baseline, ids, allowances)));
+        rules.values()
+                .removeIf(rule -> rule.place().has(Place.Trait.UNNAMED)
+                        && rule.perInput() == null
+                        && (rule.isEmpty() || !disagreementsIn(rule).isEmpty()));
         rules.forEach((name, rule) -> runningSums.put(name, RunningSum.learn(rule, baseline)));
         // On a busy machine, a snapshot may have caught the rows of an outbox on their way.
         rules.values()
@@ -166,9 +170,15 @@ public final class Model {
         return hasTotals() || hasOverwrittenEffects();
     }
 
+    /** Returns true for a table that no statement names, and whose changes have not followed the input. */
+    public boolean isForeign(Place place) {
+        return place.has(Place.Trait.UNNAMED) && !rules.containsKey(place.name());
+    }
+
     /** Returns true if the place did not change in the baseline. */
     boolean isNew(Place place) {
-        return !rules.containsKey(place.name())
+        return !isForeign(place)
+                && !rules.containsKey(place.name())
                 && !lastValues.containsKey(place.name())
                 && !baseline.restless().contains(place.name());
     }

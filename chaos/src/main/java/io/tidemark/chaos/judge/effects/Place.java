@@ -41,6 +41,8 @@ public record Place(
         ITEMS,
         /** The test writes rows of this table before each input. Only those that the application has changed are effects. */
         PREPARED,
+        /** This table has changed, but no statement names or reaches it. A hidden trigger writes it, or another test. */
+        UNNAMED,
         /**
          * Earlier releases did not compare it, because of its size, its schema, its character set or the form of its keys. So a
          * test that calls {@code verdict()} has never had a reason to leave it out.

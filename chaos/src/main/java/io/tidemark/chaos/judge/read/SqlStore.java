@@ -185,7 +185,11 @@ final class SqlStore implements Store {
 
     @Override
     public List<Place> places() {
-        return tables.values().stream().flatMap(table -> table.place().stream()).toList();
+        return tables.entrySet().stream()
+                .flatMap(table -> table.getValue().place().stream()
+                        .map(place ->
+                                survey.hasFound(table.getKey()) ? place.with(Set.of(Place.Trait.UNNAMED)) : place))
+                .toList();
     }
 
     @Override

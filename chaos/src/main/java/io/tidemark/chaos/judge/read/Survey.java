@@ -70,6 +70,10 @@ final class Survey {
         }
     }
 
+    boolean hasFound(TableId id) {
+        return found.containsKey(id);
+    }
+
     /** Stops looking for tables whose writer is known now. Returns those of them that it had found. */
     Set<TableId> release(Predicate<TableId> hasWriter) {
         Set<TableId> released = found.keySet().stream().filter(hasWriter).collect(Collectors.toSet());

@@ -186,7 +186,9 @@ final class Quiescence {
             boolean hasChanged = false;
             for (Place place : snapshot.places().values()) {
                 Place before = last.places().get(place.name());
+                // A trigger writes with its statement, and the work of another test is not worth a wait.
                 if (!restless.contains(place.name())
+                        && !place.has(Place.Trait.UNNAMED)
                         && (before == null ? !isEmpty(place) : !place.hasContentOf(before))) {
                     hasChanged = true;
                     onChange(

@@ -2,7 +2,9 @@ package io.tidemark.chaos.judge.effects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.chaos.judge.report.Gap;
 import io.tidemark.chaos.judge.report.Policy;
+import io.tidemark.chaos.judge.report.Question;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.HashMap;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +53,38 @@ class QuestionsTest extends Scripted {
 
     private void writes(String statement, String place, Write.Fact... facts) {
         writes.add(new Write(statement, "db", Set.of(place), Set.of(), "", Set.of(facts)));
+    }
+
+    /** Another test adds a row for each of the first inputs, and for all inputs of the trial. */
+    @ParameterizedTest
+    @ValueSource(ints = {5, 20, 30})
+    void tableOfAnotherTestIsListedAndRaisesNoQuestion(int busyInputs) {
+        traits.put("stock", Set.of(Place.Trait.UNNAMED, Place.Trait.NEWLY_READ));
+        strictly();
+        learn(pay.andThen(n -> {
+            if (samples.size() <= busyInputs || model != null) {
+                append("stock", "{\"item\": \"" + UUID.randomUUID() + "\"}");
+            }
+        }));
+        trial(-1, -1);
+
+        assertThat(findings()).isEmpty();
+        assertThat(questions()).isEmpty();
+        assertThat(report().gaps()).extracting(Gap::what).contains("stock");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void tableOfAHiddenTriggerIsCompared(boolean namesItsInput) {
+        traits.put("charge", Set.of(Place.Trait.UNNAMED, Place.Trait.NEWLY_READ));
+        strictly();
+        learn(pay.andThen(n -> append("charge", "{\"order\": " + (namesItsInput ? n : 0) + "}")));
+        trial(0, -1);
+
+        assertThat(Stream.concat(findings().stream(), questions().stream().map(Question::seen)))
+                .singleElement()
+                .asString()
+                .contains("charge");
     }
 
     @Test

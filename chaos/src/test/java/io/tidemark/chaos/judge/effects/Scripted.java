@@ -7,6 +7,7 @@ import io.tidemark.chaos.judge.check.Observation.InputFate;
 import io.tidemark.chaos.judge.report.Coverage;
 import io.tidemark.chaos.judge.report.Policy;
 import io.tidemark.chaos.judge.report.Question;
+import io.tidemark.chaos.judge.report.Report;
 import io.tidemark.effects.Fields;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -123,10 +124,14 @@ abstract class Scripted {
         return assessment().findings().stream().map(Deviation::sentence).toList();
     }
 
-    List<Question> questions() {
+    Report report() {
         Coverage coverage = new Coverage(policy);
         new Accounting(model, history(), assessment(), coverage).report();
-        return coverage.report("", 0, 0, List.of()).questions();
+        return coverage.report("", 0, 0, List.of());
+    }
+
+    List<Question> questions() {
+        return report().questions();
     }
 
     List<String> differences() {

@@ -107,7 +107,7 @@ abstract class DatabaseWrites {
         instance.places.readFresh();
         send("insert into payment values (1)");
         prepare("insert into untouched values (1)", "insert into letter values (1)");
-        assertThat(instance.place("untouched").traits()).containsExactly(Place.Trait.NEWLY_READ);
+        assertThat(instance.place("untouched").traits()).containsOnly(Place.Trait.NEWLY_READ, Place.Trait.UNNAMED);
 
         send("insert into untouched values (2)");
         try (Connection other = instance.connect("audit", url)) {
