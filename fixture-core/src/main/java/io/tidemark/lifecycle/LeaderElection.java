@@ -114,8 +114,15 @@ public final class LeaderElection {
 
     private static void require(short errorCode, String topic, int partition, String task) {
         if (errorCode != ErrorCode.NONE.code()) {
-            throw new ClusterException(
-                    "Could not " + task + " " + topic + "-" + partition + ": " + ErrorCode.forCode(errorCode));
+            ErrorCode error = ErrorCode.forCode(errorCode);
+            String message = "Could not " + task + " " + topic + "-" + partition + ": " + error;
+            throw switch (error) {
+                case ELECTION_NOT_NEEDED ->
+                    new ClusterException(message, new IllegalStateException("The partition has a leader"));
+                case ELIGIBLE_LEADERS_NOT_AVAILABLE ->
+                    new ClusterException(message, new IllegalStateException("No replica of the partition is running"));
+                default -> new ClusterException(message);
+            };
         }
     }
 

@@ -4,6 +4,7 @@ import io.tidemark.Cluster;
 import io.tidemark.chaos.Chaos;
 import io.tidemark.chaos.DeclaredFault;
 import io.tidemark.chaos.schedule.FaultText;
+import io.tidemark.errors.ClusterException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -59,6 +60,8 @@ final class InjectedFaults {
             return fault.json();
         } catch (IllegalArgumentException e) {
             throw RequestException.invalid(String.valueOf(e.getMessage()));
+        } catch (ClusterException e) {
+            throw e.getCause() instanceof IllegalStateException ? new IllegalStateException(e.getMessage(), e) : e;
         }
     }
 

@@ -194,6 +194,7 @@ class FaultsOverHttpIT {
         assertRefused(new byte[] {'k', (byte) 0xFF}, 400, "Cannot read the body");
         assertRefused("kill 1 ".repeat(2_000).getBytes(StandardCharsets.UTF_8), 400, "more than 8192 bytes");
         assertRefused("restart 1".getBytes(StandardCharsets.UTF_8), 409, "Cannot restart broker 1");
+        assertRefused("electUnclean orders 0".getBytes(StandardCharsets.UTF_8), 409, "ELECTION_NOT_NEEDED");
         assertThat(program.send("POST", "/faults/999/heal").statusCode()).isEqualTo(404);
         assertThat(program.send("POST", "/faults/first/heal").statusCode()).isEqualTo(400);
 
