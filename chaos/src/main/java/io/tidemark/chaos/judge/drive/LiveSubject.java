@@ -87,9 +87,11 @@ final class LiveSubject implements Subject {
     public boolean read() {
         Map<String, Place> before = places;
         Map<Long, Snapshot.Letter> earlier = letters;
-        Map<String, Place> read = mustReadClosely ? reader.readFresh() : reader.read();
-        read.values().removeIf(isForeign);
-        places = mustReadClosely ? prepared.effectsIn(read) : withoutTicks(prepared.effectsIn(read));
+        Map<String, Place> read =
+                new TreeMap<>(prepared.effectsIn(mustReadClosely ? reader.readFresh() : reader.read()));
+        // The table of another test keeps its first state: no wait may last for it, and the report has to list it.
+        read.replaceAll((name, place) -> isForeign.test(place) ? before.getOrDefault(name, place) : place);
+        places = mustReadClosely ? read : withoutTicks(read);
         mustReadClosely = false;
         letters = application.fates().letters();
         return !places.equals(before) || !letters.equals(earlier);

@@ -39,7 +39,7 @@ public record Accounting(Model model, History history, Assessment assessment, Co
                         && !place.hasContentOf(model.baseline().last().stateOf(place)))
                 .filter(place -> writesTo(place.name()).isEmpty() && !model.isForeign(place))
                 .forEach(place -> accountFor(place.name()));
-        model.baseline().last().places().values().stream()
+        history.now().places().values().stream()
                 .filter(model::isForeign)
                 .forEach(place -> coverage.notChecked(
                         place.name(),

@@ -57,7 +57,7 @@ class QuestionsTest extends Scripted {
 
     /** Another test adds a row for each of the first inputs, and for all inputs of the trial. */
     @ParameterizedTest
-    @ValueSource(ints = {5, 20, 30})
+    @ValueSource(ints = {0, 5, 20, 30})
     void tableOfAnotherTestIsListedAndRaisesNoQuestion(int busyInputs) {
         traits.put("stock", Set.of(Place.Trait.UNNAMED, Place.Trait.NEWLY_READ));
         strictly();
