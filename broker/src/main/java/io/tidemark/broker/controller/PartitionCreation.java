@@ -33,7 +33,10 @@ final class PartitionCreation {
         Map<String, Integer> occurrences = new LinkedHashMap<>();
         request.topics().forEach(topic -> occurrences.merge(topic.name(), 1, Integer::sum));
         Set<String> repeated = new LinkedHashSet<>();
-        int partitionsLeft = TopicCreation.MAX_PARTITIONS_PER_REQUEST;
+        long partitions = request.topics().stream()
+                .filter(topic -> occurrences.getOrDefault(topic.name(), 0) == 1)
+                .mapToLong(topic -> addedBy(topic, image))
+                .sum();
         for (CreatePartitionsTopic topic : request.topics()) {
             boolean isRepeated = occurrences.getOrDefault(topic.name(), 0) > 1;
             if (isRepeated && !repeated.add(topic.name())) {
@@ -46,8 +49,8 @@ final class PartitionCreation {
                     throw new Rejection(
                             ErrorCode.INVALID_REQUEST, "Topic [" + topic.name() + "] is more than once in the request");
                 }
-                List<ApiMessage> created = decide(topic, image, partitionsLeft);
-                partitionsLeft -= created.size();
+                TopicCreation.requireWithinLimit(partitions);
+                List<ApiMessage> created = decide(topic, image);
                 Rejection.requireQuota(quota, created.size());
                 if (!request.validateOnly()) {
                     records.addAll(created);
@@ -59,7 +62,14 @@ final class PartitionCreation {
         return new CommandResult<>(records, response);
     }
 
-    private List<ApiMessage> decide(CreatePartitionsTopic asked, MetadataImage image, int partitionsLeft) {
+    private static long addedBy(CreatePartitionsTopic asked, MetadataImage image) {
+        TopicImage topic = image.topics().topic(asked.name());
+        return topic == null
+                ? 0
+                : Math.max(0, (long) asked.count() - topic.partitions().size());
+    }
+
+    private List<ApiMessage> decide(CreatePartitionsTopic asked, MetadataImage image) {
         TopicImage topic = image.topics().topic(asked.name());
         if (topic == null) {
             throw new Rejection(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "Topic [" + asked.name() + "] does not exist");
@@ -72,12 +82,6 @@ final class PartitionCreation {
                             + asked.count() + "], since partitions cannot be removed");
         }
         int added = asked.count() - before;
-        if (added > partitionsLeft) {
-            throw new Rejection(
-                    ErrorCode.POLICY_VIOLATION,
-                    "One request may create at most " + TopicCreation.MAX_PARTITIONS_PER_REQUEST
-                            + " partitions; topic [" + asked.name() + "] would get " + added + " more");
-        }
         int replicationFactor =
                 topic.partitions().values().iterator().next().replicas().size();
         List<CreatePartitionsAssignment> given = asked.assignments();

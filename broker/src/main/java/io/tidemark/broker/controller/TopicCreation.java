@@ -26,10 +26,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/** Decides on CreateTopics. Each topic of a request succeeds or fails on its own. */
+/** Decides on CreateTopics. Each topic of a request succeeds or fails on its own, unless they have too many partitions together. */
 final class TopicCreation {
     /** The most partitions that one request may create. */
-    static final int MAX_PARTITIONS_PER_REQUEST = 10_000;
+    private static final int MAX_PARTITIONS_PER_REQUEST = 10_000;
 
     private static final int UNSET = -1;
 
@@ -51,7 +51,10 @@ final class TopicCreation {
         List<ApiMessage> records = new ArrayList<>();
         Map<String, Integer> occurrences = new LinkedHashMap<>();
         request.topics().forEach(topic -> occurrences.merge(topic.name(), 1, Integer::sum));
-        int partitionsLeft = MAX_PARTITIONS_PER_REQUEST;
+        long partitions = request.topics().stream()
+                .filter(topic -> occurrences.getOrDefault(topic.name(), 0) == 1)
+                .mapToLong(topic -> Math.max(0, partitionsOf(topic)))
+                .sum();
         List<String> accepted = new ArrayList<>();
         for (CreatableTopic topic : request.topics()) {
             if (occurrences.getOrDefault(topic.name(), 0) == 0) {
@@ -62,16 +65,10 @@ final class TopicCreation {
                     throw new Rejection(
                             ErrorCode.INVALID_REQUEST, "Topic [" + topic.name() + "] is more than once in the request");
                 }
+                requireWithinLimit(partitions);
                 requireDistinctFrom(accepted, topic.name());
                 requireFolderFor(topic.name(), accepted);
                 Creation creation = decide(topic, image);
-                partitionsLeft -= creation.partitions();
-                if (partitionsLeft < 0) {
-                    throw new Rejection(
-                            ErrorCode.POLICY_VIOLATION,
-                            "One request may create at most " + MAX_PARTITIONS_PER_REQUEST
-                                    + " partitions; send several");
-                }
                 Rejection.requireQuota(quota, creation.partitions());
                 accepted.add(topic.name());
                 response.topics().add(creation.result());
@@ -92,6 +89,23 @@ final class TopicCreation {
 
     /** An accepted topic. */
     private record Creation(CreatableTopicResult result, List<ApiMessage> records, int partitions) {}
+
+    /** @param partitions the partitions that all topics of one request would get */
+    static void requireWithinLimit(long partitions) {
+        if (partitions > MAX_PARTITIONS_PER_REQUEST) {
+            throw new Rejection(
+                    ErrorCode.POLICY_VIOLATION,
+                    "One request may create at most " + MAX_PARTITIONS_PER_REQUEST
+                            + " partitions, but this one asks for " + partitions + "; send several");
+        }
+    }
+
+    private int partitionsOf(CreatableTopic topic) {
+        if (!topic.assignments().isEmpty()) {
+            return topic.assignments().size();
+        }
+        return topic.numPartitions() == UNSET ? settings.defaultPartitions() : topic.numPartitions();
+    }
 
     private static void requireDistinctFrom(List<String> accepted, String name) {
         String metricName = name.replace('.', '_');
@@ -160,16 +174,9 @@ final class TopicCreation {
                     "Number of partitions is [" + topic.numPartitions()
                             + "]; expected at least 1, or -1 for the cluster's default");
         }
-        int partitions = topic.numPartitions() == UNSET ? settings.defaultPartitions() : topic.numPartitions();
-        if (partitions > MAX_PARTITIONS_PER_REQUEST) {
-            throw new Rejection(
-                    ErrorCode.POLICY_VIOLATION,
-                    "One request may create at most " + MAX_PARTITIONS_PER_REQUEST + " partitions; requested are "
-                            + partitions);
-        }
         int replicationFactor =
                 topic.replicationFactor() == UNSET ? settings.defaultReplicationFactor() : topic.replicationFactor();
-        return placer.place(image.cluster(), partitions, replicationFactor);
+        return placer.place(image.cluster(), partitionsOf(topic), replicationFactor);
     }
 
     private SortedMap<String, String> overrides(CreatableTopic topic) {

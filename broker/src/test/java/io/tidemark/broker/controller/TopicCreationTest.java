@@ -9,6 +9,8 @@ import io.tidemark.broker.metadata.ConfigResource;
 import io.tidemark.broker.metadata.PartitionRegistration;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.broker.protocol.message.CreatePartitionsRequest;
+import io.tidemark.broker.protocol.message.CreatePartitionsRequest.CreatePartitionsTopic;
 import io.tidemark.broker.protocol.message.CreateTopicsRequest;
 import io.tidemark.broker.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
 import io.tidemark.broker.protocol.message.CreateTopicsRequest.CreatableTopic;
@@ -181,6 +183,34 @@ class TopicCreationTest {
         assertThat(errorOf(topic("a", 1, 0))).isEqualTo(ErrorCode.INVALID_REPLICATION_FACTOR);
         assertThat(errorOf(topic("a", 1, 4))).isEqualTo(ErrorCode.INVALID_REPLICATION_FACTOR);
         assertThat(errorOf(topic("a", 10_001, 1))).isEqualTo(ErrorCode.POLICY_VIOLATION);
+    }
+
+    @Test
+    void requestForTooManyPartitionsCreatesNoTopic() {
+        int recordsBefore = fixture.log.size();
+
+        assertThat(fixture.create(topic("few", 1, 1), topic("many", 10_000, 1)).topics())
+                .extracting(result -> ErrorCode.forCode(result.errorCode()))
+                .containsExactly(ErrorCode.POLICY_VIOLATION, ErrorCode.POLICY_VIOLATION);
+        assertThat(fixture.log).hasSize(recordsBefore);
+    }
+
+    @Test
+    void requestForTooManyNewPartitionsChangesNoTopic() {
+        fixture.create(topic("few", 1, 1), topic("many", 1, 1));
+        int recordsBefore = fixture.log.size();
+        CreatePartitionsRequest request =
+                new CreatePartitionsRequest().setTopics(List.of(grown("few", 2), grown("many", 10_001)));
+
+        assertThat(fixture.commit(fixture.controller.createPartitions(request, MutationQuota.UNLIMITED))
+                        .results())
+                .extracting(result -> ErrorCode.forCode(result.errorCode()))
+                .containsExactly(ErrorCode.POLICY_VIOLATION, ErrorCode.POLICY_VIOLATION);
+        assertThat(fixture.log).hasSize(recordsBefore);
+    }
+
+    private static CreatePartitionsTopic grown(String name, int count) {
+        return new CreatePartitionsTopic().setName(name).setCount(count).setAssignments(null);
     }
 
     @Test
