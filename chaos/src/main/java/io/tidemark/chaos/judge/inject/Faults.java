@@ -11,40 +11,40 @@ public final class Faults {
 
     public static List<StepFault> all() {
         return List.of(
-                Kill.AFTER,
-                Kill.BEFORE,
-                new KillDuringSlowStep(false),
-                new KillDuringSlowStep(true),
-                new TimedKill(1),
-                new TimedKill(2),
-                new TimedKill(3),
-                new ServiceError(),
-                BrokenConnection.AFTER_WORK,
-                new FailedSend(),
-                new AbortableError(),
-                new SlowRequest(),
-                new OrderlyStop(),
-                BrokenConnection.BEFORE_WORK,
-                new LostAnswer(),
-                new RetriableError(),
-                new ServiceAway(),
-                new FailedDeadLetter(),
-                new NewMember(),
-                new NewMemberAfterFetch(),
-                new LeaderMove(),
-                new LeaderCrash(),
-                new Zombie(),
-                new TransactionTimeout(),
-                new ErrorInBacklog(),
-                new RepeatedErrors(),
-                new CoordinatorMove(),
-                new SlowSend(),
-                InputFault.timestamps(false),
-                InputFault.timestamps(true),
-                InputFault.tombstones(),
-                InputFault.duplicates(),
-                InputFault.unreadable(),
-                InputFault.addedPartition());
+                Kills.AFTER,
+                Kills.BEFORE,
+                Kills.duringSlowStep(false),
+                Kills.duringSlowStep(true),
+                Kills.timed(1),
+                Kills.timed(2),
+                Kills.timed(3),
+                ServiceFaults.error(),
+                ServiceFaults.lostResponse(),
+                RequestFaults.failedSend(),
+                RequestFaults.abortableError(),
+                RequestFaults.slowRequest(),
+                Kills.orderlyStop(),
+                ServiceFaults.brokenConnection(),
+                RequestFaults.lostResponse(),
+                RequestFaults.retriableError(),
+                Outages.serviceAway(),
+                ServiceFaults.failedDeadLetter(),
+                NewMembers.duringStep(),
+                NewMembers.afterFetch(),
+                LeaderFaults.move(),
+                LeaderFaults.crash(),
+                Zombie.fault(),
+                RequestFaults.transactionTimeout(),
+                ServiceFaults.errorInBacklog(),
+                Outages.repeatedErrors(),
+                LeaderFaults.coordinatorMove(),
+                RequestFaults.slowSend(),
+                InputFaults.timestamps(false),
+                InputFaults.timestamps(true),
+                InputFaults.tombstones(),
+                InputFaults.duplicates(),
+                InputFaults.unreadable(),
+                InputFaults.addedPartition());
     }
 
     /** Returns the kinds that every application must survive. */
@@ -60,10 +60,10 @@ public final class Faults {
     }
 
     public static StepFault kill(boolean isAfterwards) {
-        return isAfterwards ? Kill.AFTER : Kill.BEFORE;
+        return isAfterwards ? Kills.AFTER : Kills.BEFORE;
     }
 
     public static StepFault newMember() {
-        return new NewMember();
+        return NewMembers.duringStep();
     }
 }

@@ -1,23 +1,33 @@
 package io.tidemark.chaos.judge.inject;
 
 import io.tidemark.chaos.gateway.Exchange;
+import io.tidemark.chaos.judge.observe.Cycle;
 import io.tidemark.chaos.judge.observe.Hit;
 import io.tidemark.chaos.judge.observe.Step;
-import io.tidemark.chaos.judge.observe.Step.Role;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Violation;
 import io.tidemark.requests.ClientFault;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** One thing that a real cluster, network or machine does to an application at one of its steps. It has no state. */
-public abstract class StepFault {
+/** One thing that a real cluster, network or machine does to an application at one of its steps. It is defined once, and has no state. */
+public final class StepFault {
     private final ClientFault kind;
     private final String words;
     private final String needs;
     private final Predicate<Step> isPossibleAt;
     private final Set<Trait> traits;
+    private BiFunction<Profile, Stream<Step>, Stream<Step>> choice = (profile, possible) -> possible;
+    private BiConsumer<Profile, Nemesis> preparation = (profile, nemesis) -> {};
+    private BiConsumer<Hit, Nemesis> beginning =
+            (hit, nemesis) -> hit.exchange().hold();
+    private BiFunction<Hit, Nemesis, String> ending = (hit, nemesis) -> "had to wait for " + hit.request();
+    private Function<Symptoms, Cure> cureOfLoss = Symptoms::cureOfLoss;
+    private BiFunction<Symptoms, Cure, Cure> cure = (seen, usual) -> usual;
 
     /** What a run has to know of a fault. */
     public enum Trait {
@@ -32,7 +42,13 @@ public abstract class StepFault {
         /** It breaks connections to a service. */
         BREAKS_CONNECTIONS,
         /** It makes the groups rebalance, or lets all instances fail. */
-        REBALANCES
+        REBALANCES,
+        /** A request fails, and its work is not done. */
+        REFUSES,
+        /** The gateway responds for a service, so it must know the protocol. */
+        RESPONDS_WITH_ERROR,
+        /** It changes the input, and disturbs no request. */
+        OF_INPUT
     }
 
     /**
@@ -47,74 +63,115 @@ public abstract class StepFault {
         this.traits = Set.of(traits);
     }
 
-    public final boolean has(Trait trait) {
+    /** Chooses the steps that are worth a trial, the most telling ones first. By default, all possible ones are. */
+    StepFault at(BiFunction<Profile, Stream<Step>, Stream<Step>> chosen) {
+        choice = chosen;
+        return this;
+    }
+
+    /** Sets what runs before the records of the trial are sent. */
+    StepFault preparing(BiConsumer<Profile, Nemesis> action) {
+        preparation = action;
+        return this;
+    }
+
+    /** Sets how it begins; by default, it holds the request. That runs on the loop of the gateways, and must not wait. */
+    StepFault beginning(BiConsumer<Hit, Nemesis> action) {
+        beginning = action;
+        return this;
+    }
+
+    /**
+     * Sets what runs until the fault has lasted long enough. The nemesis then removes toxics, delivers what was held, and heals the cluster.
+     *
+     * @param action returns what has happened to the instance, for example {@code lost the answer to END_TXN}. It throws
+     *     {@link CannotInject} if the cluster does not allow the fault
+     */
+    StepFault ending(BiFunction<Hit, Nemesis, String> action) {
+        ending = action;
+        return this;
+    }
+
+    StepFault curingLoss(Function<Symptoms, Cure> chosen) {
+        cureOfLoss = chosen;
+        return this;
+    }
+
+    /** Lets it replace the usual cure of any damage. */
+    StepFault curing(BiFunction<Symptoms, Cure, Cure> chosen) {
+        cure = chosen;
+        return this;
+    }
+
+    public boolean has(Trait trait) {
         return traits.contains(trait);
     }
 
-    public final ClientFault kind() {
+    public ClientFault kind() {
         return kind;
     }
 
-    final String words() {
+    String words() {
         return words;
     }
 
-    public final String nameAt(Step step) {
+    public String nameAt(Step step) {
         return words + " " + step.nameInChain();
     }
 
-    public final String needs() {
+    public String needs() {
         return needs;
     }
 
     /** Returns true if the fault is possible at a step. */
-    public final boolean appliesTo(Step step) {
+    public boolean appliesTo(Step step) {
         return isPossibleAt.test(step);
     }
 
     /** Returns the steps at which the fault is worth a trial, the most telling ones first. */
     public Stream<Step> steps(Profile profile) {
-        return profile.cycle().steps().stream().filter(this::appliesTo);
+        Cycle cycle = profile.cycle();
+        return choice.apply(
+                profile,
+                cycle.steps().stream()
+                        .filter(this::appliesTo)
+                        .filter(step -> !has(Trait.RESPONDS_WITH_ERROR)
+                                || !cycle.opaque().contains(step)));
     }
 
     /** Returns true if the fault is possible at this request of its step. */
     public boolean canBeginAt(Exchange exchange) {
-        return true;
+        return !has(Trait.RESPONDS_WITH_ERROR) || exchange.canFail();
     }
 
-    /** Runs before the records of the trial are sent. */
-    public void prepare(Profile profile, Nemesis nemesis) {}
-
-    /** Begins the fault; by default, it holds the request. It runs on the loop of the gateways, and must not wait. */
-    public void begin(Hit hit, Nemesis nemesis) {
-        hit.exchange().hold();
+    public void prepare(Profile profile, Nemesis nemesis) {
+        preparation.accept(profile, nemesis);
     }
 
-    /**
-     * Returns when the fault has lasted long enough. The nemesis then removes toxics, delivers what was held, and heals
-     * the cluster.
-     *
-     * @return what has happened to the instance, for example {@code lost the answer to END_TXN}
-     * @throws CannotInject if the cluster does not allow it
-     */
-    abstract String end(Hit hit, Nemesis nemesis);
+    void begin(Hit hit, Nemesis nemesis) {
+        beginning.accept(hit, nemesis);
+    }
+
+    String end(Hit hit, Nemesis nemesis) {
+        return ending.apply(hit, nemesis);
+    }
 
     /** Returns what usually mends an application to which this fault does such damage. */
-    public final String cure(Symptoms seen) {
-        Cure cure = isHalfSetAside(seen) ? Cure.FINISH_WHAT_IS_BEGUN : choose(read(seen));
-        return cure.text(seen.topic(), Cure.Framework.of(seen.cycle()));
+    public String cure(Symptoms seen) {
+        Cure chosen = isHalfSetAside(seen) ? Cure.FINISH_WHAT_IS_BEGUN : choose(read(seen));
+        return chosen.text(seen.topic(), Cure.Framework.of(seen.cycle()));
     }
 
     /**
      * Returns a name that is equal for all damage that one change of the application mends. Many faults deliver a record again, many
      * interrupt its work, and many make a request fail. Of each group, the plainest fault comes first and has the most general cure.
      */
-    public final String mistake(Symptoms symptoms) {
+    public String mistake(Symptoms symptoms) {
         if (isHalfSetAside(symptoms)) {
             return Cure.FINISH_WHAT_IS_BEGUN.name();
         }
         Symptoms seen = read(symptoms);
-        if (this instanceof InputFault || seen.damage() == Damage.ABORTED_VISIBLE) {
+        if (has(Trait.OF_INPUT) || seen.damage() == Damage.ABORTED_VISIBLE) {
             return choose(seen).name();
         }
         if (seen.damage() == Damage.REORDERED) {
@@ -126,45 +183,26 @@ public abstract class StepFault {
         return switch (kind) {
             case SERVICE_ERROR, BROKEN_CONNECTION, SERVICE_OUTAGE, LOSE_SERVICE_ANSWER -> Cure.RETRY_AFTER_ERROR.name();
             case KILL, ORDERLY_STOP, NEW_MEMBER, REBALANCE, SLOW_REQUEST ->
-                Faults.kill(true).choose(seen).name();
+                Kills.AFTER.choose(seen).name();
             default -> choose(seen).name();
         };
-    }
-
-    private boolean refuses() {
-        return (this instanceof ServiceFault && !has(Trait.AT_RESPONSE)) || kind == ClientFault.FAILED_SEND;
     }
 
     /** Returns true if the application has noticed an error, and has set aside an input that had some of its effects. */
     private boolean isHalfSetAside(Symptoms seen) {
         return seen.traits().contains(Violation.Trait.SET_ASIDE)
-                && (seen.isLoss() || (refuses() && seen.damage() == Damage.UNEXPECTED));
+                && (seen.isLoss() || (has(Trait.REFUSES) && seen.damage() == Damage.UNEXPECTED));
     }
 
     /** A total that falls short is a loss. So is a row that keeps another value after its update was refused. */
     private Symptoms read(Symptoms seen) {
-        return seen.traits().contains(Violation.Trait.UNFINISHED) && (refuses() || seen.damage() == Damage.WRONG_VALUE)
+        return seen.traits().contains(Violation.Trait.UNFINISHED)
+                        && (has(Trait.REFUSES) || seen.damage() == Damage.WRONG_VALUE)
                 ? new Symptoms(Damage.LOST, seen.topic(), seen.cycle(), seen.traits())
                 : seen;
     }
 
-    Cure choose(Symptoms seen) {
-        return switch (seen.damage()) {
-            case LOST, UNPROCESSED -> seen.commitsBesideTransaction() ? Cure.NO_AUTO_COMMIT : cureOfLoss(seen);
-            case DUPLICATED -> seen.cureOfRepeat();
-            case REORDERED -> Cure.ONE_AT_A_TIME;
-            case WRONG_VALUE -> seen.cureOfWrongValue();
-            case ABORTED_VISIBLE -> Cure.READ_COMMITTED;
-            case UNEXPECTED, FAILED_TEST -> seen.isOfRequest() ? Cure.IDEMPOTENCY_HEADER : Cure.SAME_RESULT;
-        };
-    }
-
-    Cure cureOfLoss(Symptoms seen) {
-        if (!seen.topic().isEmpty()
-                && seen.cycle().has(Role.END)
-                && seen.cycle().has(Role.SERVICE)) {
-            return Cure.SEND_DESPITE_ROW;
-        }
-        return seen.cycle().isAtomic() ? Cure.SEEK_AFTER_ABORT : Cure.COMMIT_LAST;
+    private Cure choose(Symptoms seen) {
+        return cure.apply(seen, seen.usualCure(cureOfLoss.apply(seen)));
     }
 }

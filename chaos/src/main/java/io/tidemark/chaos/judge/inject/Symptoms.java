@@ -20,7 +20,7 @@ public record Symptoms(Damage damage, String topic, Cycle cycle, Set<Violation.T
     }
 
     /** Returns true if the output and the offsets are in a transaction, and the consumer commits by itself too, which Spring turns off. */
-    boolean commitsBesideTransaction() {
+    private boolean commitsBesideTransaction() {
         return cycle.with(Role.PRODUCE)
                         .anyMatch(
                                 step -> step.isInTransaction() && step.target().equals(topic))
@@ -37,7 +37,26 @@ public record Symptoms(Damage damage, String topic, Cycle cycle, Set<Violation.T
         return damage == Damage.LOST || damage == Damage.UNPROCESSED;
     }
 
-    Cure cureOfWrongValue() {
+    /** Returns the cure that fits most faults. */
+    Cure usualCure(Cure ofLoss) {
+        return switch (damage) {
+            case LOST, UNPROCESSED -> commitsBesideTransaction() ? Cure.NO_AUTO_COMMIT : ofLoss;
+            case DUPLICATED -> cureOfRepeat();
+            case REORDERED -> Cure.ONE_AT_A_TIME;
+            case WRONG_VALUE -> cureOfWrongValue();
+            case ABORTED_VISIBLE -> Cure.READ_COMMITTED;
+            case UNEXPECTED, FAILED_TEST -> isOfRequest() ? Cure.IDEMPOTENCY_HEADER : Cure.SAME_RESULT;
+        };
+    }
+
+    Cure cureOfLoss() {
+        if (!topic.isEmpty() && cycle.has(Role.END) && cycle.has(Role.SERVICE)) {
+            return Cure.SEND_DESPITE_ROW;
+        }
+        return cycle.isAtomic() ? Cure.SEEK_AFTER_ABORT : Cure.COMMIT_LAST;
+    }
+
+    private Cure cureOfWrongValue() {
         return cycle.with(Role.PRODUCE)
                         .anyMatch(step -> step.isPlainSend() && step.target().endsWith("-changelog"))
                 ? Cure.STREAMS_GUARANTEE

@@ -17,17 +17,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The instance stands still, loses its session, and continues when others have done its work. */
-final class Zombie extends StepFault {
+final class Zombie {
     private static final Logger LOG = LoggerFactory.getLogger(Zombie.class);
 
     static final String NEEDS = "needs a consumer group";
 
-    Zombie() {
-        super(ClientFault.REBALANCE, "a zombie before", NEEDS, any -> true, Trait.REBALANCES);
+    private Zombie() {}
+
+    static StepFault fault() {
+        return new StepFault(ClientFault.REBALANCE, "a zombie before", NEEDS, any -> true, StepFault.Trait.REBALANCES)
+                .at((profile, possible) -> steps(profile))
+                .beginning((hit, nemesis) -> hit.gateway().pause())
+                .ending(Zombie::expire)
+                .curing(Zombie::cure);
     }
 
-    @Override
-    public Stream<Step> steps(Profile profile) {
+    private static Stream<Step> steps(Profile profile) {
         Cycle cycle = profile.cycle();
         if (!profile.isInGroup()) {
             return Stream.empty();
@@ -44,13 +49,7 @@ final class Zombie extends StepFault {
         return cycle.has(Role.COMMIT) ? Stream.concat(cycle.with(Role.COMMIT), outputs) : cycle.atWork();
     }
 
-    @Override
-    public void begin(Hit hit, Nemesis nemesis) {
-        hit.gateway().pause();
-    }
-
-    @Override
-    String end(Hit hit, Nemesis nemesis) {
+    private static String expire(Hit hit, Nemesis nemesis) {
         List<Integer> peers = nemesis.instances.peersOf(hit.instance());
         peers.forEach(peer -> nemesis.traffic.of(peer).forgetInput());
         if (hit.activity().group().membership() == Membership.SHARE) {
@@ -93,14 +92,13 @@ final class Zombie extends StepFault {
         }
     }
 
-    @Override
-    Cure choose(Symptoms seen) {
+    private static Cure cure(Symptoms seen, Cure usual) {
         if (seen.damage() != Damage.DUPLICATED && seen.damage() != Damage.WRONG_VALUE) {
-            return super.choose(seen);
+            return usual;
         }
         if (seen.topic().isEmpty() && !seen.isOfRequest()) {
             return Cure.FENCED_WRITES;
         }
-        return seen.cycle().has(Cycle.Trait.NO_GENERATION) ? Cure.GROUP_METADATA : super.choose(seen);
+        return seen.cycle().has(Cycle.Trait.NO_GENERATION) ? Cure.GROUP_METADATA : usual;
     }
 }

@@ -25,12 +25,12 @@ class CuresTest {
 
     @Test
     void duplicateGetsTheCureForWhatIsOutsideOfTheTransaction() {
-        assertThat(cure(Kill.AFTER, Damage.DUPLICATED, SEND, COMMIT)).contains("one Kafka transaction");
-        assertThat(cure(Kill.AFTER, Damage.DUPLICATED, SEND, ATOMIC_COMMIT, END))
+        assertThat(cure(Kills.AFTER, Damage.DUPLICATED, SEND, COMMIT)).contains("one Kafka transaction");
+        assertThat(cure(Kills.AFTER, Damage.DUPLICATED, SEND, ATOMIC_COMMIT, END))
                 .contains("send to bills inside");
-        assertThat(cure(Kill.AFTER, Damage.DUPLICATED, ATOMIC_SEND, END, COMMIT))
+        assertThat(cure(Kills.AFTER, Damage.DUPLICATED, ATOMIC_SEND, END, COMMIT))
                 .contains("sendOffsetsToTransaction");
-        assertThat(cure(Kill.AFTER, Damage.DUPLICATED, ATOMIC_SEND, ATOMIC_COMMIT, END))
+        assertThat(cure(Kills.AFTER, Damage.DUPLICATED, ATOMIC_SEND, ATOMIC_COMMIT, END))
                 .contains("the offset after the last");
     }
 
@@ -39,7 +39,7 @@ class CuresTest {
         Set<Cycle.Trait> paused = Set.of(Cycle.Trait.BUFFERS);
         Set<Cycle.Trait> rightOffsets = Set.of(Cycle.Trait.COMMITS_NEXT_OFFSET);
 
-        for (StepFault fault : List.of(new NewMember(), new NewMemberAfterFetch())) {
+        for (StepFault fault : List.of(NewMembers.duringStep(), NewMembers.afterFetch())) {
             assertThat(cure(fault, Damage.DUPLICATED, paused, SEND, COMMIT)).contains("one Kafka transaction");
             assertThat(cure(fault, Damage.DUPLICATED, paused, ATOMIC_SEND, ATOMIC_COMMIT, END))
                     .contains("the offset after the last");
@@ -53,11 +53,11 @@ class CuresTest {
         Step changelog = new Step(0, Role.PRODUCE, "send", "billing-counts-changelog", false);
         Step atomicChangelog = new Step(0, Role.PRODUCE, "send", "billing-counts-changelog", true);
 
-        assertThat(cure(Kill.AFTER, Damage.WRONG_VALUE, changelog, SEND, COMMIT))
+        assertThat(cure(Kills.AFTER, Damage.WRONG_VALUE, changelog, SEND, COMMIT))
                 .contains("exactly_once_v2");
-        assertThat(cure(Kill.AFTER, Damage.WRONG_VALUE, atomicChangelog, ATOMIC_SEND, ATOMIC_COMMIT, END))
+        assertThat(cure(Kills.AFTER, Damage.WRONG_VALUE, atomicChangelog, ATOMIC_SEND, ATOMIC_COMMIT, END))
                 .doesNotContain("exactly_once_v2");
-        assertThat(cure(Kill.AFTER, Damage.WRONG_VALUE, SEND, COMMIT)).doesNotContain("exactly_once_v2");
+        assertThat(cure(Kills.AFTER, Damage.WRONG_VALUE, SEND, COMMIT)).doesNotContain("exactly_once_v2");
     }
 
     @Test
@@ -79,35 +79,35 @@ class CuresTest {
 
     @Test
     void repeatedRequestGetsTheHeaderThatTheVerdictReads() {
-        assertThat(List.of(Kill.AFTER, new Zombie()))
+        assertThat(List.of(Kills.AFTER, Zombie.fault()))
                 .allSatisfy(fault -> assertThat(fault.cure(inSpring(Damage.DUPLICATED, Violation.Trait.OF_REQUEST)))
                         .contains("Idempotency-Key"));
-        assertThat(Kill.AFTER.cure(inSpring(Damage.DUPLICATED))).doesNotContain("Idempotency-Key");
+        assertThat(Kills.AFTER.cure(inSpring(Damage.DUPLICATED))).doesNotContain("Idempotency-Key");
     }
 
     @Test
     void skippedUpdateGetsTheCureOfALoss() {
         for (Damage damage : List.of(Damage.UNEXPECTED, Damage.WRONG_VALUE)) {
-            assertThat(new ServiceAway().cure(inSpring(damage, Violation.Trait.UNFINISHED)))
+            assertThat(Outages.serviceAway().cure(inSpring(damage, Violation.Trait.UNFINISHED)))
                     .contains("DefaultErrorHandler");
-            assertThat(new ServiceAway().cure(inSpring(damage))).doesNotContain("DefaultErrorHandler");
+            assertThat(Outages.serviceAway().cure(inSpring(damage))).doesNotContain("DefaultErrorHandler");
         }
     }
 
     @Test
     void damageThatOneChangeMendsIsOneMistake() {
-        String repeat = Kill.AFTER.mistake(inSpring(Damage.DUPLICATED));
-        String skip = new ServiceError().mistake(inSpring(Damage.LOST));
+        String repeat = Kills.AFTER.mistake(inSpring(Damage.DUPLICATED));
+        String skip = ServiceFaults.error().mistake(inSpring(Damage.LOST));
 
-        assertThat(new Zombie().mistake(inSpring(Damage.WRONG_VALUE))).isEqualTo(repeat);
-        assertThat(new ServiceAway().mistake(inSpring(Damage.WRONG_VALUE, Violation.Trait.UNFINISHED)))
+        assertThat(Zombie.fault().mistake(inSpring(Damage.WRONG_VALUE))).isEqualTo(repeat);
+        assertThat(Outages.serviceAway().mistake(inSpring(Damage.WRONG_VALUE, Violation.Trait.UNFINISHED)))
                 .isEqualTo(skip);
         assertThat(List.of(
                         repeat,
                         skip,
-                        Kill.AFTER.mistake(inSpring(Damage.LOST)),
-                        new FailedSend().mistake(inSpring(Damage.LOST)),
-                        Kill.AFTER.mistake(inSpring(Damage.DUPLICATED, Violation.Trait.OF_REQUEST))))
+                        Kills.AFTER.mistake(inSpring(Damage.LOST)),
+                        RequestFaults.failedSend().mistake(inSpring(Damage.LOST)),
+                        Kills.AFTER.mistake(inSpring(Damage.DUPLICATED, Violation.Trait.OF_REQUEST))))
                 .doesNotHaveDuplicates();
     }
 

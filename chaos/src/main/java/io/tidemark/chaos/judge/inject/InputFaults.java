@@ -1,23 +1,35 @@
 package io.tidemark.chaos.judge.inject;
 
+import io.tidemark.chaos.judge.inject.StepFault.Trait;
 import io.tidemark.chaos.judge.observe.Hit;
 import io.tidemark.chaos.judge.observe.Timing;
 import io.tidemark.requests.ClientFault;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
-/** A fault of the input, which not every application promises to survive. */
-final class InputFault extends StepFault {
+/** The faults of the input, which not every application promises to survive. */
+final class InputFaults {
     private static final long FALLING_MS = -1_000;
 
-    private final Cure cure;
-    private final BiFunction<Hit, Nemesis, String> send;
+    private InputFaults() {}
 
-    /** @param send sends the input, and returns words for what has happened */
-    private InputFault(
+    /**
+     * @param cure mends a loss
+     * @param send sends the input, and returns words for what has happened
+     */
+    private static StepFault of(
             ClientFault kind, String words, Cure cure, BiFunction<Hit, Nemesis, String> send, Trait... traits) {
-        super(kind, words, "needs the input topic of ExactlyOnce", step -> step.isFetch() && step.stage() == 0, traits);
-        this.cure = cure;
-        this.send = send;
+        Trait[] all =
+                Stream.concat(Stream.of(Trait.OF_INPUT), Stream.of(traits)).toArray(Trait[]::new);
+        return new StepFault(
+                        kind,
+                        words,
+                        "needs the input topic of ExactlyOnce",
+                        step -> step.isFetch() && step.stage() == 0,
+                        all)
+                .beginning((hit, nemesis) -> {})
+                .ending(send)
+                .curing((seen, usual) -> seen.isLoss() ? cure : usual);
     }
 
     /** Records of one key have equal or falling timestamps, as those of a quick upstream or of one with several clocks. */
@@ -27,17 +39,18 @@ final class InputFault extends StepFault {
             nemesis.workload.sendWithTimestamps(isFalling ? FALLING_MS : 0);
             return "got records of one key with " + what;
         };
-        return new InputFault(
-                ClientFault.UNORDERED_TIMESTAMPS,
-                what + " after",
-                Cure.ORDER_BY_OFFSET,
-                send,
-                Trait.COVERED_BY_LATER_INPUT);
+        return of(
+                        ClientFault.UNORDERED_TIMESTAMPS,
+                        what + " after",
+                        Cure.ORDER_BY_OFFSET,
+                        send,
+                        Trait.COVERED_BY_LATER_INPUT)
+                .curing((seen, usual) -> Cure.ORDER_BY_OFFSET);
     }
 
     /** Records without a value lie between the others. No output is expected for them. */
     static StepFault tombstones() {
-        return new InputFault(ClientFault.TOMBSTONES, "tombstones after", Cure.HANDLE_NULL, (hit, nemesis) -> {
+        return of(ClientFault.TOMBSTONES, "tombstones after", Cure.HANDLE_NULL, (hit, nemesis) -> {
             if (!nemesis.workload.sendTombstones()) {
                 throw new CannotInject("a tombstone from the test would change a value that finalValues()"
                         + " expects. Let inputRecord() return the tombstones instead");
@@ -48,32 +61,30 @@ final class InputFault extends StepFault {
 
     /** The upstream sends events again, at once and after a restart of the application. */
     static StepFault duplicates() {
-        return new InputFault(
-                ClientFault.DUPLICATE_INPUT, "repeated input after", Cure.ID_IN_CONTENT, (hit, nemesis) -> {
+        return of(ClientFault.DUPLICATE_INPUT, "repeated input after", Cure.ID_IN_CONTENT, (hit, nemesis) -> {
                     nemesis.workload.sendAgain();
                     stopAll(hit, nemesis);
                     nemesis.workload.sendAgain();
                     return "got the same events again, before and after a restart";
-                });
+                })
+                .curing((seen, usual) -> Cure.ID_IN_CONTENT);
     }
 
     /** Records that cannot be deserialized lie between good ones. No output is expected for them. */
     static StepFault unreadable() {
-        return new InputFault(
-                ClientFault.UNREADABLE_INPUT, "unreadable input after", Cure.SKIP_ONE_RECORD, (hit, nemesis) -> {
-                    nemesis.workload.sendUnreadable();
-                    return "got unreadable records between good ones";
-                });
+        return of(ClientFault.UNREADABLE_INPUT, "unreadable input after", Cure.SKIP_ONE_RECORD, (hit, nemesis) -> {
+            nemesis.workload.sendUnreadable();
+            return "got unreadable records between good ones";
+        });
     }
 
     /** The input gets a partition, with records. A restart stands for the minutes after which consumers would notice it. */
     static StepFault addedPartition() {
-        return new InputFault(
-                ClientFault.ADDED_PARTITIONS, "an added partition after", Cure.RESET_TO_EARLIEST, (hit, nemesis) -> {
-                    stopAll(hit, nemesis);
-                    nemesis.workload.sendToNewPartitions();
-                    return "was restarted when its input had got a new partition with records";
-                });
+        return of(ClientFault.ADDED_PARTITIONS, "an added partition after", Cure.RESET_TO_EARLIEST, (hit, nemesis) -> {
+            stopAll(hit, nemesis);
+            nemesis.workload.sendToNewPartitions();
+            return "was restarted when its input had got a new partition with records";
+        });
     }
 
     /** Stops all instances when they have done their work. They are started again after the fault. */
@@ -81,20 +92,5 @@ final class InputFault extends StepFault {
         nemesis.waits.until(nemesis.stretched(Timing.REBALANCE), nemesis.workload::isAllOut);
         nemesis.instances.peersOf(hit.instance()).forEach(nemesis.instances::leave);
         nemesis.instances.leave(hit.instance());
-    }
-
-    @Override
-    public void begin(Hit hit, Nemesis nemesis) {}
-
-    @Override
-    String end(Hit hit, Nemesis nemesis) {
-        return send.apply(hit, nemesis);
-    }
-
-    /** Repeats and wrong timestamps have one cure, whatever their damage is. The other faults have one for a loss. */
-    @Override
-    Cure choose(Symptoms seen) {
-        boolean hasOneCure = kind() == ClientFault.DUPLICATE_INPUT || kind() == ClientFault.UNORDERED_TIMESTAMPS;
-        return hasOneCure || seen.isLoss() ? cure : super.choose(seen);
     }
 }

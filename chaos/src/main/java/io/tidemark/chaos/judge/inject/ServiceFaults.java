@@ -1,0 +1,172 @@
+package io.tidemark.chaos.judge.inject;
+
+import static io.tidemark.chaos.judge.inject.StepFault.Trait.AT_RESPONSE;
+import static io.tidemark.chaos.judge.inject.StepFault.Trait.BREAKS_CONNECTIONS;
+import static io.tidemark.chaos.judge.inject.StepFault.Trait.IN_MID_BATCH;
+import static io.tidemark.chaos.judge.inject.StepFault.Trait.NEEDS_FURTHER_INPUT;
+import static io.tidemark.chaos.judge.inject.StepFault.Trait.REFUSES;
+import static io.tidemark.chaos.judge.inject.StepFault.Trait.RESPONDS_WITH_ERROR;
+
+import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.chaos.gateway.Exchange;
+import io.tidemark.chaos.judge.inject.StepFault.Trait;
+import io.tidemark.chaos.judge.observe.Activity;
+import io.tidemark.chaos.judge.observe.Cycle;
+import io.tidemark.chaos.judge.observe.Hit;
+import io.tidemark.chaos.judge.observe.Step;
+import io.tidemark.chaos.judge.observe.Step.Role;
+import io.tidemark.chaos.judge.observe.Timing;
+import io.tidemark.chaos.judge.observe.Toxic;
+import io.tidemark.requests.ClientFault;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The faults of requests to another service than Kafka. */
+final class ServiceFaults {
+    private ServiceFaults() {}
+
+    static StepFault of(ClientFault kind, String words, Predicate<Step> isPossibleAt, Trait... traits) {
+        String needs = "needs a service behind instance.jdbcUrl() or instance.addressOf()"
+                + (List.of(traits).contains(RESPONDS_WITH_ERROR) ? ", with a known protocol and without TLS" : "");
+        return new StepFault(kind, words, needs, isPossibleAt, traits).curingLoss(seen -> Cure.RETRY_AFTER_ERROR);
+    }
+
+    /** A service responds to one request with an error, and does not do its work. */
+    static StepFault error() {
+        return of(
+                        ClientFault.SERVICE_ERROR,
+                        "an error of",
+                        Step::isToService,
+                        REFUSES,
+                        RESPONDS_WITH_ERROR,
+                        IN_MID_BATCH)
+                .beginning((hit, nemesis) -> hit.exchange().fail())
+                .ending((hit, nemesis) -> "got an error for " + hit.request());
+    }
+
+    /** The connection breaks before a request arrives. */
+    static StepFault brokenConnection() {
+        return of(
+                        ClientFault.BROKEN_CONNECTION,
+                        "a broken connection at",
+                        Step::isToService,
+                        REFUSES,
+                        BREAKS_CONNECTIONS)
+                .beginning((hit, nemesis) -> hit.exchange().disconnect())
+                .ending((hit, nemesis) -> "lost its connection " + hit.point());
+    }
+
+    /** The connection breaks when the service has done the work. */
+    static StepFault lostResponse() {
+        return of(
+                        ClientFault.LOSE_SERVICE_ANSWER,
+                        "a lost answer to",
+                        ServiceFaults::isChange,
+                        BREAKS_CONNECTIONS,
+                        AT_RESPONSE)
+                .beginning((hit, nemesis) -> hit.exchange().disconnect())
+                .ending((hit, nemesis) -> "lost the answer to " + hit.request());
+    }
+
+    private static boolean isChange(Step step) {
+        return step.role() == Role.SERVICE;
+    }
+
+    /** A service fails until the application sends the record to a retry or dead letter topic, and that send fails too. */
+    static StepFault failedDeadLetter() {
+        return of(ClientFault.FAILED_SEND, "a failed dead letter after errors of", ServiceFaults::isChange, REFUSES)
+                .at((profile, possible) -> possible.limit(profile.cycle().has(Cycle.Trait.SENDS_AFTER_ERRORS) ? 1 : 0))
+                .beginning(ServiceFaults::failUntilUnusualSend)
+                .ending(ServiceFaults::awaitUnusualSend)
+                .curingLoss(seen -> Cure.AWAIT_DEAD_LETTER);
+    }
+
+    private static void failUntilUnusualSend(Hit hit, Nemesis nemesis) {
+        List<Step> usual = nemesis.traffic.cycle(hit.step().stage()).steps();
+        hit.exchange().fail();
+        hit.activity().disturb((exchange, steps) -> {
+            if (steps.contains(hit.step())) {
+                exchange.fail();
+            } else if (steps.stream().anyMatch(step -> step.isPlainSend() && !usual.contains(step))) {
+                exchange.refuse(ErrorCode.UNKNOWN_SERVER_ERROR);
+                hit.activity().heal();
+                return true;
+            }
+            return false;
+        });
+    }
+
+    private static String awaitUnusualSend(Hit hit, Nemesis nemesis) {
+        nemesis.waits.until(
+                nemesis.stretched(Outages.LONGEST), () -> hit.activity().disturbedRequests() > 0);
+        return "got errors for " + hit.request()
+                + (hit.activity().heal() > 0
+                        ? ", and then for the send that was to set the record aside"
+                        : ", and set no record aside");
+    }
+
+    /** One instance has all partitions and falls behind, so that a poll has records of several. Its first request fails. */
+    static StepFault errorInBacklog() {
+        String words = "an error in a backlog at";
+        return of(
+                        ClientFault.SERVICE_ERROR,
+                        words,
+                        Step::isToService,
+                        REFUSES,
+                        RESPONDS_WITH_ERROR,
+                        NEEDS_FURTHER_INPUT)
+                .at((profile, possible) -> {
+                    boolean showsItsPolls =
+                            profile.isInGroup() && profile.cycle().has(Cycle.Trait.COMMITS_PROMPTLY);
+                    return possible.filter(Step::isOutput).limit(showsItsPolls ? 1 : 0);
+                })
+                .preparing(ServiceFaults::leaveOneInstance)
+                .beginning(ServiceFaults::buildBacklog)
+                .ending(ServiceFaults::failInBacklog)
+                .curingLoss(seen -> Cure.SEEK_EACH_PARTITION);
+    }
+
+    private static void leaveOneInstance(Profile profile, Nemesis nemesis) {
+        profile.instances().stream().skip(1).forEach(nemesis.instances::leave);
+        nemesis.workload.sendMore();
+        nemesis.waits.until(
+                nemesis.stretched(Timing.REBALANCE), () -> nemesis.workload.isAllOut() && nemesis.traffic.isAtRest());
+        Activity instance = nemesis.traffic.of(profile.instances().get(0));
+        instance.forgetInput();
+        nemesis.traffic.gateways().run(nemesis.prefetches::begin);
+        instance.disturb((exchange, steps) -> {
+            if (!instance.newInput().isEmpty()) {
+                nemesis.prefetches.hold(exchange);
+            }
+            return false;
+        });
+    }
+
+    private static void buildBacklog(Hit hit, Nemesis nemesis) {
+        hit.exchange().hold();
+        hit.activity().disturb((exchange, steps) -> {
+            nemesis.prefetches.hold(exchange);
+            return hit.isOvertaken()
+                    && hit.activity().disturbedRequests() == 0
+                    && Toxic.at(hit.step(), Exchange::fail).apply(exchange, steps);
+        });
+    }
+
+    private static String failInBacklog(Hit hit, Nemesis nemesis) {
+        nemesis.workload.sendMore();
+        nemesis.traffic.gateways().run(nemesis.prefetches::release);
+        nemesis.waits.pause(Timing.MOMENT);
+        nemesis.traffic.gateways().run(hit.gateway()::resume);
+        nemesis.waits.until(
+                nemesis.stretched(Timing.REBALANCE),
+                () -> hit.activity().disturbedRequests() > 0 || nemesis.workload.isAllOut());
+        if (hit.activity().heal() == 0) {
+            throw new CannotInject("the application worked off its backlog before a request could be made to fail");
+        }
+        // The other instances stay away until it has gone on, since a rebalance would deliver dropped records again.
+        nemesis.workload.sendMore();
+        nemesis.letOthersWork(hit);
+        return "had fallen behind in all partitions, and got an error for "
+                + hit.step().name();
+    }
+}
