@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,6 +39,15 @@ public final class JsonReader {
     /** Also accepts repeated fields, numbers with leading zeros, and control characters in strings. */
     public static JsonValue readLeniently(String text) throws ParseException {
         return new JsonReader(text, false).whole();
+    }
+
+    /** Reads leniently. Returns nothing for a text that is not JSON. */
+    public static Optional<JsonValue> readIfJson(String text) {
+        try {
+            return Optional.of(readLeniently(text));
+        } catch (ParseException e) {
+            return Optional.empty();
+        }
     }
 
     /** Reads leniently, and ignores what follows the value. */

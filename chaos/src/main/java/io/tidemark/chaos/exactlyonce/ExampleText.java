@@ -110,15 +110,9 @@ record ExampleText(List<String> root, String text) {
     private static Optional<JsonValue> jsonIn(String text) {
         int start = text.indexOf('{');
         int end = text.lastIndexOf('}');
-        return start < 0 || end < start ? Optional.empty() : read(text).or(() -> read(text.substring(start, end + 1)));
-    }
-
-    private static Optional<JsonValue> read(String text) {
-        try {
-            return Optional.of(JsonReader.readLeniently(text));
-        } catch (ParseException e) {
-            return Optional.empty();
-        }
+        return start < 0 || end < start
+                ? Optional.empty()
+                : JsonReader.readIfJson(text).or(() -> JsonReader.readIfJson(text.substring(start, end + 1)));
     }
 
     private static void add(List<String> path, JsonValue value, List<ExampleField> fields) {
@@ -129,7 +123,7 @@ record ExampleText(List<String> root, String text) {
         } else if (value instanceof JsonString string) {
             Optional.of(string.text())
                     .filter(content -> content.startsWith("{"))
-                    .flatMap(ExampleText::read)
+                    .flatMap(JsonReader::readIfJson)
                     .ifPresentOrElse(
                             inner -> add(ExampleField.below(path, ExampleField.EMBEDDED), inner, fields),
                             () -> fields.add(new ExampleField(path, string.text())));

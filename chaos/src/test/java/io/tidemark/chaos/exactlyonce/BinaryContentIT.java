@@ -6,7 +6,6 @@ import io.tidemark.Cluster;
 import io.tidemark.chaos.judge.check.Observation;
 import io.tidemark.chaos.judge.check.OutputFormat;
 import io.tidemark.chaos.judge.drive.KillSequence;
-import io.tidemark.chaos.judge.exact.Outcome;
 import io.tidemark.chaos.judge.exact.SameRecords;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -21,8 +20,7 @@ import org.junit.jupiter.api.Timeout;
 class BinaryContentIT {
     @Test
     void aRunWithOtherBytesDiffers() throws Exception {
-        assertThat(new SameRecords(billsWith(200)).differenceOf(billsWith(201)))
-                .isEqualTo("lost \\xC8 in bills; added \\xC9 to bills");
+        assertThat(billsWith(200).differenceOf(billsWith(201))).isEqualTo("lost \\xC8 in bills; added \\xC9 to bills");
     }
 
     @Test
@@ -34,7 +32,7 @@ class BinaryContentIT {
                 .containsExactly(new Observation.Content(7, "bills", "\\xC8", "\\xC9"));
     }
 
-    private static Outcome billsWith(int value) throws Exception {
+    private static SameRecords billsWith(int value) throws Exception {
         try (Cluster cluster = Cluster.builder().topic("bills", topic -> {}).start()) {
             cluster.clients()
                     .producer(byte[].class, byte[].class)

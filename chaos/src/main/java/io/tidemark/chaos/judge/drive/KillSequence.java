@@ -1,8 +1,8 @@
 package io.tidemark.chaos.judge.drive;
 
 import io.tidemark.Cluster;
-import io.tidemark.chaos.judge.exact.Outcome;
 import io.tidemark.chaos.judge.exact.SameRecords;
+import io.tidemark.chaos.judge.exact.SameRecords.Content;
 import io.tidemark.chaos.judge.inject.Trial;
 import io.tidemark.chaos.judge.report.Coverage;
 import io.tidemark.chaos.judge.report.Gap;
@@ -14,12 +14,15 @@ import io.tidemark.secrets.Secrets;
 import io.tidemark.spi.TestRepeater.Settings;
 import io.tidemark.spi.TestRun;
 import io.tidemark.state.RecordText;
+import io.tidemark.state.ReplicaRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.TreeSet;
@@ -83,15 +86,18 @@ public final class KillSequence implements Iterator<TestRun> {
     }
 
     /** Returns the keys and values that a {@code read_committed} consumer could read now. */
-    public static Outcome committedIn(Cluster cluster, Collection<String> topics) {
-        return SameRecords.outcomeOf(
-                topics,
-                topic -> !cluster.topics().contains(topic)
-                        ? List.of()
-                        : cluster.topic(topic).readCommittedRecords().stream()
-                                .map(record ->
-                                        SameRecords.record(RecordText.exactKey(record), RecordText.exactValue(record)))
-                                .toList());
+    public static SameRecords committedIn(Cluster cluster, Collection<String> topics) {
+        Map<String, List<Content>> records = new LinkedHashMap<>();
+        for (String topic : topics) {
+            List<ReplicaRecord> all =
+                    cluster.topics().contains(topic) ? cluster.topic(topic).readCommittedRecords() : List.of();
+            records.put(
+                    topic,
+                    all.stream()
+                            .map(one -> new Content(RecordText.exactKey(one), RecordText.exactValue(one)))
+                            .toList());
+        }
+        return new SameRecords(records);
     }
 
     /** Returns the result of the runs so far. */

@@ -3,7 +3,6 @@ package io.tidemark.chaos.judge.drive;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterSecrets;
 import io.tidemark.chaos.judge.check.GroupProgress;
-import io.tidemark.chaos.judge.exact.Outcome;
 import io.tidemark.chaos.judge.exact.SameRecords;
 import io.tidemark.chaos.judge.loop.Course;
 import io.tidemark.chaos.judge.loop.RepeatedTestCourse;
@@ -18,6 +17,7 @@ import io.tidemark.spi.TestRepeater.Settings;
 import io.tidemark.spi.TestRun;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -36,7 +36,7 @@ final class RunWithoutKill implements TestRun {
 
     boolean isProcess;
     private final KillSequence sequence;
-    private SameRecords records = new SameRecords(Outcome.of(List.of(), List.of()));
+    private SameRecords records = new SameRecords(Map.of());
     /** That of the application's groups at the end, without the groups of the test. */
     private List<GroupProgress> progress = List.of();
 
@@ -73,7 +73,7 @@ final class RunWithoutKill implements TestRun {
             notShown = isProcess ? "" : notShown(cluster, session.traffic);
         }
         requireComparedTopics(cluster.topics());
-        records = new SameRecords(outcomeOf(cluster));
+        records = recordsIn(cluster);
         progress = GroupProgress.of(cluster, session.traffic.groups()::commitsFor);
         sequence.begin(this, ClusterSecrets.of(cluster));
         return "";
@@ -147,7 +147,7 @@ final class RunWithoutKill implements TestRun {
                 PATIENCE,
                 duration,
                 () -> !waits || isCommitted(later),
-                () -> waits ? records.lackingIn(outcomeOf(later.cluster)) : Set.of());
+                () -> waits ? records.lackingIn(recordsIn(later.cluster)) : Set.of());
     }
 
     /** Returns true if the application of a later run has committed as much as in this run. It may do so only when it is stopped. */
@@ -158,18 +158,18 @@ final class RunWithoutKill implements TestRun {
 
     /** Returns true if records are missing in the compared topics. */
     boolean isLacking(Cluster cluster) {
-        return !records.lackingIn(outcomeOf(cluster)).isEmpty();
+        return !records.lackingIn(recordsIn(cluster)).isEmpty();
     }
 
     /** Checks the records of the compared topics after the application was stopped. */
     void requireSameRecords(String name, Cluster cluster) {
-        String difference = records.differenceOf(outcomeOf(cluster));
+        String difference = records.differenceOf(recordsIn(cluster));
         if (!difference.isEmpty()) {
             throw new AssertionError(name + ": " + Secrets.UNKNOWN.hide(difference));
         }
     }
 
-    private Outcome outcomeOf(Cluster cluster) {
+    private SameRecords recordsIn(Cluster cluster) {
         return KillSequence.committedIn(cluster, settings.sameRecords());
     }
 }

@@ -123,10 +123,6 @@ record Detour(
                 && values.stream().allMatch(value -> texts.stream().anyMatch(text -> text.contains(value)));
     }
 
-    private String where() {
-        return (place.kind() == Place.Kind.REQUESTS ? "at " : "in ") + place.name();
-    }
-
     /** Returns true if a name, of the place or of a field, suggests that it is for errors or attempts. */
     private boolean hasSign() {
         return new Doubts(place).mayBeLog()
@@ -146,8 +142,8 @@ record Detour(
 
     Doubt besideEffects() {
         return new Doubt(
-                "an input that is done and also " + where(),
-                "Is it harmless that an input has all its effects and is also " + where()
+                "an input that is done and also " + place.where(),
+                "Is it harmless that an input has all its effects and is also " + place.where()
                         + ", for example because a replay from there" + " would change nothing?",
                 hasSign(),
                 !isAnswer);
@@ -156,15 +152,15 @@ record Detour(
     /** @param mayBeOfAttempts true if there is a sign that a failed attempt leaves all of these effects */
     Doubt besidePart(Set<String> reached, boolean mayBeOfAttempts) {
         return new Doubt(
-                "an input " + where() + " that has effects only in " + String.join(", ", reached),
-                "Is it harmless that an input " + where() + " leaves these effects, but not the usual ones?",
+                "an input " + place.where() + " that has effects only in " + String.join(", ", reached),
+                "Is it harmless that an input " + place.where() + " leaves these effects, but not the usual ones?",
                 hasSign() || mayBeOfAttempts,
                 !isAnswer);
     }
 
     Doubt withoutInput() {
         return new Doubt(
-                "an input that is rejected " + where(),
+                "an input that is rejected " + place.where(),
                 "That names the input, but has no copy of it. May the application drop an input after a fault, if it reports this there?",
                 true,
                 !isAnswer);

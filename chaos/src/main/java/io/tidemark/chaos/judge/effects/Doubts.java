@@ -14,10 +14,6 @@ import org.jspecify.annotations.Nullable;
 record Doubts(Place place) {
     private static final String IS_HARMLESS = "Is that harmless?";
 
-    private String where() {
-        return (place.kind() == Place.Kind.REQUESTS ? "at " : "in ") + place.name();
-    }
-
     /** Returns true if the name of the place suggests that it records each attempt. */
     boolean mayBeLog() {
         return !Names.doubtAbout(place.name()).isEmpty();
@@ -30,7 +26,10 @@ record Doubts(Place place) {
 
     private Doubt ofLog() {
         return new Doubt(
-                "further entries " + where(), "Is " + place.name() + " meant to record each attempt?", true, true);
+                "further entries " + place.where(),
+                "Is " + place.name() + " meant to record each attempt?",
+                true,
+                true);
     }
 
     /** Returns true for a place that {@code verdict()} relies on only if the application has no other effects. */
@@ -69,7 +68,7 @@ record Doubts(Place place) {
                                             case DUPLICATED -> "unequal repeats ";
                                             default -> "unusual effects ";
                                         }
-                                        + where(),
+                                        + place.where(),
                                 IS_HARMLESS,
                                 false,
                                 true));
@@ -110,19 +109,19 @@ record Doubts(Place place) {
         }
         if ((place.has(Trait.ANSWERED_WITH_200) || (place.has(Trait.PATCHED) && !differing.isEmpty()))
                 && (Names.isReading(place.name()) || differing.stream().allMatch(Names::isOfAnAttempt))) {
-            return ofReading("repeats " + where() + kind
+            return ofReading("repeats " + place.where() + kind
                     + (differing.isEmpty() ? "" : " with another " + String.join(", ", differing)));
         }
         if (!differing.isEmpty()) {
             return null;
         }
-        String difference = "equal repeats " + where() + kind;
+        String difference = "equal repeats " + place.where() + kind;
         return place.has(Trait.PATCHED) ? ofReading(difference) : new Doubt(difference, IS_HARMLESS, false, false);
     }
 
     private Doubt ofKey(String kind, String key) {
         return new Doubt(
-                "repeats " + where() + kind + " with the same " + key,
+                "repeats " + place.where() + kind + " with the same " + key,
                 (place.has(Trait.ITEMS)
                                 ? "Does the service drop or overwrite an item whose "
                                 : "Does the service drop a request whose ")
@@ -152,7 +151,7 @@ record Doubts(Place place) {
         if (mayBeLog()) {
             return ofLog();
         }
-        String difference = "repeats " + where() + " that name no input";
+        String difference = "repeats " + place.where() + " that name no input";
         return place.has(Trait.ANSWERED_WITH_200) || place.has(Trait.PATCHED)
                 ? ofReading(difference)
                 : new Doubt(difference, IS_HARMLESS, false, false);
@@ -163,7 +162,7 @@ record Doubts(Place place) {
         return mayBeLog()
                 ? ofLog()
                 : new Doubt(
-                        "repeats " + where() + " with another " + path,
+                        "repeats " + place.where() + " with another " + path,
                         "To keep an id equal in each attempt, derive it from the input. Can the receivers recognize a repeat although its "
                                 + path + " differs?",
                         isOfEnvelope || Names.isOfAnAttempt(path) || isBookkeeping(path),

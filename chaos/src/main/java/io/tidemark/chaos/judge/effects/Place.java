@@ -143,7 +143,11 @@ public record Place(
 
     /** Returns for example {@code 2 rows in payment}. */
     String count(long count) {
-        return amount(count) + (kind == Kind.REQUESTS ? " at " : " in ") + name;
+        return amount(count) + " " + where();
+    }
+
+    String where() {
+        return (kind == Kind.REQUESTS ? "at " : "in ") + name;
     }
 
     /** Returns for example {@code 2 rows}. */

@@ -5,6 +5,7 @@ import io.tidemark.effects.Names;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -77,30 +78,30 @@ record SharedValue(Field original, Field copy) {
     }
 
     private boolean holdsIn(Baseline baseline) {
-        List<Sample> inBoth = inBoth(baseline.last(), baseline.samples());
-        return inBoth.size() >= Ids.LEAST_HITS
-                && disagreeing(baseline.last(), inBoth).isEmpty();
+        Map<Sample, Boolean> agreement = agreement(baseline.last(), baseline.samples());
+        return agreement.size() >= Ids.LEAST_HITS && !agreement.containsValue(false);
     }
 
-    private List<Sample> inBoth(Snapshot now, List<Sample> samples) {
+    /**
+     * Returns whether the places agree, for each input that has a value in both. Repeats that differ from each other are a deviation of
+     * their own, so one common value is enough.
+     */
+    private Map<Sample, Boolean> agreement(Snapshot now, List<Sample> samples) {
         Map<Long, List<String>> originals = original.valuesIn(now);
         Map<Long, List<String>> copies = copy.valuesIn(now);
-        return samples.stream()
-                .filter(sample -> sample.isDue()
-                        && !originals.getOrDefault(sample.number(), List.of()).isEmpty()
-                        && !copies.getOrDefault(sample.number(), List.of()).isEmpty())
-                .toList();
+        Map<Sample, Boolean> agreement = new LinkedHashMap<>();
+        for (Sample sample : samples) {
+            List<String> values = originals.getOrDefault(sample.number(), List.of());
+            List<String> texts = copies.getOrDefault(sample.number(), List.of());
+            if (sample.isDue() && !values.isEmpty() && !texts.isEmpty()) {
+                agreement.put(sample, values.stream().anyMatch(value -> isInOne(value, texts)));
+            }
+        }
+        return agreement;
     }
 
-    /** Repeats that differ from each other are a deviation of their own, so one common value is enough. */
-    private List<Sample> disagreeing(Snapshot now, List<Sample> inBoth) {
-        Map<Long, List<String>> originals = original.valuesIn(now);
-        Map<Long, List<String>> copies = copy.valuesIn(now);
-        return inBoth.stream()
-                .filter(sample -> originals.getOrDefault(sample.number(), List.of()).stream()
-                        .noneMatch(value -> copies.getOrDefault(sample.number(), List.of()).stream()
-                                .anyMatch(text -> text.contains(value) || value.contains(text))))
-                .toList();
+    private static boolean isInOne(String value, List<String> texts) {
+        return texts.stream().anyMatch(text -> text.contains(value) || value.contains(text));
     }
 
     /** Returns a deviation for each of these inputs that has different values in the two places. */
@@ -117,7 +118,9 @@ record SharedValue(Field original, Field copy) {
                 true,
                 "another value in " + copy.name() + " than in " + original.name());
         String what = "has " + doubt.narrower() + ". Without a fault, they are equal";
-        return disagreeing(now, inBoth(now, samples)).stream()
+        Map<Sample, Boolean> agreement = agreement(now, samples);
+        return samples.stream()
+                .filter(sample -> !agreement.getOrDefault(sample, true))
                 .map(sample -> Deviation.ofInput(
                                 Damage.UNEXPECTED, now.stateOf(original.place()), sample, original.path(), what)
                         .shownBy(copy.inputs().byInput(place).getOrDefault(sample.number(), List.of()))

@@ -1,6 +1,5 @@
 package io.tidemark.chaos.judge.observe;
 
-import io.tidemark.broker.protocol.message.FetchRequest;
 import io.tidemark.chaos.gateway.Exchange;
 import io.tidemark.chaos.gateway.Gateway;
 import io.tidemark.chaos.time.SystemTime;
@@ -33,15 +32,9 @@ public final class Deliveries {
             long rewoundNanos) {}
 
     synchronized void onRequest(Exchange exchange) {
-        if (exchange.request() instanceof FetchRequest fetch) {
-            Map<List<String>, Long> offsets = fetchOffsets.computeIfAbsent(exchange.gateway(), none -> new HashMap<>());
-            fetch.topics().forEach(topic -> topic.partitions()
-                    .forEach(one -> offsets.put(
-                            List.of(
-                                    exchange.clientId(),
-                                    exchange.topicName(topic.topic(), topic.topicId()) + "-" + one.partition()),
-                            one.fetchOffset())));
-        }
+        Map<List<String>, Long> known = fetchOffsets.computeIfAbsent(exchange.gateway(), none -> new HashMap<>());
+        Offsets.fetchedBy(exchange)
+                .forEach((partition, offset) -> known.put(List.of(exchange.clientId(), partition), offset));
     }
 
     synchronized void onDelivery(Exchange exchange, Journal.Delivery delivery) {

@@ -1,9 +1,7 @@
 package io.tidemark.chaos.judge.observe;
 
-import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.message.EndTxnRequest;
-import io.tidemark.broker.protocol.message.FetchRequest;
 import io.tidemark.broker.protocol.message.OffsetCommitRequest;
 import io.tidemark.broker.protocol.message.ProduceRequest;
 import io.tidemark.broker.protocol.message.TxnOffsetCommitRequest;
@@ -23,15 +21,10 @@ final class IdleCommits {
 
     /** Must see each request once. Returns true if it commits, but neither records nor new offsets. */
     boolean read(Exchange exchange) {
-        ApiMessage request = exchange.isChange() || exchange.apiKey() == ApiKey.FETCH ? exchange.request() : null;
+        ApiMessage request = exchange.isChange() ? exchange.request() : null;
 
-        if (request instanceof FetchRequest fetch) {
-            fetch.topics().forEach(topic -> topic.partitions()
-                    .forEach(one -> lowestFetched.merge(
-                            exchange.topicName(topic.topic(), topic.topicId()) + "-" + one.partition(),
-                            one.fetchOffset(),
-                            Math::min)));
-        } else if (request instanceof OffsetCommitRequest commit) {
+        Offsets.fetchedBy(exchange).forEach((partition, offset) -> lowestFetched.merge(partition, offset, Math::min));
+        if (request instanceof OffsetCommitRequest commit) {
             return !moves(commit.groupId(), commit.memberId(), Offsets.committedBy(exchange));
         } else if (request instanceof TxnOffsetCommitRequest commit) {
             if (moves(commit.groupId(), commit.memberId(), Offsets.committedBy(exchange))) {

@@ -3,6 +3,7 @@ package io.tidemark.chaos.judge.observe;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.EndTxnResponse;
+import io.tidemark.broker.protocol.message.FetchRequest;
 import io.tidemark.broker.protocol.message.OffsetCommitRequest;
 import io.tidemark.broker.protocol.message.OffsetCommitResponse;
 import io.tidemark.broker.protocol.message.ProduceResponse;
@@ -32,6 +33,18 @@ final class Offsets {
                     .forEach(one -> offsets.put(
                             exchange.topicName(topic.name(), topic.topicId()) + "-" + one.partitionIndex(),
                             one.committedOffset())));
+        }
+        return offsets;
+    }
+
+    /** Returns the offsets that a fetch names, by partition; none for another request. */
+    static Map<String, Long> fetchedBy(Exchange exchange) {
+        Map<String, Long> offsets = new HashMap<>();
+        if (exchange.request() instanceof FetchRequest fetch) {
+            for (var topic : fetch.topics()) {
+                String name = exchange.topicName(topic.topic(), topic.topicId());
+                topic.partitions().forEach(one -> offsets.put(name + "-" + one.partition(), one.fetchOffset()));
+            }
         }
         return offsets;
     }

@@ -5,7 +5,6 @@ import io.tidemark.json.JsonReader;
 import io.tidemark.json.JsonValue;
 import io.tidemark.json.JsonValue.JsonArray;
 import io.tidemark.json.JsonValue.JsonObject;
-import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -26,10 +25,10 @@ record BulkItems(LongPredicate isSent) {
 
     /** Returns for each item the body of a request that has only this one; nothing for another kind of request. */
     List<JsonValue> of(String body) {
-        return read(body).map(this::split).orElseGet(() -> {
+        return JsonReader.readIfJson(body).map(this::split).orElseGet(() -> {
             List<Optional<JsonValue>> lines = body.lines()
                     .filter(line -> !line.isBlank())
-                    .map(BulkItems::read)
+                    .map(JsonReader::readIfJson)
                     .toList();
             return lines.contains(Optional.empty())
                     ? List.of()
@@ -51,14 +50,6 @@ record BulkItems(LongPredicate isSent) {
     /** Returns the inputs whose numbers are in a text. */
     Set<Long> inputsIn(String text) {
         return Rounds.numbersIn(text).stream().filter(isSent::test).collect(Collectors.toSet());
-    }
-
-    private static Optional<JsonValue> read(String text) {
-        try {
-            return Optional.of(JsonReader.readLeniently(text));
-        } catch (ParseException e) {
-            return Optional.empty();
-        }
     }
 
     /** A request with a single line looks like any other, so lines keep the paths of such a request. */

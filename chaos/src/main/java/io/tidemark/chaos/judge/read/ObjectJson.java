@@ -10,7 +10,6 @@ import io.tidemark.state.RecordText;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.text.ParseException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
@@ -119,13 +118,9 @@ public final class ObjectJson {
     }
 
     private static JsonValue parsed(String text) {
-        try {
-            return text.stripLeading().startsWith("{") || text.stripLeading().startsWith("[")
-                    ? JsonReader.readLeniently(text)
-                    : new JsonString(text);
-        } catch (ParseException e) {
-            return new JsonString(text);
-        }
+        boolean mayBeJson =
+                text.stripLeading().startsWith("{") || text.stripLeading().startsWith("[");
+        return mayBeJson ? JsonReader.readIfJson(text).orElse(new JsonString(text)) : new JsonString(text);
     }
 
     private static boolean isOfJdk(Class<?> type) {

@@ -100,7 +100,13 @@ final class Quiescence {
 
     /** Returns true if nothing changes for this time. */
     boolean staysFor(Duration time) {
-        return !application.time().until(time, new Watch(subject.look(), time)::hasChanged);
+        Watch watch = new Watch(subject.look(), time) {
+            @Override
+            protected boolean hasHadItsTime(Duration sinceComplete) {
+                return hasEverChanged;
+            }
+        };
+        return watch.await() == Course.End.FINISHED;
     }
 
     /** Waits until the application has got all input, and is no longer at it. */
@@ -164,6 +170,7 @@ final class Quiescence {
     private class Watch extends Course {
         private final Duration quiet;
         Snapshot last;
+        boolean hasEverChanged;
 
         Watch(Snapshot start, Duration quiet) {
             super(application.time(), patience);
@@ -197,6 +204,7 @@ final class Quiescence {
                 }
             }
             last = snapshot;
+            hasEverChanged |= hasChanged;
             return hasChanged;
         }
 

@@ -25,7 +25,6 @@ import io.tidemark.secrets.KnownSecrets;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
-import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -234,16 +233,12 @@ final class Outcomes {
     }
 
     private static List<byte[]> elementsOf(byte[] body) {
-        try {
-            return JsonReader.readLeniently(new String(body, UTF_8)) instanceof JsonValue.JsonArray array
-                            && !array.elements().isEmpty()
-                    ? array.elements().stream()
-                            .map(element -> ("[" + element + "]").getBytes(UTF_8))
-                            .toList()
-                    : List.of(body);
-        } catch (ParseException e) {
-            return List.of(body);
-        }
+        JsonValue json = JsonReader.readIfJson(new String(body, UTF_8)).orElse(null);
+        return json instanceof JsonValue.JsonArray array && !array.elements().isEmpty()
+                ? array.elements().stream()
+                        .map(element -> ("[" + element + "]").getBytes(UTF_8))
+                        .toList()
+                : List.of(body);
     }
 
     private void addUnread(Services seen, Map<Target, String> unseen) {

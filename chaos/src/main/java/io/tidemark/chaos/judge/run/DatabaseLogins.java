@@ -67,11 +67,7 @@ public final class DatabaseLogins {
         List<Route> found = new ArrayList<>();
         String real;
         try {
-            real = JdbcUrl.rerouted(name, url, (host, port) -> {
-                Route route = routes.getOrDefault(port, new Route("", host, port));
-                found.add(route);
-                return InetSocketAddress.createUnresolved(route.host(), route.port());
-            });
+            real = rerouted(name, url, found);
         } catch (IllegalArgumentException e) {
             unrouted.add(name);
             return;
@@ -92,13 +88,19 @@ public final class DatabaseLogins {
     /** Returns a URL with the real address of its database in place of that of a gateway. */
     public synchronized String real(String name, String url) {
         try {
-            return JdbcUrl.rerouted(name, url, (host, port) -> {
-                Route route = routes.getOrDefault(port, new Route("", host, port));
-                return InetSocketAddress.createUnresolved(route.host(), route.port());
-            });
+            return rerouted(name, url, new ArrayList<>());
         } catch (IllegalArgumentException embedded) {
             return url;
         }
+    }
+
+    /** @param found gets the route of each address in the URL */
+    private String rerouted(String name, String url, List<Route> found) {
+        return JdbcUrl.rerouted(name, url, (host, port) -> {
+            Route route = routes.getOrDefault(port, new Route("", host, port));
+            found.add(route);
+            return InetSocketAddress.createUnresolved(route.host(), route.port());
+        });
     }
 
     /** Returns the logins by the names of their databases. */

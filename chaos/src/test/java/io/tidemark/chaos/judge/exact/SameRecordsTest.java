@@ -2,8 +2,9 @@ package io.tidemark.chaos.judge.exact;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.chaos.judge.effects.Effect;
+import io.tidemark.chaos.judge.exact.SameRecords.Content;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -12,15 +13,14 @@ import org.junit.jupiter.api.Test;
 class SameRecordsTest {
     @Test
     void describesLostRepeatedAndAddedRecords() {
-        assertThat(new SameRecords(bills("a", "b", "c")).differenceOf(bills("a", "c", "c", "d")))
+        assertThat(bills("a", "b", "c").differenceOf(bills("a", "c", "c", "d")))
                 .isEqualTo("lost b in bills; repeated c in bills; added d to bills");
-        assertThat(new SameRecords(bills("a", "b")).differenceOf(bills("b", "a")))
-                .isEmpty();
+        assertThat(bills("a", "b").differenceOf(bills("b", "a"))).isEmpty();
     }
 
     @Test
     void listsFirstRecordsOfMany() {
-        assertThat(new SameRecords(bills("a", "b", "c", "d", "e", "f", "g")).differenceOf(bills()))
+        assertThat(bills("a", "b", "c", "d", "e", "f", "g").differenceOf(bills()))
                 .isEqualTo("lost a, b, c, d, e and 2 more in bills");
     }
 
@@ -28,16 +28,15 @@ class SameRecordsTest {
     void distinguishesLongRecordsWithTheSameBeginning() {
         String beginning = "x".repeat(100);
 
-        assertThat(new SameRecords(bills(beginning + 1, beginning + 2)).differenceOf(bills(beginning + 1)))
+        assertThat(bills(beginning + 1, beginning + 2).differenceOf(bills(beginning + 1)))
                 .isEqualTo("lost " + "x".repeat(60) + "... in bills");
     }
 
     @Test
     void distinguishesKeysAndAbsentFromEmptyValues() {
-        SameRecords expected =
-                new SameRecords(billsOf(List.of(SameRecords.record("k", null), SameRecords.record(null, "a"))));
+        SameRecords expected = billsOf(List.of(new Content("k", null), new Content(null, "a")));
 
-        assertThat(expected.differenceOf(billsOf(List.of(SameRecords.record("k", ""), SameRecords.record("", "a")))))
+        assertThat(expected.differenceOf(billsOf(List.of(new Content("k", ""), new Content("", "a")))))
                 .startsWith("lost k without a value and a in bills; added");
     }
 
@@ -45,16 +44,15 @@ class SameRecordsTest {
     void lacksOnlyWhatIsLostAmongManyRecords() {
         String[] many = IntStream.range(0, 50_000).mapToObj(i -> "order-" + i).toArray(String[]::new);
 
-        assertThat(new SameRecords(bills(many)).lackingIn(bills("order-0"))).containsExactly("bills");
-        assertThat(new SameRecords(bills("order-0")).lackingIn(bills(many))).isEmpty();
+        assertThat(bills(many).lackingIn(bills("order-0"))).containsExactly("bills");
+        assertThat(bills("order-0").lackingIn(bills(many))).isEmpty();
     }
 
-    private static Outcome bills(String... values) {
-        return billsOf(
-                Stream.of(values).map(value -> SameRecords.record("key", value)).toList());
+    private static SameRecords bills(String... values) {
+        return billsOf(Stream.of(values).map(value -> new Content("key", value)).toList());
     }
 
-    private static Outcome billsOf(List<Effect> records) {
-        return SameRecords.outcomeOf(List.of("bills"), topic -> records);
+    private static SameRecords billsOf(List<Content> records) {
+        return new SameRecords(Map.of("bills", records));
     }
 }

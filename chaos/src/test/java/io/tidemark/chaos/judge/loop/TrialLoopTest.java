@@ -3,15 +3,17 @@ package io.tidemark.chaos.judge.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.chaos.judge.effects.Effect;
+import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.judge.exact.Guarantee;
 import io.tidemark.chaos.judge.exact.Guarantees;
 import io.tidemark.chaos.judge.exact.Outcome;
 import io.tidemark.chaos.judge.exact.ReplayHistory.Fault;
-import io.tidemark.chaos.judge.exact.SameRecords;
 import io.tidemark.chaos.judge.exact.Target;
 import io.tidemark.chaos.judge.recover.Look;
 import io.tidemark.chaos.time.Time;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -22,8 +24,9 @@ class TrialLoopTest {
     private static final long PATIENCE_MS = 60_000;
     private static final Target BILLS = new Target(Target.Kind.TOPIC, "bills");
     private static final Outcome NOTHING = Outcome.of(List.of(), List.of());
+    private static final Effect BILL = new Effect("", Map.of("value", List.of("order-0")), "");
     private static final Outcome BILLED =
-            SameRecords.outcomeOf(List.of("bills"), topic -> List.of(SameRecords.record("key", "order-0")));
+            Outcome.of(List.of(new Place("bills", "", Place.Kind.TOPIC, List.of(BILL), Set.of())), List.of());
 
     private final Time time = new VirtualTime();
 
