@@ -2,7 +2,16 @@ package io.tidemark.chaos.generated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.chaos.judge.effects.Allowances;
+import io.tidemark.chaos.judge.effects.Deviation;
+import io.tidemark.chaos.judge.effects.Rounds;
+import io.tidemark.chaos.judge.record.Confirmation;
+import io.tidemark.chaos.judge.record.Recorder;
+import io.tidemark.chaos.judge.report.Damage;
+import io.tidemark.chaos.judge.report.Policy;
+import io.tidemark.chaos.judge.trials.RunState;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -36,9 +45,21 @@ class GeneratedModelsTest {
     @Test
     void slowTotalIsNotJudgedWhileItPassesThroughItsRightValue() {
         Design design = Generator.design(898_208_109);
-        Judgement judgement = ModelRun.verify(design, design.variant(), Set.of());
-        assertThat(design.variant().around().workMs()).isEqualTo(800);
-        assertThat(judgement.isHarmed()).isTrue();
-        assertThat(judgement.passes()).as(judgement.report()).isFalse();
+        ModelSubject subject = new ModelSubject(design.variant(), design.seed());
+        Recorder recorder = new Recorder(
+                subject, new Allowances(Set.of(), Set.of(), false), new Policy(true, Set.of()), RunState.PATIENCE);
+        recorder.warmUp(() -> {});
+        recorder.learn();
+        IntStream.range(1, Rounds.SIZE).forEach(input -> subject.send(1));
+        subject.sendAndHoldCommit().orElseThrow().lose();
+        assertThat(recorder.assess(subject.look()).doubted())
+                .as("before the second delivery")
+                .isEmpty();
+
+        new Confirmation(recorder, Runnable::run).endTrial(true, () -> {});
+
+        assertThat(recorder.assess(subject.look()).doubted())
+                .extracting(Deviation::damage)
+                .contains(Damage.WRONG_VALUE);
     }
 }

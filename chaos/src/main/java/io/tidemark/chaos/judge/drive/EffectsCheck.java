@@ -9,6 +9,7 @@ import io.tidemark.chaos.judge.effects.Rounds;
 import io.tidemark.chaos.judge.effects.Write;
 import io.tidemark.chaos.judge.observe.Traffic;
 import io.tidemark.chaos.judge.read.Places;
+import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.Violation;
 import io.tidemark.chaos.judge.trials.Backlog;
 import io.tidemark.chaos.judge.trials.TwinCheck;
@@ -27,6 +28,7 @@ final class EffectsCheck extends TwinCheck {
     private final LiveSubject subject;
     private final Places reader;
     private final long firstFreeInInput;
+    private long changesAtLook = -1;
     private Optional<String> firstError = Optional.empty();
 
     EffectsCheck(LiveApplication application, Backlog backlog, LiveSubject subject, Description.Effects settings) {
@@ -70,6 +72,7 @@ final class EffectsCheck extends TwinCheck {
                 rejection.checkDeadLetters();
                 rejection.check(false);
                 skipInputOfEarlierRuns();
+                lookForFirstEffect();
             });
             rejection.check(!hasEffects);
             firstError = rejection.firstError();
@@ -83,6 +86,29 @@ final class EffectsCheck extends TwinCheck {
             input.skipTo(firstFreeNumber());
             subject.send(Rounds.SIZE);
         }
+    }
+
+    /**
+     * Looks closely if the first round seems to have no effect, and sends one more. The first reading of a table may follow the first
+     * write. Then only the next round shows that the application deletes the test's rows there, or changes it without naming it.
+     */
+    private void lookForFirstEffect() {
+        long changes = application.session().traffic.services().allChanges();
+        boolean mayHaveWritten =
+                test.preparation() != null || (test.policy().has(Option.FINDS_SERVICES) && changes > 0);
+        if (mayHaveWritten && changes != changesAtLook && count(false) == 0 && isPastInput()) {
+            subject.readClosely();
+            if (changesAtLook < 0 && count(false) == 0 && !input.closesWindows()) {
+                subject.send(Rounds.SIZE);
+            }
+            changesAtLook = changes;
+        }
+    }
+
+    private boolean isPastInput() {
+        return application.isConsumed()
+                && (application.commits().areDone()
+                        || (!application.isBusy() && !subject.last().places().isEmpty()));
     }
 
     @Override

@@ -148,7 +148,7 @@ final class LiveSubject implements Subject {
     public void send(int inputs) {
         boolean isFirst = input.sent() == 0;
         input.sendTogether(Collections.nCopies(inputs, ""));
-        if (isFirst && (input.closesWindows() || mayHaveDeletedItsState())) {
+        if (isFirst && input.closesWindows()) {
             input.sendTogether(Collections.nCopies(Rounds.SIZE, ""));
         }
         if (isFirst) {
@@ -156,21 +156,6 @@ final class LiveSubject implements Subject {
                     .flatMap(Description.InputRecords::describe)
                     .ifPresent(backlog.run.progress::say);
         }
-    }
-
-    /** A table is first read after a write, so only the next round shows that the application deletes what the test has written. */
-    private boolean mayHaveDeletedItsState() {
-        return test.preparation() != null
-                && application
-                        .time()
-                        .until(
-                                test.patience(),
-                                () -> application.isConsumed()
-                                        && (application.commits().areDone()
-                                                || (!application.isBusy()
-                                                        && !look().places().isEmpty())))
-                && lookClosely().places().values().stream()
-                        .allMatch(place -> place.effects().isEmpty());
     }
 
     @Override

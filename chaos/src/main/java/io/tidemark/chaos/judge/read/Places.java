@@ -237,6 +237,10 @@ public final class Places implements AutoCloseable {
                         "the large and the unreadable tables of " + service,
                         "no statement to that database has passed the proxy, so only its tables with up to "
                                 + Store.MOST_UNNAMED_ROWS + " rows are read"));
+        stores.foreign()
+                .sorted()
+                .forEach(table -> coverage.notChecked(
+                        table, "no statement names it, and it has changed without a write of the application"));
         suspicions().forEach(coverage::suspect);
         allowances.ignored().stream().sorted().forEach(name -> coverage.notChecked(name, "left out by the test"));
     }

@@ -199,6 +199,11 @@ final class SqlStore implements Store {
                 : catalog.plain().stream().map(names::of).toList();
     }
 
+    /** Returns the names of the tables that are not read, because somebody else writes them. */
+    Stream<String> foreign() {
+        return survey.foreign().stream().map(names::of);
+    }
+
     @Override
     public List<Write> describe(List<Services.Sent> writes) {
         String reason = unsupported.isEmpty() ? "the test has not been able to connect to " + service : unsupported;

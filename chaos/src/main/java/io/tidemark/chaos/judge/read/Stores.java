@@ -233,6 +233,14 @@ final class Stores implements AutoCloseable {
                         + ". Otherwise read it with reading(\"" + service + "\", () -> rows)";
     }
 
+    /** Returns the tables that have changed without the application. */
+    Stream<String> foreign() {
+        return stores.values().stream()
+                .flatMap(store -> store instanceof SqlStore sql
+                        ? sql.foreign().map(table -> nameOf(store, table))
+                        : Stream.empty());
+    }
+
     /** Returns the databases whose statements no gateway sees. */
     Stream<String> unproxied() {
         return stores.values().stream().map(Store::service).filter(service -> !traffic.gateways()

@@ -70,6 +70,11 @@ final class Survey {
         }
     }
 
+    /** Returns the tables that it has given up, because somebody else writes them. */
+    Set<TableId> foreign() {
+        return Set.copyOf(foreign);
+    }
+
     boolean hasFound(TableId id) {
         return found.containsKey(id);
     }
@@ -79,6 +84,7 @@ final class Survey {
         Set<TableId> released = found.keySet().stream().filter(hasWriter).collect(Collectors.toSet());
         found.keySet().removeAll(released);
         unchanged.keySet().removeIf(hasWriter);
+        foreign.removeIf(hasWriter);
         return released;
     }
 

@@ -193,14 +193,14 @@ final class Quiescence {
             boolean hasChanged = false;
             for (Place place : snapshot.places().values()) {
                 Place before = last.places().get(place.name());
-                // A trigger writes with its statement, and the work of another test is not worth a wait.
+                BooleanSupplier hasNewInput =
+                        () -> snapshot.recentInputsIn(place) > snapshot.recentInputsIn(last.stateOf(place));
+                // A table that no statement names may be that of another test, whose work is not worth a wait.
                 if (!restless.contains(place.name())
-                        && !place.has(Place.Trait.UNNAMED)
-                        && (before == null ? !isEmpty(place) : !place.hasContentOf(before))) {
+                        && (before == null ? !isEmpty(place) : !place.hasContentOf(before))
+                        && (!place.has(Place.Trait.UNNAMED) || hasNewInput.getAsBoolean())) {
                     hasChanged = true;
-                    onChange(
-                            place.name(),
-                            () -> before != null && snapshot.recentInputsIn(place) > snapshot.recentInputsIn(before));
+                    onChange(place.name(), () -> before != null && hasNewInput.getAsBoolean());
                 }
             }
             last = snapshot;
