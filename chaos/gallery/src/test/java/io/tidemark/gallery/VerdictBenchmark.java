@@ -225,8 +225,9 @@ public final class VerdictBenchmark {
             if (application.equals(LOST_UPDATE)) {
                 JdbcTemplate jdbc = new JdbcTemplate(new DriverManagerDataSource(database.url()));
                 jdbc.execute("create table product(code varchar primary key, price int)");
-                return orders.beforeEachInput(
-                                number -> jdbc.update("insert into product values (?, 10)", "order-" + number))
+                jdbc.execute("insert into product select 'p-' || x, 10 from system_range(0, 3)");
+                String change = "{\"id\": \"p-${n % 4}\", \"amount\": ${n % 100}}";
+                return orders.inputExample(new ProducerRecord<>("orders", "p-${n % 4}", change))
                         .only(ClientFault.SERVICE_ERROR, ClientFault.BROKEN_CONNECTION, ClientFault.SERVICE_OUTAGE)
                         .pipeline(
                                 1,
