@@ -37,7 +37,8 @@ class GeneratedModelsTest {
                                 700_774,
                                 700_984,
                                 102_020_167,
-                                102_020_516))),
+                                102_020_516,
+                                270_203_893))),
                 Integer.getInteger("tidemark.judge.threads", 1),
                 (design, tally) -> new JudgeProperties(design, ModelRun::verify, tally).check(true));
     }

@@ -40,7 +40,7 @@ enum Mutant {
             81),
     RULE_5_INPUT_MAY_HAVE_TWO_OUTCOMES(
             "effects/Outcomes",
-            "deviations.add(detour.deviation(sample, detour.besideEffects()))",
+            "deviations.add(detour.deviation(sample, besideEffects(detour, expected)))",
             "{}",
             JudgeProperties.Property.HARM_NEVER_PASSES,
             376),

@@ -158,6 +158,18 @@ record Detour(
                 !isAnswer);
     }
 
+    /** Tests may have allowed this as {@link #besideEffects}, whose line also covers an input that is seen to be done. */
+    Doubt besideRemaining(Set<String> reached) {
+        String question = "Later input has overwritten its other effects, if it had any. Is it harmless that an input "
+                + place.where() + " leaves these effects?";
+        return new Doubt(
+                besideEffects().difference(),
+                question,
+                hasSign(),
+                !isAnswer,
+                besidePart(reached, false).difference());
+    }
+
     Doubt withoutInput() {
         return new Doubt(
                 "an input that is rejected " + place.where(),

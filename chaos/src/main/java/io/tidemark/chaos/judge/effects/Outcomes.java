@@ -102,7 +102,7 @@ final class Outcomes {
         } else if (isDone) {
             detours.stream()
                     .filter(detour -> !detour.isOnTheWay())
-                    .forEach(detour -> deviations.add(detour.deviation(sample, detour.besideEffects())));
+                    .forEach(detour -> deviations.add(detour.deviation(sample, besideEffects(detour, expected))));
             deviations.addAll(own);
         } else if (reached.isEmpty() && exit.get().carriesInput()) {
             setAside.put(sample.number(), exit.get().place().name());
@@ -122,6 +122,15 @@ final class Outcomes {
                 setAside.put(sample.number(), exit.get().place().name());
             }
         }
+    }
+
+    /** If later input has overwritten an effect, it is not known whether the input had it. So its line names only those that are left. */
+    private Doubt besideEffects(Detour detour, Set<String> places) {
+        boolean mayLackOne = !model.hasTotals()
+                && model.rules().stream()
+                        .anyMatch(rule -> rule.isOverwritten()
+                                && !places.contains(rule.place().name()));
+        return mayLackOne ? detour.besideRemaining(places) : detour.besideEffects();
     }
 
     /** Returns true if these effects do not show that an input is done: its real ones may be in a total, or overwritten. */
