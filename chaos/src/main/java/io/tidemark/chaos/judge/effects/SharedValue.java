@@ -5,7 +5,7 @@ import io.tidemark.effects.Names;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -78,23 +78,23 @@ record SharedValue(Field original, Field copy) {
     }
 
     private boolean holdsIn(Baseline baseline) {
-        Map<Sample, Boolean> agreement = agreement(baseline.last(), baseline.samples());
+        Map<Long, Boolean> agreement = agreement(baseline.last(), baseline.samples());
         return agreement.size() >= Ids.LEAST_HITS && !agreement.containsValue(false);
     }
 
     /**
-     * Returns whether the places agree, for each input that has a value in both. Repeats that differ from each other are a deviation of
+     * Returns whether the places agree, by the number of each input that has a value in both. Repeats that differ from each other are a deviation of
      * their own, so one common value is enough.
      */
-    private Map<Sample, Boolean> agreement(Snapshot now, List<Sample> samples) {
+    private Map<Long, Boolean> agreement(Snapshot now, List<Sample> samples) {
         Map<Long, List<String>> originals = original.valuesIn(now);
         Map<Long, List<String>> copies = copy.valuesIn(now);
-        Map<Sample, Boolean> agreement = new LinkedHashMap<>();
+        Map<Long, Boolean> agreement = new HashMap<>();
         for (Sample sample : samples) {
             List<String> values = originals.getOrDefault(sample.number(), List.of());
             List<String> texts = copies.getOrDefault(sample.number(), List.of());
             if (sample.isDue() && !values.isEmpty() && !texts.isEmpty()) {
-                agreement.put(sample, values.stream().anyMatch(value -> isInOne(value, texts)));
+                agreement.put(sample.number(), values.stream().anyMatch(value -> isInOne(value, texts)));
             }
         }
         return agreement;
@@ -118,9 +118,9 @@ record SharedValue(Field original, Field copy) {
                 true,
                 "another value in " + copy.name() + " than in " + original.name());
         String what = "has " + doubt.narrower() + ". Without a fault, they are equal";
-        Map<Sample, Boolean> agreement = agreement(now, samples);
+        Map<Long, Boolean> agreement = agreement(now, samples);
         return samples.stream()
-                .filter(sample -> !agreement.getOrDefault(sample, true))
+                .filter(sample -> !agreement.getOrDefault(sample.number(), true))
                 .map(sample -> Deviation.ofInput(
                                 Damage.UNEXPECTED, now.stateOf(original.place()), sample, original.path(), what)
                         .shownBy(copy.inputs().byInput(place).getOrDefault(sample.number(), List.of()))

@@ -13,12 +13,9 @@ final class InputFaults {
 
     private InputFaults() {}
 
-    /**
-     * @param cure mends a loss
-     * @param send sends the input, and returns words for what has happened
-     */
+    /** @param send sends the input, and returns words for what has happened */
     private static StepFault of(
-            ClientFault kind, String words, Cure cure, BiFunction<Hit, Nemesis, String> send, Trait... traits) {
+            ClientFault kind, String words, BiFunction<Hit, Nemesis, String> send, Trait... traits) {
         Trait[] all =
                 Stream.concat(Stream.of(Trait.OF_INPUT), Stream.of(traits)).toArray(Trait[]::new);
         return new StepFault(
@@ -28,8 +25,7 @@ final class InputFaults {
                         step -> step.isFetch() && step.stage() == 0,
                         all)
                 .beginning((hit, nemesis) -> {})
-                .ending(send)
-                .curing((seen, usual) -> seen.isLoss() ? cure : usual);
+                .ending(send);
     }
 
     /** Records of one key have equal or falling timestamps, as those of a quick upstream or of one with several clocks. */
@@ -39,29 +35,25 @@ final class InputFaults {
             nemesis.workload.sendWithTimestamps(isFalling ? FALLING_MS : 0);
             return "got records of one key with " + what;
         };
-        return of(
-                        ClientFault.UNORDERED_TIMESTAMPS,
-                        what + " after",
-                        Cure.ORDER_BY_OFFSET,
-                        send,
-                        Trait.COVERED_BY_LATER_INPUT)
+        return of(ClientFault.UNORDERED_TIMESTAMPS, what + " after", send, Trait.COVERED_BY_LATER_INPUT)
                 .curing((seen, usual) -> Cure.ORDER_BY_OFFSET);
     }
 
     /** Records without a value lie between the others. No output is expected for them. */
     static StepFault tombstones() {
-        return of(ClientFault.TOMBSTONES, "tombstones after", Cure.HANDLE_NULL, (hit, nemesis) -> {
-            if (!nemesis.workload.sendTombstones()) {
-                throw new CannotInject("a tombstone from the test would change a value that finalValues()"
-                        + " expects. Let inputRecord() return the tombstones instead");
-            }
-            return "got records without a value between the others";
-        });
+        return of(ClientFault.TOMBSTONES, "tombstones after", (hit, nemesis) -> {
+                    if (!nemesis.workload.sendTombstones()) {
+                        throw new CannotInject("a tombstone from the test would change a value that finalValues()"
+                                + " expects. Let inputRecord() return the tombstones instead");
+                    }
+                    return "got records without a value between the others";
+                })
+                .curing((seen, usual) -> seen.isLoss() ? Cure.HANDLE_NULL : usual);
     }
 
     /** The upstream sends events again, at once and after a restart of the application. */
     static StepFault duplicates() {
-        return of(ClientFault.DUPLICATE_INPUT, "repeated input after", Cure.ID_IN_CONTENT, (hit, nemesis) -> {
+        return of(ClientFault.DUPLICATE_INPUT, "repeated input after", (hit, nemesis) -> {
                     nemesis.workload.sendAgain();
                     stopAll(hit, nemesis);
                     nemesis.workload.sendAgain();
@@ -72,19 +64,21 @@ final class InputFaults {
 
     /** Records that cannot be deserialized lie between good ones. No output is expected for them. */
     static StepFault unreadable() {
-        return of(ClientFault.UNREADABLE_INPUT, "unreadable input after", Cure.SKIP_ONE_RECORD, (hit, nemesis) -> {
-            nemesis.workload.sendUnreadable();
-            return "got unreadable records between good ones";
-        });
+        return of(ClientFault.UNREADABLE_INPUT, "unreadable input after", (hit, nemesis) -> {
+                    nemesis.workload.sendUnreadable();
+                    return "got unreadable records between good ones";
+                })
+                .curing((seen, usual) -> seen.isLoss() ? Cure.SKIP_ONE_RECORD : usual);
     }
 
     /** The input gets a partition, with records. A restart stands for the minutes after which consumers would notice it. */
     static StepFault addedPartition() {
-        return of(ClientFault.ADDED_PARTITIONS, "an added partition after", Cure.RESET_TO_EARLIEST, (hit, nemesis) -> {
-            stopAll(hit, nemesis);
-            nemesis.workload.sendToNewPartitions();
-            return "was restarted when its input had got a new partition with records";
-        });
+        return of(ClientFault.ADDED_PARTITIONS, "an added partition after", (hit, nemesis) -> {
+                    stopAll(hit, nemesis);
+                    nemesis.workload.sendToNewPartitions();
+                    return "was restarted when its input had got a new partition with records";
+                })
+                .curing((seen, usual) -> seen.isLoss() ? Cure.RESET_TO_EARLIEST : usual);
     }
 
     /** Stops all instances when they have done their work. They are started again after the fault. */

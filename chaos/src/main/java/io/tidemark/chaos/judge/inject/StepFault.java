@@ -25,7 +25,9 @@ public final class StepFault {
     private BiConsumer<Profile, Nemesis> preparation = (profile, nemesis) -> {};
     private BiConsumer<Hit, Nemesis> beginning =
             (hit, nemesis) -> hit.exchange().hold();
-    private BiFunction<Hit, Nemesis, String> ending = (hit, nemesis) -> "had to wait for " + hit.request();
+    private BiFunction<Hit, Nemesis, String> ending = (hit, nemesis) -> {
+        throw new IllegalStateException("The fault has no ending. Set one with ending(...)");
+    };
     private Function<Symptoms, Cure> cureOfLoss = Symptoms::cureOfLoss;
     private BiFunction<Symptoms, Cure, Cure> cure = (seen, usual) -> usual;
 
