@@ -20,24 +20,36 @@ public class UnnamedTablesIT extends Bookshop {
     private static final String KILL = "a kill before OFFSET_COMMIT";
 
     /** H2 has its functions in Java. */
-    public static boolean charge(Connection connection, String id) throws SQLException {
-        run(connection, "insert into charge values (?)", id);
+    public static boolean charge(Connection connection, String statement, String id) throws SQLException {
+        run(connection, statement, id);
         return true;
     }
 
-    @Test
-    void repeatIsFoundIfTheOnlyEffectIsInSuchATable() throws Exception {
+    private void chargeInAConstraint(String statement) throws SQLException {
         run(direct, "create table charge(id varchar)");
         run(direct, "create alias charge for '" + UnnamedTablesIT.class.getName() + ".charge'");
-        run(direct, "create table request(id varchar check charge(id))");
+        run(direct, "create table request(id varchar check charge('" + statement + "', id))");
         test.onlyTrial(KILL).stopAtFirstFinding().pipeline(1, handling((order, database, producer) -> {
             database.setAutoCommit(false);
             run(database, "insert into request values (?)", order.value());
             run(database, "delete from request");
             database.commit();
         }));
+    }
+
+    @Test
+    void repeatIsFoundIfTheOnlyEffectIsInSuchATable() throws Exception {
+        chargeInAConstraint("insert into charge values (?)");
 
         assertThatThrownBy(test::verify).hasMessageContainingAll("BROKEN:", "left 2 rows in charge");
+    }
+
+    @Test
+    void idempotentWriteToSuchATableHolds() throws Exception {
+        chargeInAConstraint("merge into charge key(id) values (?)");
+        test.allowing("writes to request that leave nothing to compare");
+
+        assertThat(test.verify().report()).contains("charge: 12 rows for 12 inputs");
     }
 
     @Test
