@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 
 /** Combines more faults than the other tests of the contract have time for. */
-@Tag("slow")
+@Tag("long")
 class FaultPairsIT extends AnyFault {
     @Override
     protected BackendType backend() {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
  * Replays generated shops with a real cluster, H2 and HTTP. {@code -Dtidemark.judge.from} and {@code -Dtidemark.judge.seeds} choose
  * other seeds, as {@code .ci/soak replay-applications} does.
  */
-@Tag("slow")
+@Tag("long")
 class ReplayApplicationsIT {
     /** They mostly wait. */
     private static final int AT_A_TIME = Integer.getInteger("tidemark.judge.threads", 3);

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -23,13 +24,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks that the simulation detects mutants: brokers from which one rule was removed. Each mutant is slow, because it
- * runs in a new class loader without compiled code. So by default only those run that a scenario or the first seed
+ * runs in a new class loader without compiled code. So by default none runs, and {@code -Dtidemark.simulation.mutations=all}
+ * runs all. With {@code some}, as in the gate's part {@code mutants}, only those run that a scenario or the first seed
  * detects; of the latter only one per invariant for transactions, and one per part of the broker for groups.
- * {@code -Dtidemark.simulation.mutations=all} runs all.
  */
 @Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 class ClusterMutationTest {
+    private static final String CHOICE = "tidemark.simulation.mutations";
     private static final int MOST_SEEDS = 40;
     private static final int MOST_SEEDS_OF_SOME_RUNS = 160;
 
@@ -61,6 +63,7 @@ class ClusterMutationTest {
 
     /** If a change has the effect of a mutation, one of these seeds detects it. */
     @Test
+    @EnabledIfSystemProperty(named = CHOICE, matches = "all|some")
     void brokerWithoutMutationPassesWithEverySeedOfTheTable() throws IOException {
         Collection<String> runs = MutationTable.ofThisModule().runs().values();
 
@@ -79,6 +82,7 @@ class ClusterMutationTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("chosen")
+    @EnabledIfSystemProperty(named = CHOICE, matches = "all|some")
     void simulationDetectsMutant(String name) throws IOException {
         Mutation mutation = Mutations.every().stream()
                 .filter(one -> one.name().equals(name))
@@ -103,7 +107,7 @@ class ClusterMutationTest {
     }
 
     private static boolean runsAll() {
-        return "all".equals(System.getProperty("tidemark.simulation.mutations"));
+        return "all".equals(System.getProperty(CHOICE));
     }
 
     /** Returns the names of the mutations to test. */
