@@ -1,6 +1,5 @@
 package io.tidemark.clients.time;
 
-import io.tidemark.broker.time.SystemClock;
 import java.io.IOException;
 import java.nio.channels.Selector;
 import java.util.concurrent.CountDownLatch;
@@ -8,6 +7,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.function.LongConsumer;
 
@@ -30,8 +30,9 @@ public final class ClientTime {
 
     private static final int MOST_STEPS = 100;
 
-    private static final SystemClock CLOCK = new SystemClock();
-    private static final WaitingThreads THREADS = new WaitingThreads();
+    private static final AtomicLong PUSHED_MS = new AtomicLong();
+    private static final AtomicLong PUSHED_BY_EARLIER_TESTS_MS = new AtomicLong();
+    private static final WaitingThreads THREADS = new WaitingThreads(System::nanoTime);
 
     private ClientTime() {}
 
@@ -50,22 +51,22 @@ public final class ClientTime {
         THREADS.awaitTurn();
         for (long leftMs = ms; leftMs > 0; leftMs -= stepMs) {
             advanceBrokers.accept(Math.min(stepMs, leftMs));
-            CLOCK.advance(Math.min(stepMs, leftMs));
+            PUSHED_MS.addAndGet(Math.min(stepMs, leftMs));
             THREADS.awaitTurn();
         }
     }
 
     /** Returns to the system's time, for the next test. {@link #nanoTime} never goes back. */
     public static void reset() {
-        CLOCK.reset();
+        PUSHED_BY_EARLIER_TESTS_MS.set(PUSHED_MS.get());
     }
 
     public static long currentTimeMillis() {
-        return CLOCK.wallTimeMs();
+        return System.currentTimeMillis() + THREADS.seenMs(PUSHED_MS.get()) - PUSHED_BY_EARLIER_TESTS_MS.get();
     }
 
     public static long nanoTime() {
-        return System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOCK.pushedMs());
+        return System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(THREADS.seenMs(PUSHED_MS.get()));
     }
 
     public static int select(Selector selector, long timeoutMs) throws IOException {
@@ -119,8 +120,9 @@ public final class ClientTime {
         }
 
         long nextSliceNanos() {
+            long sliceNanos = Math.min(leftNanos(), SLICE_NANOS);
             THREADS.onWait();
-            return Math.min(leftNanos(), SLICE_NANOS);
+            return sliceNanos;
         }
     }
 }
