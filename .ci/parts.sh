@@ -16,7 +16,7 @@ java25       5  pom.xml .mvn
 java25_junit 4  fixture-junit5/src/main/*/nested/* fixture-junit5/drop-in/src/main/*/patch/*
 services     4  .ci/services chaos/src/*/gateway/* chaos/src/*Postgres* chaos/src/*MariaDb* chaos/src/*Redis* chaos/src/*/judge/restore/*
 systems      4  .ci/systems .gitattributes broker/*/disk/* broker/src/main/*/network/* */PortReservation.java
-mutants      3  broker/src/main broker/src/test/*/simulation/*
+mutants      2  broker/src/main broker/src/test/*/simulation/*
 conformance  2  .ci/conformance broker/conformance broker/src/main
 pages        3  .ci/pages fixture-core/standalone/src/browser */src/main/*.css */src/main/*.js */src/main/*/html/* */src/main/*/page/*
 first_test   2  .ci/first-test README.md samples/docs
@@ -34,7 +34,7 @@ part_drop_in() { .ci/drop-in short; }
 
 part_mutants() {
   named_tests mvn -B -q -Pquick -pl broker "-Dmaven.repo.local=$TIDEMARK_FROM" test -Dtest=ClusterMutationTest \
-    -Dtidemark.simulation.mutations=some
+    -Dtidemark.simulation.mutations=some -Dmaven.test.redirectTestOutputToFile || { print_failed_reports; return 1; }
 }
 
 part_compat() {
