@@ -7,7 +7,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.function.LongConsumer;
 
@@ -30,9 +29,8 @@ public final class ClientTime {
 
     private static final int MOST_STEPS = 100;
 
-    private static final AtomicLong PUSHED_MS = new AtomicLong();
-    private static final AtomicLong PUSHED_BY_EARLIER_TESTS_MS = new AtomicLong();
     private static final WaitingThreads THREADS = new WaitingThreads(System::nanoTime);
+    private static final SteppedClock CLOCK = new SteppedClock(THREADS);
 
     private ClientTime() {}
 
@@ -51,22 +49,22 @@ public final class ClientTime {
         THREADS.awaitTurn();
         for (long leftMs = ms; leftMs > 0; leftMs -= stepMs) {
             advanceBrokers.accept(Math.min(stepMs, leftMs));
-            PUSHED_MS.addAndGet(Math.min(stepMs, leftMs));
+            CLOCK.advance(Math.min(stepMs, leftMs));
             THREADS.awaitTurn();
         }
     }
 
     /** Returns to the system's time, for the next test. {@link #nanoTime} never goes back. */
     public static void reset() {
-        PUSHED_BY_EARLIER_TESTS_MS.set(PUSHED_MS.get());
+        CLOCK.reset();
     }
 
     public static long currentTimeMillis() {
-        return System.currentTimeMillis() + THREADS.seenMs(PUSHED_MS.get()) - PUSHED_BY_EARLIER_TESTS_MS.get();
+        return CLOCK.wallTimeMs();
     }
 
     public static long nanoTime() {
-        return System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(THREADS.seenMs(PUSHED_MS.get()));
+        return CLOCK.nanoTime();
     }
 
     public static int select(Selector selector, long timeoutMs) throws IOException {
@@ -120,6 +118,7 @@ public final class ClientTime {
         }
 
         long nextSliceNanos() {
+            // The first reading after onWait fixes the time of this thread, so it has to follow the wait.
             long sliceNanos = Math.min(leftNanos(), SLICE_NANOS);
             THREADS.onWait();
             return sliceNanos;
