@@ -33,7 +33,6 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Reads the records of a replica from its segment files. The broker need not run. */
 public final class ReplicaFiles {
@@ -77,9 +76,7 @@ public final class ReplicaFiles {
 
     /** Passes every batch in the segments to {@code take}, in order, including transaction markers. */
     public static void forEachBatch(Path folder, Consumer<RecordBatch> take) {
-        for (Path segment : segments(folder)) {
-            forEachBatchOf(segment, take);
-        }
+        new SegmentWalk(folder, take).run();
     }
 
     /** Like {@link #forEachBatch}, but ends before the first damaged batch, as the recovery after a power loss does. */
@@ -99,20 +96,26 @@ public final class ReplicaFiles {
         }
     }
 
-    /** Reads a segment in chunks, since it may be larger than the heap. Each has its own array, so batches stay valid. */
-    private static void forEachBatchOf(Path segment, Consumer<RecordBatch> take) {
+    /**
+     * Reads a segment in chunks, since it may be larger than the heap. Each has its own array, so batches stay valid.
+     *
+     * @return false if the file does not exist, in which case no batch was passed on
+     */
+    static boolean forEachBatchOf(Path segment, Consumer<RecordBatch> take) {
         long position = 0;
         try {
             long size = Files.size(segment);
             ByteBuf chunk = Unpooled.EMPTY_BUFFER;
             try (InputStream in = Files.newInputStream(segment)) {
+                // Compaction may have replaced the file just before or after it was opened.
+                size = Math.max(size, Files.size(segment));
                 do {
                     position += takeBatches(chunk, take);
                     long batchBytes = chunk.readableBytes() < RecordBatch.HEADER_BYTES
                             ? 0
                             : new RecordBatch(chunk, chunk.readerIndex()).sizeInBytes();
                     if (batchBytes < 0 || batchBytes > size - position) {
-                        return;
+                        return true;
                     }
                     byte[] bytes = new byte[(int) Math.min(size - position, Math.max(CHUNK_BYTES, batchBytes))];
                     int rest = chunk.readableBytes();
@@ -125,8 +128,9 @@ public final class ReplicaFiles {
             }
             // Most segments are one chunk. They are closed by now: Windows cannot rename a folder with an open file.
             takeBatches(chunk, take);
+            return true;
         } catch (NoSuchFileException e) {
-            // Retention has deleted the segment meanwhile.
+            return false;
         } catch (IOException | CorruptBatchException e) {
             throw new ClusterException(
                     "Cannot read the records of " + segment + (position == 0 ? "" : " from byte " + position) + ": "
@@ -167,7 +171,7 @@ public final class ReplicaFiles {
 
     /** Returns the size of all segments, without their indexes. */
     public static long sizeInBytes(Path folder) {
-        return segments(folder).stream()
+        return SegmentWalk.list(folder).stream()
                 .mapToLong(segment -> segment.toFile().length())
                 .sum();
     }
@@ -207,18 +211,6 @@ public final class ReplicaFiles {
 
     private static String nameOf(long baseOffset) {
         return String.format(Locale.ROOT, "%020d", baseOffset);
-    }
-
-    private static List<Path> segments(Path folder) {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.toString().endsWith(SEGMENT_SUFFIX))
-                    .sorted()
-                    .toList();
-        } catch (NoSuchFileException e) {
-            return List.of();
-        } catch (IOException e) {
-            throw new ClusterException("Cannot list the segments in " + folder + ": " + e.getMessage(), e);
-        }
     }
 
     private static void addRecords(RecordBatch batch, List<ReplicaRecord> records) {
