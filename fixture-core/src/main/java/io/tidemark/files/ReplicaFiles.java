@@ -36,7 +36,7 @@ import java.util.stream.IntStream;
 
 /** Reads the records of a replica from its segment files. The broker need not run. */
 public final class ReplicaFiles {
-    private static final String SEGMENT_SUFFIX = ".log";
+    static final String SEGMENT_SUFFIX = ".log";
     private static final int CHUNK_BYTES = 1 << 20;
     private static final Pattern FILE_OF_SEGMENT =
             Pattern.compile("(\\d{20})\\.(log|index|timeindex|txnindex|snapshot)");

@@ -16,7 +16,6 @@ import java.util.stream.Stream;
  * of some segments to a {@code .log.swap} file, removes them in their order, and gives the replacement the name of the first.
  */
 final class SegmentWalk {
-    private static final String SEGMENT = ".log";
     private static final String SWAP = ".swap";
 
     private final Path folder;
@@ -85,9 +84,9 @@ final class SegmentWalk {
         try (Stream<Path> files = Files.list(folder)) {
             files.forEach(file -> {
                 String name = file.toString();
-                if (name.endsWith(SEGMENT)) {
+                if (name.endsWith(ReplicaFiles.SEGMENT_SUFFIX)) {
                     byName.put(name, file);
-                } else if (name.endsWith(SEGMENT + SWAP)) {
+                } else if (name.endsWith(ReplicaFiles.SEGMENT_SUFFIX + SWAP)) {
                     byName.putIfAbsent(name.substring(0, name.length() - SWAP.length()), file);
                 }
             });
