@@ -31,6 +31,7 @@ public final class RunProperties {
             "tidemark.manners.search.seconds",
             "tidemark.near.misses",
             "tidemark.replay",
+            "tidemark.replay.hosts",
             "tidemark.replay.patience.seconds",
             "tidemark.verdict.fail.fast",
             "tidemark.verdict.strict");

@@ -224,7 +224,9 @@ public interface Pipeline {
                     ? url
                     : JdbcUrl.rerouted(name, served, (host, port) -> addressOf(name, host, port));
             RoutedConfig.routesOf(clientConfig).onDatabase(name, rerouted, null, null);
-            return rerouted;
+            return RoutedConfig.routesOf(clientConfig).avoidsTls(name)
+                    ? JdbcUrl.withoutOptionalTls(rerouted)
+                    : rerouted;
         }
 
         /** Returns all but the login, which contains a password. */

@@ -37,6 +37,11 @@ record PipelineProgram(Pipeline pipeline, Optional<Bypasses.Watched> watched) im
         }
 
         @Override
+        public boolean avoidsTls(String name) {
+            return logins.avoidsTls(name);
+        }
+
+        @Override
         public Optional<RunScope> scope() {
             return Optional.of(run);
         }

@@ -13,6 +13,7 @@ import io.tidemark.broker.transaction.TransactionVersion;
 import io.tidemark.broker.transport.Network;
 import io.tidemark.broker.transport.NodeHost;
 import io.tidemark.broker.types.Uuid;
+import io.tidemark.chaos.gateway.service.Witness;
 import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.state.NodeState;
 import io.tidemark.waiting.Wait;
@@ -60,6 +61,8 @@ public final class Gateways implements AutoCloseable {
     public final Set<Thread> visitors = ConcurrentHashMap.newKeySet();
 
     Interceptor interceptor = exchange -> {};
+
+    volatile Witness witness = Witness.NONE;
 
     /** The names of the services whose addresses the instances have asked for. Thread-safe. */
     final Set<String> services = ConcurrentHashMap.newKeySet();
@@ -133,6 +136,11 @@ public final class Gateways implements AutoCloseable {
     /** Sets the one interceptor of all gateways. */
     public void intercept(Interceptor next) {
         call(() -> interceptor = next);
+    }
+
+    /** Sets the one witness of all requests to other services than Kafka. */
+    public void witness(Witness next) {
+        witness = next;
     }
 
     /** Records that a client of the application has connected. Thread-safe. */

@@ -7,6 +7,7 @@ import io.tidemark.chaos.gateway.service.Conversation;
 import io.tidemark.chaos.gateway.service.HttpCall;
 import io.tidemark.chaos.gateway.service.ServiceRequest;
 import io.tidemark.chaos.gateway.service.Wire;
+import io.tidemark.chaos.gateway.service.Witness;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -15,6 +16,7 @@ import java.net.SocketException;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * A client's connection to the gateway, together with the gateway's connection to a service. One thread for each direction
  * forwards the bytes. It asks the loop first, so that kills and all requests of a run have one order.
  */
-final class ServiceLink implements Exchange.Connection {
+final class ServiceLink implements Exchange.Connection, Conversation.Observer {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceLink.class);
 
     private final Gateway gateway;
@@ -39,6 +41,8 @@ final class ServiceLink implements Exchange.Connection {
 
     /** Set before the first request, by the thread that forwards the requests. */
     private Supplier<@Nullable RedisLogin> redisLogin = () -> null;
+
+    private Supplier<List<String>> arguments = List::of;
 
     private interface Direction {
         void forward() throws IOException;
@@ -55,8 +59,7 @@ final class ServiceLink implements Exchange.Connection {
         Conversation conversation;
         try {
             server.connect(new InetSocketAddress(service.host(), service.port()), Gateways.CONNECT_TIMEOUT_MS);
-            conversation =
-                    new Conversation(wire(client, server, toServer), wire(server, client, toClient), this::onRequest);
+            conversation = new Conversation(wire(client, server, toServer), wire(server, client, toClient), this);
         } catch (IOException e) {
             if (!client.isClosed()) {
                 LOG.warn(
@@ -72,6 +75,7 @@ final class ServiceLink implements Exchange.Connection {
             return;
         }
         redisLogin = conversation::redisLogin;
+        arguments = conversation::arguments;
         ports.inThread(service, () -> forward(conversation::forwardAnswers, client));
         forward(conversation::forwardRequests, server);
     }
@@ -107,12 +111,39 @@ final class ServiceLink implements Exchange.Connection {
         }
     }
 
-    private Call onRequest(ServiceRequest request) throws IOException {
+    @Override
+    public boolean skips(String sql) {
+        return gateway.all().witness.skips(service.name(), sql);
+    }
+
+    @Override
+    public void onUnreadResponse() {
+        gateway.all().witness.onUnreadResponse(service.name());
+    }
+
+    @Override
+    public Call onRequest(ServiceRequest request) throws IOException {
         InetSocketAddress address = new InetSocketAddress(server.getInetAddress(), service.port());
         Exchange exchange = new Exchange(gateway, this, service.name(), address, request, redisLogin.get());
         onLoop(toServer, exchange::interceptRequest);
         boolean isFailed = exchange.isFailed();
+        LongConsumer done = (isFailed ? Witness.NONE : gateway.all().witness)
+                .before(new Witness.Request(service.name(), address, request, exchange.redisLogin(), arguments.get()));
+        if (client.isClosed()) {
+            done.accept(0);
+            throw new SocketException("The gateway has reset the connection");
+        }
         return new Call() {
+            private boolean isDone;
+
+            @Override
+            public void onDone(long rows) {
+                if (!isDone) {
+                    isDone = true;
+                    done.accept(rows);
+                }
+            }
+
             @Override
             public boolean isFailed() {
                 return isFailed;
@@ -125,6 +156,7 @@ final class ServiceLink implements Exchange.Connection {
 
             @Override
             public void onAnswer() throws IOException {
+                onDone(Witness.UNCOUNTED);
                 if (!isFailed) {
                     onLoop(toClient, () -> exchange.interceptAnswer(null));
                 }
@@ -132,6 +164,7 @@ final class ServiceLink implements Exchange.Connection {
 
             @Override
             public void onHttpAnswer(Supplier<HttpCall> call) throws IOException {
+                onDone(Witness.UNCOUNTED);
                 HttpCall answered = call.get();
                 onLoop(toClient, () -> exchange.interceptHttpAnswer(answered));
             }

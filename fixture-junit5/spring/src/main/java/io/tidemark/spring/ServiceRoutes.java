@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -32,6 +33,7 @@ final class ServiceRoutes {
 
     private final Router router;
     private final boolean findsServices;
+    private final Predicate<String> avoidsTls;
     private final Set<String> finalAddresses = ConcurrentHashMap.newKeySet();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
@@ -42,7 +44,8 @@ final class ServiceRoutes {
     }
 
     /** @param findsServices true if embedded databases and local HTTP services are rerouted too */
-    ServiceRoutes(Router router, Set<String> direct, boolean findsServices) {
+    ServiceRoutes(Router router, Set<String> direct, boolean findsServices, Predicate<String> avoidsTls) {
+        this.avoidsTls = avoidsTls;
         this.findsServices = findsServices;
         this.router = router;
         finalAddresses.addAll(direct);
@@ -82,7 +85,7 @@ final class ServiceRoutes {
                 : NEXT_URL.splitAsStream(text.strip())
                         .map(url -> reroutedUrl(name, url, route))
                         .collect(Collectors.joining(","));
-        return changes.contains(true) ? other : text;
+        return !changes.contains(true) ? text : avoidsTls.test(name) ? JdbcUrl.withoutOptionalTls(other) : other;
     }
 
     private static String reroutedUrl(String name, String url, BiFunction<String, Integer, InetSocketAddress> route) {

@@ -48,7 +48,8 @@ final class Wiring implements BeanPostProcessor, PriorityOrdered {
             Set<String> direct = directAddresses(environment);
             String databaseName = environment.getProperty("spring.datasource.name", "database");
             KafkaRoutes kafka = new KafkaRoutes(instance, testProperties, direct);
-            ServiceRoutes services = new ServiceRoutes(router, direct, databases != null);
+            ServiceRoutes services = new ServiceRoutes(
+                    router, direct, databases != null, RoutedConfig.routesOf(instance.clientConfig())::avoidsTls);
             new RoutedProperties(environment, kafka, services).reroute(databaseName);
             KafkaBeans kafkaBeans = null;
             if (ByName.isPresent("org.springframework.kafka.core.KafkaAdmin")) {

@@ -24,6 +24,7 @@ public record RedisCommand(String name, Set<KeyPattern> keys, Reach reach, boole
     }
 
     private static final Pattern EXPIRY = Pattern.compile("P?EXPIRE(AT)?");
+    private static final Pattern CHANGES_EXPIRY = Pattern.compile("H?P?EXPIRE(AT)?|H?PERSIST|GETEX|PFCOUNT");
     private static final Pattern NO_DATA =
             Pattern.compile("H?P?EXPIRE(AT|TIME)?|H?PERSIST|HP?TTL|TOUCH|GETEX|SCRIPT|WAIT(AOF)?"
                     + "|KEYS|RANDOMKEY|DUMP|OBJECT|MEMORY|PFCOUNT|BITPOS|[SZ]RANDMEMBER|HRANDFIELD|[SZ]INTERCARD|ZLEXCOUNT|XINFO"
@@ -40,29 +41,16 @@ public record RedisCommand(String name, Set<KeyPattern> keys, Reach reach, boole
      * @param isWhole false if more follow
      */
     public static RedisCommand of(String name, List<String> arguments, boolean isWhole, boolean isChange) {
-        int size = arguments.size();
+
         if (!isChange || NO_DATA.matcher(name).matches()) {
             boolean hasKey = !isChange || name.contains("EXPIRE");
             return new RedisCommand(
                     name,
-                    keys(arguments, 0, hasKey ? 1 : 0, 1),
+                    patterns(keys(arguments, 0, hasKey ? 1 : 0, 1)),
                     Reach.NO_DATA,
                     EXPIRY.matcher(name).matches());
         }
-        Set<KeyPattern> keys =
-                switch (name) {
-                    case "DEL", "UNLINK" -> keys(arguments, 0, size, 1);
-                    case "MSET", "MSETNX" -> keys(arguments, 0, size, 2);
-                    case "BLPOP", "BRPOP", "BZPOPMIN", "BZPOPMAX" -> keys(arguments, 0, size - 1, 1);
-                    case "RENAME", "RENAMENX", "SMOVE", "LMOVE", "BLMOVE", "RPOPLPUSH", "BRPOPLPUSH" ->
-                        keys(arguments, 0, 2, 1);
-                    case "BITOP", "XGROUP", "COPY" -> keys(arguments, 1, 2, 1);
-                    case "EVAL", "EVALSHA", "FCALL" ->
-                        size > 1 && COUNT.matcher(arguments.get(1)).matches()
-                                ? keys(arguments, 2, 2 + Integer.parseInt(arguments.get(1)), 1)
-                                : Set.of();
-                    default -> keys(arguments, 0, FIRST_KEY.matcher(name).matches() ? 1 : 0, 1);
-                };
+        Set<KeyPattern> keys = patterns(writtenKeys(name, arguments));
         Reach reach =
                 switch (name) {
                     case "PUBLISH", "SPUBLISH", "MOVE", "MIGRATE", "SWAPDB" -> Reach.ELSEWHERE;
@@ -81,10 +69,40 @@ public record RedisCommand(String name, Set<KeyPattern> keys, Reach reach, boole
         return arguments.stream().skip(2).anyMatch(word -> word.matches("(?i)" + option));
     }
 
-    private static Set<KeyPattern> keys(List<String> arguments, int from, int to, int step) {
+    /** Returns the keys whose content or expiry a command names for a change. */
+    public static List<String> writtenKeys(String name, List<String> arguments) {
+        int size = arguments.size();
+        return switch (name) {
+            case "DEL", "UNLINK" -> keys(arguments, 0, size, 1);
+            case "MSET", "MSETNX" -> keys(arguments, 0, size, 2);
+            case "BLPOP", "BRPOP", "BZPOPMIN", "BZPOPMAX" -> keys(arguments, 0, size - 1, 1);
+            case "RENAME", "RENAMENX", "SMOVE", "LMOVE", "BLMOVE", "RPOPLPUSH", "BRPOPLPUSH" ->
+                keys(arguments, 0, 2, 1);
+            case "BITOP", "XGROUP", "COPY" -> keys(arguments, 1, 2, 1);
+            case "EVAL", "EVALSHA", "FCALL" ->
+                size > 1 && COUNT.matcher(arguments.get(1)).matches()
+                        ? keys(arguments, 2, 2 + Integer.parseInt(arguments.get(1)), 1)
+                        : List.of();
+            default ->
+                keys(
+                        arguments,
+                        0,
+                        FIRST_KEY.matcher(name).matches()
+                                        || CHANGES_EXPIRY.matcher(name).matches()
+                                ? 1
+                                : 0,
+                        1);
+        };
+    }
+
+    private static Set<KeyPattern> patterns(List<String> keys) {
+        return keys.stream().map(KeyPattern::of).collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static List<String> keys(List<String> arguments, int from, int to, int step) {
         return IntStream.iterate(from, index -> index < Math.min(to, arguments.size()), index -> index + step)
-                .mapToObj(index -> KeyPattern.of(arguments.get(index)))
-                .collect(Collectors.toUnmodifiableSet());
+                .mapToObj(arguments::get)
+                .toList();
     }
 
     /** Returns the same command for each of its keys alone. */

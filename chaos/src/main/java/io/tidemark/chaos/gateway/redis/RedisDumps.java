@@ -172,6 +172,15 @@ public final class RedisDumps implements AutoCloseable {
         return !(call("EXEC") instanceof Reply.Nil);
     }
 
+    /** Fails unless {@link #replace} may write these keys. The server checks the rights when it queues a command. */
+    public void rehearse(List<String> keys) throws IOException {
+        List<Reply> unused = callEach(keys, key -> List.of("WATCH", key));
+        call("MULTI");
+        unused = callEach(keys, key -> List.of("DEL", key));
+        unused = callEach(keys, key -> List.of("RESTORE", key, "0", "", "REPLACE", "ABSTTL"));
+        call("DISCARD");
+    }
+
     private Reply call(String... command) throws IOException {
         return callEach(List.of(""), none -> List.of(command)).get(0);
     }

@@ -19,6 +19,13 @@ public interface Call {
     /** Called before {@link #onAnswer} if the database says that the statement has changed no row. */
     default void onNoRows() {}
 
+    /**
+     * Called before {@link #onAnswer}, and also if a later request of the same batch is failed.
+     *
+     * @param rows the rows that the statement has changed, or {@link Witness#UNCOUNTED}
+     */
+    default void onDone(long rows) {}
+
     /** Called in place of {@link #onAnswer} for HTTP. Asking for the call may wait for the end of its body. */
     default void onHttpAnswer(Supplier<HttpCall> call) throws IOException {
         onAnswer();

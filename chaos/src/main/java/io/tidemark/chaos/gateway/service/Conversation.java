@@ -6,7 +6,10 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +23,7 @@ public final class Conversation {
     final Wire requests;
     final Wire answers;
     volatile @Nullable RedisLogins redisLogins;
+    List<String> arguments = List.of();
 
     private final Observer observer;
     private final Queue<Answer> expected = new ArrayDeque<>();
@@ -33,6 +37,14 @@ public final class Conversation {
     public interface Observer {
         /** Waits while the request is held. */
         Call onRequest(ServiceRequest request) throws IOException;
+
+        /** See {@link Witness#skips}. */
+        default boolean skips(String sql) {
+            return false;
+        }
+
+        /** See {@link Witness#onUnreadResponse}. */
+        default void onUnreadResponse() {}
     }
 
     /** Forwards or replaces the answer to one request. */
@@ -51,6 +63,11 @@ public final class Conversation {
     public @Nullable RedisLogin redisLogin() {
         RedisLogins logins = redisLogins;
         return logins == null ? null : logins.current();
+    }
+
+    /** Returns the arguments of the command of Redis that the observer is shown. Only for the thread of the requests. */
+    public List<String> arguments() {
+        return arguments;
     }
 
     /** Returns when the client has sent its last byte. After an exception, the connection must be reset. */
@@ -81,6 +98,9 @@ public final class Conversation {
     }
 
     private void forwardAnswer() throws IOException {
+        if (isUnread() && !expectsAnswer()) {
+            observer.onUnreadResponse();
+        }
         try {
             beginAnswer().forward();
         } catch (ProtocolException | EOFException | BufferUnderflowException | IndexOutOfBoundsException e) {
@@ -88,6 +108,30 @@ public final class Conversation {
         }
         answers.flush();
         endAnswer();
+    }
+
+    private synchronized boolean isUnread() {
+        return protocol instanceof UnknownProtocol || protocol instanceof TlsProtocol;
+    }
+
+    /**
+     * Describes SQL, and overwrites it if the observer skips it. The message keeps its length.
+     *
+     * @param text the bytes of the SQL, which are not forwarded yet
+     * @param nothing a statement without an effect
+     */
+    ServiceRequest describe(String withoutValues, ByteBuffer text, String nothing, Charset charset) {
+        if (observer.skips(withoutValues)) {
+            byte[] blank = (nothing + " ".repeat(text.remaining())).getBytes(charset);
+            text.put(blank, 0, text.remaining());
+            return ServiceRequest.HOUSEKEEPING;
+        }
+        return ServiceRequest.ofSql(withoutValues);
+    }
+
+    /** Shows the observer a change of the current database for which the client has sent no SQL. */
+    void onUse(String database) {
+        observer.skips("USE `" + database.replace("`", "``") + "`");
     }
 
     /** Shows a request to the observer, unless it is housekeeping. */

@@ -91,8 +91,11 @@ final class H2Protocol implements Protocol {
 
     private void prepare() throws IOException {
         int length = Math.max(0, field(2));
-        String sql = requests.peek(12 + 2L * length).position(12).asCharBuffer().toString();
-        prepared.put(field(1), ServiceRequest.ofSql(Dialect.STANDARD.withoutValues(sql, sql.length() == length)));
+        ByteBuffer text = requests.peek(12 + 2L * length).position(12);
+        String sql = text.asCharBuffer().toString();
+        prepared.put(
+                field(1),
+                conversation.describe(Dialect.STANDARD.withoutValues(sql, sql.length() == length), text, "", UTF_16BE));
         passUntilAnswer(() -> {});
     }
 
@@ -117,11 +120,13 @@ final class H2Protocol implements Protocol {
     /** The count follows the status. Waiting for it could block an answer of another form. */
     private void onUpdateCount(Call call) throws IOException {
         ByteBuffer answer = answers.arrived();
-        if (version >= VERSION_OF_H2_2
-                && answer.limit() >= Integer.BYTES + Long.BYTES
-                && answer.getInt(0) != STATUS_ERROR
-                && answer.getLong(Integer.BYTES) == 0) {
-            call.onNoRows();
+        if (version >= VERSION_OF_H2_2 && answer.limit() >= Integer.BYTES + Long.BYTES) {
+            boolean isError = answer.getInt(0) == STATUS_ERROR;
+            long rows = isError ? 0 : answer.getLong(Integer.BYTES);
+            call.onDone(rows);
+            if (!isError && rows == 0) {
+                call.onNoRows();
+            }
         }
         call.onAnswer();
     }

@@ -79,12 +79,14 @@ final class MySqlAnswers {
 
     /** The work is done at the last packet of the last result. */
     void passResults(Call call, boolean isChange) throws IOException {
-        boolean hasNoRows = packets.type() == OK && packets.payload().get(1) == 0;
+        boolean isOk = packets.type() == OK;
+        long rows = isOk ? MySqlPackets.number(packets.payload().position(1)) : isError() ? 0 : Witness.UNCOUNTED;
         while (!reachesLastPacket()) {
-            hasNoRows = false;
+            rows = Witness.UNCOUNTED;
             packets.pass();
         }
-        if (hasNoRows) {
+        call.onDone(rows);
+        if (isOk && rows == 0) {
             call.onNoRows();
         }
         if (isChange && (lastStatus & IN_TRANSACTION) != 0) {

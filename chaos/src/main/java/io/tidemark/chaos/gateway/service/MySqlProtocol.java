@@ -121,7 +121,11 @@ final class MySqlProtocol implements Protocol {
                 requests.pass();
             }
             case QUIT, SEND_LONG_DATA -> requests.pass();
-            case INIT_DB, STATISTICS, PING, RESET, SET_OPTION, RESET_CONNECTION -> pass(answers::passOne);
+            case INIT_DB -> {
+                conversation.onUse(UTF_8.decode(requests.payload().position(1)).toString());
+                pass(answers::passOne);
+            }
+            case STATISTICS, PING, RESET, SET_OPTION, RESET_CONNECTION -> pass(answers::passOne);
             case FIELD_LIST, FETCH -> pass(answers::passRows);
             case CHANGE_USER -> pass(answers::passLogin);
             default -> conversation.continueUnread();
@@ -138,14 +142,15 @@ final class MySqlProtocol implements Protocol {
         if (countsAttributes && payload.get(1) != 0) {
             return ServiceRequest.UNKNOWN;
         }
-        String sql = UTF_8.decode(MySqlPackets.skip(payload, countsAttributes ? 3 : 1))
-                .toString();
+        ByteBuffer text = MySqlPackets.skip(payload, countsAttributes ? 3 : 1);
+        String sql = UTF_8.decode(text.slice()).toString();
         if (requests.type() == QUERY
                 && answers.hasChangesToCommit()
                 && AUTO_COMMIT_ON.matcher(sql).matches()) {
             return ServiceRequest.ofSql("COMMIT");
         }
-        return ServiceRequest.ofSql(answers.dialect().withoutValues(sql, payload.limit() == requests.length()));
+        return conversation.describe(
+                answers.dialect().withoutValues(sql, payload.limit() == requests.length()), text, "DO 0", UTF_8);
     }
 
     private void execute(MySqlStatement statement) throws IOException {

@@ -15,6 +15,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -28,7 +29,8 @@ final class PostgresProtocol implements Protocol {
     private static final int LONGEST_LOGIN = 16_384;
     private static final int LONGEST_NAME = 63;
     private static final int MOST_CALLS = 1000;
-    private static final Pattern NO_ROWS = Pattern.compile("(INSERT 0|UPDATE|DELETE|MERGE) 0");
+
+    private static final Pattern ROWS = Pattern.compile("(?:INSERT 0|UPDATE|DELETE|MERGE) (\\d{1,18})");
     private static final String MARK = "tidemark_fails_this_request";
     private static final String SERIALIZATION_FAILURE =
             "SERROR\0VERROR\0C40001\0M" + ServiceRequest.ERROR_TEXT + "\0\0";
@@ -157,7 +159,7 @@ final class PostgresProtocol implements Protocol {
 
     private void forwardAnswer(Round round) throws IOException {
         boolean isReplaced = false;
-        Map<ServiceRequest, Boolean> hasNoRows = new HashMap<>();
+        Map<ServiceRequest, Long> rows = new HashMap<>();
         boolean isCounted = true;
         while (answers.peekByte(0) != 'Z') { // ReadyForQuery
             int type = answers.peekByte(0);
@@ -165,10 +167,8 @@ final class PostgresProtocol implements Protocol {
                 ServiceRequest done = round.running.poll();
                 isCounted &= done != null && type != 'E';
                 if (done != null) {
-                    hasNoRows.merge(
-                            done,
-                            type == 'C' && NO_ROWS.matcher(text(body(answers))).matches(),
-                            Boolean::logicalAnd);
+                    rows.merge(
+                            done, rowsOf(type), (one, other) -> one < 0 || other < 0 ? Witness.UNCOUNTED : one + other);
                 }
             }
             boolean isOwnError = round.isFailed
@@ -188,9 +188,10 @@ final class PostgresProtocol implements Protocol {
                 answers.consume(size(answers), "SA".indexOf(answers.peekByte(0)) < 0);
             } while (answers.peekByte(0) != 'Z');
         }
+        round.announced.forEach((request, call) -> call.onDone(rows.getOrDefault(request, 0L)));
         if (isCounted) {
             round.announced.forEach((request, call) -> {
-                if (hasNoRows.getOrDefault(request, false)) {
+                if (rows.getOrDefault(request, Witness.UNCOUNTED) == 0) {
                     call.onNoRows();
                 }
             });
@@ -201,6 +202,12 @@ final class PostgresProtocol implements Protocol {
             }
         }
         answers.pass(size(answers));
+    }
+
+    /** Returns the row count of the message that ends a statement. */
+    private long rowsOf(int type) throws IOException {
+        Matcher count = ROWS.matcher(type == 'C' ? text(body(answers)) : "");
+        return count.matches() ? Long.parseLong(count.group(1)) : type == 'E' ? 0 : Witness.UNCOUNTED;
     }
 
     @Override
@@ -226,10 +233,15 @@ final class PostgresProtocol implements Protocol {
         wire.write(body);
     }
 
-    private static ServiceRequest statement(ByteBuffer body) {
+    private ServiceRequest statement(ByteBuffer body) {
+        int start = body.position();
         String sql = text(body);
         boolean isWhole = body.get(body.position() - 1) == 0;
-        return ServiceRequest.ofSql(Dialect.STANDARD.withoutValues(sql, isWhole));
+        return conversation.describe(
+                Dialect.STANDARD.withoutValues(sql, isWhole),
+                body.slice(start, body.position() - start - 1),
+                "",
+                UTF_8);
     }
 
     private static String name(ByteBuffer body) {

@@ -82,7 +82,8 @@ final class RedisProtocol implements Protocol {
             return ServiceRequest.HOUSEKEEPING;
         }
         boolean isChange = !READING.matcher(command).matches();
-        List<String> arguments = arguments(isChange ? words : Math.min(words, 2));
+        List<String> arguments = arguments(words);
+        conversation.arguments = arguments;
         return new ServiceRequest(
                 words > 1 ? command + " ?" : command,
                 isChange,

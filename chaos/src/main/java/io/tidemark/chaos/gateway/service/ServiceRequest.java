@@ -18,7 +18,7 @@ public record ServiceRequest(
         boolean canFail,
         Language language,
         @Nullable RedisCommand redis) {
-    static final ServiceRequest UNKNOWN = new ServiceRequest("", true, false, Language.UNKNOWN, null);
+    public static final ServiceRequest UNKNOWN = new ServiceRequest("", true, false, Language.UNKNOWN, null);
 
     /** What drivers and pools send to set up or check a connection. No observer sees it. */
     static final ServiceRequest HOUSEKEEPING = new ServiceRequest("", false, false, Language.UNKNOWN, null);
@@ -39,7 +39,7 @@ public record ServiceRequest(
     }
 
     /** Describes SQL whose values are removed. */
-    static ServiceRequest ofSql(String statements) {
+    public static ServiceRequest ofSql(String statements) {
         return Statements.isHousekeeping(statements)
                 ? HOUSEKEEPING
                 : new ServiceRequest(

@@ -19,6 +19,10 @@ public final class JdbcUrl {
             "(?i)[?&;(,](cloudSqlInstance|unixSocket|localSocket|socket|junixsocket\\.file|pipe|namedPipePath"
                     + "|dnsSrv(?==true)|protocol(?==pipe))=");
     private static final Pattern PORT_SETTING = Pattern.compile("(?i)[?&;:](port|portNumber|instance)=");
+    private static final Pattern WITH_TLS_BY_DEFAULT = Pattern.compile("jdbc:(?:[\\w-]+:)*?(mysql|postgresql):");
+    private static final Pattern PREFERS_TLS = Pattern.compile("(?i)(?<=[?&])sslmode=prefer(red)?(&|$)");
+    private static final Pattern ABOUT_TLS = Pattern.compile("(?i)[?&(,]\\w*(ssl|tls|certificate|channelBinding)");
+
     private static final Map<String, Integer> DEFAULT_PORTS = Map.of(
             ":postgresql:",
             5432,
@@ -58,6 +62,20 @@ public final class JdbcUrl {
             throw hosts.refusal("its setting " + setting.group(1) + " decides where the driver connects to");
         }
         return start.group() + afterScheme(scheme, url.substring(start.end()), hosts);
+    }
+
+    /** Turns TLS off if the driver would use it only because the server offers it. A URL that asks for TLS stays as it is. */
+    public static String withoutOptionalTls(String url) {
+        String plain = PREFERS_TLS.matcher(url).replaceAll("");
+        Matcher driver = WITH_TLS_BY_DEFAULT.matcher(url);
+        if (!driver.lookingAt() || ABOUT_TLS.matcher(plain).find()) {
+            return url;
+        }
+        return plain
+                + (plain.endsWith("?") || plain.endsWith("&") ? "" : plain.contains("?") ? "&" : "?")
+                + (driver.group(1).equals("mysql")
+                        ? "sslMode=DISABLED&allowPublicKeyRetrieval=true"
+                        : "sslmode=disable");
     }
 
     private static int defaultPort(String scheme) {

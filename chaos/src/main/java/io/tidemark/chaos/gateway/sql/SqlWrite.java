@@ -24,8 +24,8 @@ public record SqlWrite(
         Set<String> set,
         Set<String> compared,
         Set<String> counters) {
-    /** A table or a view, and whether the statement may update or delete rows that it has. */
-    public record Target(SqlName table, boolean updates, boolean deletes) {}
+    /** A table or a view, and whether the statement may insert, update or delete rows. */
+    public record Target(SqlName table, boolean inserts, boolean updates, boolean deletes) {}
 
     /**
      * Reads statements whose values a {@link Dialect} has removed. Returns nothing if they only control a transaction or a
@@ -33,5 +33,10 @@ public record SqlWrite(
      */
     public static Optional<SqlWrite> of(String statements) {
         return new SqlWriteParser().parse(statements);
+    }
+
+    /** Reads the body of a trigger, a rule or a routine without its values. It is opaque if it runs SQL that it puts together. */
+    public static SqlWrite ofCode(String body) {
+        return new SqlWriteParser().parseCode(body);
     }
 }

@@ -27,6 +27,11 @@ final class SqlWriteParser {
     /** After these, a verb belongs to a lock, an upsert, a merge or a name. */
     private static final Set<String> BEFORE_A_CLAUSE = words("for key do then on . ,");
 
+    /** In code, a statement can follow THEN and DO. The next word tells it from a clause of an upsert or a merge. */
+    private static final Set<String> BEFORE_A_CLAUSE_IN_CODE = words("for key on . ,");
+
+    private static final Set<String> AFTER_A_CLAUSE = words("set values when");
+
     private static final Set<String> JOINS = words(", join straight_join");
     private static final Set<String> AFTER_TABLES = words("where returning order limit");
     private static final Set<String> AFTER_ASSIGNMENTS = words("from where returning order limit");
@@ -64,6 +69,29 @@ final class SqlWriteParser {
         }
         return Optional.of(new SqlWrite(
                 List.copyOf(targets), functions, isOpaque, leavesTables, isCounted, set, compared, counters));
+    }
+
+    SqlWrite parseCode(String text) {
+        isOpaque = text.endsWith(Dialect.MORE);
+        for (SqlTokens sql : SqlTokens.statementsOf(text)) {
+            for (int index = 0; index < sql.size(); index++) {
+                String word = sql.word(index);
+                boolean isBeforeName = sql.isName(index + 1) && !AFTER_A_CLAUSE.contains(sql.word(index + 1));
+                isOpaque |= word.equals("execute");
+                if (word.equals("truncate") && isBeforeName) {
+                    read(sql.part(index, sql.size()));
+                } else if (CHANGES.contains(word)
+                        && isBeforeName
+                        && !BEFORE_A_CLAUSE_IN_CODE.contains(sql.word(index - 1))) {
+                    readChange(sql.part(index, sql.find(index, Set.of())));
+                } else if (word.equals("call") && isBeforeName) {
+                    readCall(sql, sql.lastPart(index + 1));
+                } else if (sql.isName(index) && sql.word(index + 1).equals("(")) {
+                    readCall(sql, index);
+                }
+            }
+        }
+        return new SqlWrite(List.copyOf(targets), functions, isOpaque, leavesTables, false, set, compared, counters);
     }
 
     private static boolean mayWrite(SqlTokens sql) {
@@ -144,7 +172,7 @@ final class SqlWriteParser {
     private void add(SqlTokens sql, int from, boolean updates, boolean deletes) {
         int index = sql.skip(from, MODIFIERS);
         if (sql.isName(index)) {
-            targets.add(new Target(sql.qualified(index), updates, deletes));
+            targets.add(new Target(sql.qualified(index), updates || !deletes, updates, deletes));
         } else {
             isOpaque = true;
         }
@@ -162,7 +190,7 @@ final class SqlWriteParser {
             tables.keySet().retainAll(aliases);
         }
         isOpaque |= tables.isEmpty();
-        tables.values().stream().distinct().forEach(table -> targets.add(new Target(table, true, false)));
+        tables.values().stream().distinct().forEach(table -> targets.add(new Target(table, false, true, false)));
     }
 
     private static List<SqlTokens> assignments(SqlTokens update) {
@@ -179,7 +207,7 @@ final class SqlWriteParser {
         Map<String, SqlName> joined = tablesByAlias(sql.part(middle + 1, end));
         Map<String, SqlName> named = tablesByAlias(sql.part(beginsWithFrom ? start + 1 : start, middle));
         isOpaque |= named.isEmpty();
-        named.forEach((alias, table) -> targets.add(new Target(joined.getOrDefault(alias, table), false, true)));
+        named.forEach((alias, table) -> targets.add(new Target(joined.getOrDefault(alias, table), false, false, true)));
     }
 
     private static Map<String, SqlName> tablesByAlias(SqlTokens list) {

@@ -64,8 +64,13 @@ public final class Statements {
         return all(statements, one -> QUERY.matcher(one).lookingAt() && writesNothing(one));
     }
 
+    /** Returns false if the end of the text is not shown. */
+    public static boolean isWhole(String statements) {
+        return !statements.endsWith(Dialect.MORE.strip());
+    }
+
     private static boolean all(String statements, Predicate<String> test) {
-        return !statements.endsWith(Dialect.MORE.strip())
+        return isWhole(statements)
                 && Arrays.stream(statements.split(";")).map(String::strip).allMatch(test);
     }
 

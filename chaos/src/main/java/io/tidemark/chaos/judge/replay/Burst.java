@@ -87,11 +87,6 @@ final class Burst {
         return input.stream().map(Sent::topic).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Returns the content of all records in its topics, by which a row shows that it belongs to the test. */
-    List<String> texts() {
-        return own.texts(topics());
-    }
-
     /**
      * Returns the next records of the first replay, when the application has finished those before them; none at the end.
      *

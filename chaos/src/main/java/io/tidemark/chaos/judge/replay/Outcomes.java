@@ -245,7 +245,7 @@ final class Outcomes {
         stores.unread().forEach((name, why) -> unseen.put(new Target(Target.Kind.TABLE, name), why));
         for (Services.Sent write : seen.writes()) {
             String service = write.kind().service();
-            if (write.kind().language() == ServiceRequest.Language.UNKNOWN && !StoreGuard.isSaved(stores, service)) {
+            if (write.kind().language() == ServiceRequest.Language.UNKNOWN && !stores.has(service)) {
                 unseen.put(
                         new Target(Target.Kind.OTHER, service),
                         "its protocol is unknown or encrypted, so its writes are neither compared nor undone. If it is a store,"

@@ -10,7 +10,6 @@ import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.chaos.judge.loop.CannotReplay;
 import io.tidemark.chaos.judge.replay.OwnRun.Moment;
 import io.tidemark.names.FixtureClients;
-import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,9 +17,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The records that a test and its application have written, in the order in which the brokers got them. Immutable. */
 final class OwnRecords {
@@ -145,17 +142,5 @@ final class OwnRecords {
             }
         }
         return offsets;
-    }
-
-    /** Returns the keys, values and headers in some topics as text. */
-    List<String> texts(Set<String> topics) {
-        return all.stream()
-                .filter(sent -> topics.contains(sent.topic()))
-                .map(Sent::record)
-                .flatMap(record -> Stream.concat(
-                        Stream.of(record.keyText(), record.valueText()),
-                        record.headers().stream().map(header -> RecordText.shown(header.value()))))
-                .flatMap(Stream::ofNullable)
-                .toList();
     }
 }

@@ -8,6 +8,7 @@ import io.tidemark.chaos.judge.observe.TopicTraffic;
 import io.tidemark.chaos.judge.observe.Traffic;
 import io.tidemark.chaos.judge.recover.Look;
 import io.tidemark.chaos.judge.replay.OwnRecords.Sent;
+import io.tidemark.chaos.judge.restore.Preparation;
 import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.errors.ClusterException;
 import java.time.Duration;
@@ -43,6 +44,7 @@ final class ReplayStage implements Stage {
     private int firstCall;
     private long lookNanos;
     private long work;
+    private long preparations;
 
     /** @param isRepetition tells from the steps whether an earlier test has caused the same */
     ReplayStage(Setting setting, Burst burst, ClusterCopies copies, Tables tables, Predicate<Object> isRepetition) {
@@ -57,6 +59,20 @@ final class ReplayStage implements Stage {
     /** The application reads none of the records of the burst. */
     static final class NoInput extends RuntimeException {
         private static final long serialVersionUID = 1;
+    }
+
+    /** The application has not found its stores as they were before the input. The burst must be replayed from its beginning. */
+    static final class NotPrepared extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
+    /** @param isOver true if the application has had its chance to reach further tables */
+    private void requirePrepared(boolean isOver) {
+        setting.guard().check();
+        Preparation stores = setting.guard().preparation();
+        if (stores == Preparation.REPEAT || (isOver && stores == Preparation.REPEAT_AFTER_INPUT)) {
+            throw new NotPrepared();
+        }
     }
 
     private Run run() {
@@ -91,7 +107,7 @@ final class ReplayStage implements Stage {
     private void open(String name) {
         setting.output().beginLog(name);
         outcomes.forgetRecords();
-        tables.restore(burst.start().stores());
+        setting.stores().restore(burst.start().stores());
         Run opened = new Run(copies.open(), lastTraffic, setting.patience(), setting.guard());
         run = opened;
         lastTraffic = Optional.of(opened.traffic);
@@ -100,22 +116,20 @@ final class ReplayStage implements Stage {
                 .map(factory -> opened.instances.add(trials.needsPeer() ? 2 : 1, new Restarts(factory, opened, tables)))
                 .toList();
         tables.follow(opened.traffic);
-        try {
-            first.forEach(opened.instances::start);
-        } finally {
-            // A request that the guard has refused is the cause of any failure.
-            setting.guard().check();
-        }
+        first.forEach(opened.instances::start);
     }
 
     @Override
     public Look look() {
         Run now = run();
         now.copy.requireNoHalt();
-        setting.guard().check();
+        requirePrepared(now.hasOutcome() && work >= 0 && backlog.isEmpty());
+        // An application whose request waits for an undo is not idle.
+        preparations += setting.guard().preparation() == Preparation.RUNNING ? 1 : 0;
         now.instances.supervise(!backlog.isEmpty());
         Traffic traffic = now.traffic;
-        long done = traffic.fetches()
+        long done = preparations
+                + traffic.fetches()
                 + traffic.topics().written().values().stream()
                         .mapToLong(Long::longValue)
                         .sum()
@@ -147,6 +161,7 @@ final class ReplayStage implements Stage {
     public void begin() {
         Run now = run();
         setting.guard().beforeInput();
+        requirePrepared(false);
         tables.begin(burst.start().stores(), now.traffic.fetches() > 0);
         now.beginOutcome();
         firstCall = now.traffic.services().callCount();
@@ -166,9 +181,7 @@ final class ReplayStage implements Stage {
         if (burst.input().isEmpty()) {
             throw new NoInput();
         }
-        if (isFirst) {
-            setting.stores().onInput(burst.texts());
-        }
+
         run().send(portion);
         trials.onInput();
         work = -1;
@@ -206,10 +219,11 @@ final class ReplayStage implements Stage {
         boolean wasInjected = trials.end(now);
         now.instances.stopAll();
         now.traffic.gateways().requireAlive();
-        setting.guard().check();
+        requirePrepared(true);
         now.waits.until(Timing.MOMENT, () -> now.logs.partitions().stream()
                 .allMatch(partition -> partition.highWatermark().equals(partition.lastStableOffset())));
         Outcome outcome = outcomes.of(now, tables.finalChanges(), firstCall, isUndisturbed);
+        setting.stores().requireNoOtherWriter();
         if (isFirst) {
             isFirst = false;
             burst.settle(this::isInput);
@@ -217,6 +231,18 @@ final class ReplayStage implements Stage {
         }
         abandon();
         return new End(outcome, wasInjected);
+    }
+
+    /** Runs replays. A request that the guard has held back is the cause of any failure of the application. */
+    void guarding(Runnable replays) {
+        try {
+            replays.run();
+        } catch (RuntimeException e) {
+            if (run != null) {
+                requirePrepared(true);
+            }
+            throw e;
+        }
     }
 
     /** Returns what the comparison with the own run has assumed. */
@@ -230,9 +256,7 @@ final class ReplayStage implements Stage {
         run = null;
         if (open != null) {
             open.close();
-            if (!open.hasOutcome()) {
-                tables.abandonStart(burst.start().stores());
-            }
+            setting.guard().onApplicationEnded();
         }
     }
 }

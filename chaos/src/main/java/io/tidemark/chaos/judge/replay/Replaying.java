@@ -18,6 +18,8 @@ import io.tidemark.chaos.judge.report.Gap;
 import io.tidemark.chaos.judge.report.Question;
 import io.tidemark.chaos.judge.report.Report;
 import io.tidemark.chaos.judge.report.RunOutput;
+import io.tidemark.chaos.judge.restore.SavedStores;
+import io.tidemark.chaos.judge.restore.StoreGuard;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
 import io.tidemark.chaos.judge.run.RunScope;
 import io.tidemark.chaos.judge.run.Waits;
@@ -44,6 +46,9 @@ import org.slf4j.LoggerFactory;
 final class Replaying {
     /** The wait for work that the test has not waited for. An offset that a timer commits may take longer. */
     private static final Duration LATE_WORK = Duration.ofSeconds(2);
+
+    /** Each repetition knows more tables than the one before, so only generated names of tables lead this far. */
+    private static final int MOST_REPETITIONS = 50;
 
     private final TestReplayer.Test test;
     private final Cluster cluster;
@@ -80,7 +85,7 @@ final class Replaying {
             Set<String> paused = new HashSet<>();
             try (RunScope scope = new RunScope(cluster, true);
                     TemporaryFolder folder = TemporaryFolder.create(Path.of(System.getProperty("java.io.tmpdir")));
-                    Finish unused = tables::finish) {
+                    Finish unused = own.stores::finish) {
                 applications.forEach(application -> application.pause(scope));
                 paused.addAll(reading);
                 paused.removeAll(readingGroups());
@@ -132,7 +137,12 @@ final class Replaying {
         }
         OwnRecords records = new OwnRecords(cluster, moments);
         ClusterRecording recording = ClusterRecording.save(cluster, folder.resolve("own.zip"));
-        own.stores.beginReplays(moments.stream().map(Moment::stores).toList(), List.of());
+        Set<String> waived = test.demands().stream()
+                .flatMap(demands -> Stream.concat(demands.ignoring().stream(), demands.notSeen().stream()))
+                .collect(Collectors.toSet());
+        own.stores.beginReplays(
+                moments.stream().map(Moment::stores).toList(),
+                new SavedStores.Terms(waived, line -> output.print("  " + line)));
         DatabaseLogins logins = new DatabaseLogins(test.databases());
         Setting setting = new Setting(
                 cluster,
@@ -145,6 +155,7 @@ final class Replaying {
                 test.patience());
         Predicate<String> mayBeInput = topic -> true;
         int next = 0;
+        int repetitions = 0;
         boolean endsAtPause = true;
         while (next < records.all.size()) {
             OwnRecords.Sent first = records.all.get(next);
@@ -160,6 +171,12 @@ final class Replaying {
                 endsAtPause = true;
             } catch (CutTooEarly e) {
                 endsAtPause = false;
+            } catch (ReplayStage.NotPrepared e) {
+                if (++repetitions > MOST_REPETITIONS) {
+                    throw new CannotReplay(
+                            "its application holds locks or snapshots while it reaches new tables in each of "
+                                    + MOST_REPETITIONS + " replays, so they cannot be undone. Use ExactlyOnce");
+                }
             }
         }
         addWhatNoGatewaySees(scope);
@@ -197,7 +214,7 @@ final class Replaying {
             }
         };
         try (Finish unused = stage::abandon) {
-            TrialLoop.run(() -> loop.history().isPresent() ? Optional.empty() : loop.next());
+            stage.guarding(() -> TrialLoop.run(() -> loop.history().isPresent() ? Optional.empty() : loop.next()));
             ReplayHistory first = loop.history().orElseThrow();
             if (burst.endsInDoubt()
                     && !Expectation.of(first.original(), first.undisturbed(), ignored)
@@ -205,10 +222,10 @@ final class Replaying {
                             .isEmpty()) {
                 throw new CutTooEarly();
             }
-            TrialLoop.run(loop);
+            stage.guarding(() -> TrialLoop.run(loop));
         } catch (ReplayStage.NoInput e) {
             return stage::isInput;
-        } catch (CutTooEarly e) {
+        } catch (CutTooEarly | ReplayStage.NotPrepared e) {
             throw e;
         } catch (RuntimeException e) {
             conclude.accept(false);

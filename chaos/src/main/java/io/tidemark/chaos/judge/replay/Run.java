@@ -4,7 +4,7 @@ import io.tidemark.Cluster;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.chaos.gateway.Gateway;
 import io.tidemark.chaos.gateway.Gateways;
-import io.tidemark.chaos.gateway.Interceptor;
+import io.tidemark.chaos.gateway.service.Witness;
 import io.tidemark.chaos.judge.loop.CannotReplay;
 import io.tidemark.chaos.judge.observe.Focus;
 import io.tidemark.chaos.judge.observe.Traffic;
@@ -49,9 +49,9 @@ final class Run implements AutoCloseable {
 
     /**
      * @param earlier the traffic of the last run, with the steps that are known
-     * @param guard sees each request first
+     * @param guard sees each request to a service last
      */
-    Run(Cluster copy, Optional<Traffic> earlier, Duration patience, Interceptor guard) {
+    Run(Cluster copy, Optional<Traffic> earlier, Duration patience, Witness guard) {
         this.copy = copy;
         this.logs = new Logs(copy);
         this.gateways = new Gateways(copy);
@@ -70,8 +70,8 @@ final class Run implements AutoCloseable {
                         Map.of("linger.ms", "10000", "batch.size", "1000000", "enable.idempotence", "false"));
         gateways.shortenFetches();
         gateways.shortenWaits();
+        gateways.witness(guard);
         gateways.intercept(exchange -> {
-            guard.on(exchange);
             traffic.on(exchange);
             if (starting.contains(exchange.gateway()) && exchange.apiKey() == ApiKey.FETCH && !exchange.isAnswered()) {
                 exchange.hold();

@@ -3,6 +3,7 @@ package io.tidemark.chaos.judge.replay;
 import io.tidemark.Cluster;
 import io.tidemark.chaos.judge.report.RunOutput;
 import io.tidemark.chaos.judge.restore.SavedStores;
+import io.tidemark.chaos.judge.restore.StoreGuard;
 import io.tidemark.chaos.judge.run.Program;
 import java.time.Duration;
 import java.util.List;

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Follows the stores through the replays of one test: restores them before each, and reads what has changed since its input. */
+/** Follows the stores through the replays of one test: reads what has changed since the input of each. */
 final class Tables {
     /** A statement may take effect some time after its connection has broken. */
     private static final Duration STALE = Duration.ofSeconds(1);
@@ -37,26 +37,11 @@ final class Tables {
         this.stores = stores;
     }
 
-    void restore(Checkpoint target) {
-        stores.restore(target, takeWrites());
-    }
-
-    /** Leaves the stores as the test has left them. */
-    void finish() {
-        stores.finish(takeWrites());
-    }
-
-    private List<Services.Sent> takeWrites() {
-        List<Services.Sent> writes = writes();
-        traffic = Optional.empty();
-        return writes;
-    }
-
     private List<Services.Sent> writes() {
         return traffic.map(seen -> seen.services().writes()).orElse(List.of());
     }
 
-    /** Says whose writes the next restore undoes. */
+    /** Says which replay is open. */
     void follow(Traffic next) {
         traffic = Optional.of(next);
     }
@@ -77,7 +62,7 @@ final class Tables {
     }
 
     private void noteStart(Checkpoint before, Checkpoint after) {
-        stores.claim(before, after);
+
         stores.changes(before, after).stream()
                 .filter(table -> writtenAtStart.contains(table.name()))
                 .forEach(table -> ofStarts.addAll(table.effects()));
@@ -93,8 +78,7 @@ final class Tables {
         List<Place> early = stores.changes(restored, now);
         ofStarts.clear();
         if (hasHadRecords && !early.isEmpty()) {
-            stores.claim(restored, now);
-            stores.restore(restored, writes());
+            stores.restore(restored);
             now = restored;
         } else {
             early.forEach(table -> writtenAtStart.add(table.name()));
@@ -102,13 +86,6 @@ final class Tables {
         }
         begin = now;
         changesAtRead = -1;
-    }
-
-    /** Claims what an instance has written although its run has ended before the input. */
-    void abandonStart(Checkpoint restored) {
-        if (!writes().isEmpty()) {
-            stores.claim(restored, stores.save());
-        }
     }
 
     /** Returns the changes between two checkpoints, without the rows that the starts of the last run have written too. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The SQL of H2 2.x. Its foreign keys stay on, because only the whole database could do without them. */
@@ -49,7 +50,7 @@ final class H2Dialect implements SqlDialect {
     }
 
     @Override
-    public String schema() {
+    public String schema(Set<ObjectName> further) {
         return """
                 SELECT TABLE_SCHEMA, TABLE_NAME, COLUMN_NAME, DATA_TYPE, IS_NULLABLE, RAND() * 0 FROM INFORMATION_SCHEMA.COLUMNS
                 WHERE UPPER(TABLE_SCHEMA) NOT IN ('INFORMATION_SCHEMA', 'PG_CATALOG')
@@ -57,7 +58,7 @@ final class H2Dialect implements SqlDialect {
     }
 
     @Override
-    public String columns() {
+    public String columns(Set<ObjectName> further) {
         return """
                 SELECT C.TABLE_SCHEMA, C.TABLE_NAME, '', 1, C.COLUMN_NAME, C.DATA_TYPE,
                   CASE WHEN (C.TABLE_SCHEMA, C.TABLE_NAME, C.COLUMN_NAME) IN (SELECT TABLE_SCHEMA, TABLE_NAME, COLUMN_NAME
@@ -156,19 +157,62 @@ final class H2Dialect implements SqlDialect {
     }
 
     @Override
-    public List<String> counters(SqlSession session) throws SQLException {
-        List<String> statements = new ArrayList<>();
-        for (List<String> row : session.query("""
-                SELECT SEQUENCE_SCHEMA, SEQUENCE_NAME, NULL, BASE_VALUE, RAND() FROM INFORMATION_SCHEMA.SEQUENCES
-                UNION ALL SELECT TABLE_SCHEMA, TABLE_NAME, COLUMN_NAME, IDENTITY_BASE, RAND()
-                FROM INFORMATION_SCHEMA.COLUMNS WHERE IS_IDENTITY = 'YES'""")) {
-            String name = nameOf(new TableId(null, row.get(0), row.get(1)));
-            statements.add("ALTER "
-                    + (row.get(2).isEmpty()
-                            ? "SEQUENCE " + name
-                            : "TABLE " + name + " ALTER COLUMN " + quoted(row.get(2)))
-                    + " RESTART WITH " + row.get(3));
+    public List<String> links(SqlSession session) {
+        // Triggers and routines are written in Java. RAND() keeps H2 from repeating an earlier result.
+        return List.of(
+                "SELECT 'TRIGGER', EVENT_OBJECT_SCHEMA, EVENT_OBJECT_TABLE, EVENT_MANIPULATION, '', RAND() FROM INFORMATION_SCHEMA.TRIGGERS",
+                "SELECT 'ROUTINE', ROUTINE_SCHEMA, ROUTINE_NAME, '', '', RAND() FROM INFORMATION_SCHEMA.ROUTINES",
+                "SELECT 'VIEW', TABLE_SCHEMA, TABLE_NAME, '', VIEW_DEFINITION, RAND() FROM INFORMATION_SCHEMA.VIEWS WHERE VIEW_DEFINITION IS NOT NULL",
+                """
+            SELECT 'VIEW', SYNONYM_SCHEMA, SYNONYM_NAME, '', CONCAT('TABLE "', SYNONYM_FOR_SCHEMA, '"."', SYNONYM_FOR, '"'), RAND()
+            FROM INFORMATION_SCHEMA.SYNONYMS""",
+                "SELECT 'REMOTE', TABLE_SCHEMA, TABLE_NAME, '', '', RAND() FROM INFORMATION_SCHEMA.TABLES WHERE STORAGE_TYPE = 'TABLE LINK'");
+    }
+
+    @Override
+    public String foreignKeys() {
+        return """
+                SELECT R.CONSTRAINT_NAME, C.TABLE_SCHEMA, C.TABLE_NAME, P.TABLE_SCHEMA, P.TABLE_NAME, R.UPDATE_RULE, R.DELETE_RULE,
+                  C.COLUMN_NAME, P.COLUMN_NAME, RAND()
+                FROM INFORMATION_SCHEMA.REFERENTIAL_CONSTRAINTS R
+                  LEFT JOIN INFORMATION_SCHEMA.KEY_COLUMN_USAGE C
+                    ON C.CONSTRAINT_SCHEMA = R.CONSTRAINT_SCHEMA AND C.CONSTRAINT_NAME = R.CONSTRAINT_NAME
+                  LEFT JOIN INFORMATION_SCHEMA.KEY_COLUMN_USAGE P ON P.CONSTRAINT_SCHEMA = R.UNIQUE_CONSTRAINT_SCHEMA
+                    AND P.CONSTRAINT_NAME = R.UNIQUE_CONSTRAINT_NAME AND P.ORDINAL_POSITION = C.POSITION_IN_UNIQUE_CONSTRAINT""";
+    }
+
+    @Override
+    public String writeMark() {
+        return "SELECT SUM(LAST_MODIFICATION), RAND() * 0 FROM INFORMATION_SCHEMA.TABLES T WHERE " + OF_USER;
+    }
+
+    @Override
+    public List<Counter> counters(SqlSession session) throws SQLException {
+        List<Counter> counters = new ArrayList<>();
+        List<List<String>> columns = session.query("""
+                SELECT TABLE_SCHEMA, TABLE_NAME, COLUMN_NAME, IDENTITY_BASE, COLUMN_DEFAULT, RAND() FROM INFORMATION_SCHEMA.COLUMNS
+                WHERE IS_IDENTITY = 'YES' OR COLUMN_DEFAULT IS NOT NULL""");
+        for (List<String> row : columns) {
+            ObjectName table = new ObjectName(row.get(0), row.get(1));
+            if (!row.get(3).isEmpty()) {
+                counters.add(new Counter(
+                        table,
+                        List.of(table),
+                        List.of("ALTER TABLE " + nameOf(table) + " ALTER COLUMN " + quoted(row.get(2))
+                                + " RESTART WITH " + row.get(3))));
+            }
         }
-        return statements;
+        for (List<String> row : session.query(
+                "SELECT SEQUENCE_SCHEMA, SEQUENCE_NAME, BASE_VALUE, RAND() FROM INFORMATION_SCHEMA.SEQUENCES")) {
+            ObjectName sequence = new ObjectName(row.get(0), row.get(1));
+            counters.add(new Counter(
+                    sequence,
+                    columns.stream()
+                            .filter(column -> column.get(4).contains(nameOf(sequence)))
+                            .map(column -> new ObjectName(column.get(0), column.get(1)))
+                            .toList(),
+                    List.of("ALTER SEQUENCE " + nameOf(sequence) + " RESTART WITH " + row.get(2))));
+        }
+        return counters;
     }
 }

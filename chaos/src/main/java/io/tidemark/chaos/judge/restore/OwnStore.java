@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.chaos.judge.effects.Effect;
 import io.tidemark.chaos.judge.effects.Place;
-import io.tidemark.chaos.judge.observe.Services;
 import io.tidemark.chaos.judge.read.ObjectJson;
 import io.tidemark.effects.Fields;
 import io.tidemark.secrets.Secrets;
@@ -92,19 +91,14 @@ final class OwnStore extends SavedStore<List<Map<String, String>>> {
         return effects.isEmpty() ? List.of() : List.of(new Place(name, name, Place.Kind.TABLE, effects, keys));
     }
 
+    /** It ends with the rows of the last replay, because no function writes the test's rows back. */
     @Override
-    void restore(Checkpoint target, List<Services.Sent> sent, boolean isLast) {
-        if (!isLast) {
-            super.restore(target, sent, false);
-        }
+    StoreReplays<List<Map<String, String>>> replays(
+            List<Map<String, String>> end, List<RowChange> ownRun, SavedStores.Terms terms) {
+        return this::resetTo;
     }
 
-    @Override
-    List<Map<String, String>> undo(
-            List<Map<String, String>> left,
-            List<Map<String, String>> target,
-            Set<Services.Kind> writes,
-            Ownership ownership) {
+    private void resetTo(List<Map<String, String>> target) {
         try {
             reset.run();
         } catch (RuntimeException | AssertionError e) {
@@ -116,7 +110,6 @@ final class OwnStore extends SavedStore<List<Map<String, String>>> {
                     + differing + (differing == 1 ? " row" : " rows")
                     + ". Let the function restore that state, and send all input before the test waits for a result");
         }
-        return target;
     }
 
     private CannotRestore failure(String job, Throwable cause) {

@@ -27,7 +27,7 @@ final class PostgresDialect implements SqlDialect {
 
     /** The objects of users have numbers from 16384 on. */
     @Override
-    public String schema() {
+    public String schema(Set<ObjectName> further) {
         return """
                 SELECT count(*), sum(hashtext(xmin::text || ctid::text)) FROM (SELECT xmin, ctid FROM pg_class WHERE oid >= 16384
                   UNION ALL SELECT xmin, ctid FROM pg_attribute WHERE attrelid >= 16384 AND attnum > 0
@@ -36,7 +36,7 @@ final class PostgresDialect implements SqlDialect {
     }
 
     @Override
-    public String columns() {
+    public String columns(Set<ObjectName> further) {
         return """
                 SELECT n.nspname, c.relname, c.relkind::text || CASE WHEN c.relkind = 'r' THEN c.relfilenode::int8
                     ELSE (SELECT coalesce(sum(relfilenode::int8), 0) FROM pg_class WHERE relispartition) END,
@@ -86,7 +86,7 @@ final class PostgresDialect implements SqlDialect {
     /** A table from which others inherit would show their rows too. */
     @Override
     public String from(SqlShape table) {
-        return (table.storage().startsWith("r") ? "ONLY " : "") + nameOf(table.id());
+        return (table.storage().startsWith("r") ? "ONLY " : "") + nameOf(table.name());
     }
 
     @Override
@@ -123,7 +123,7 @@ final class PostgresDialect implements SqlDialect {
         boolean isReplica = !keepsForeignKeys && session.attempt("SET LOCAL session_replication_role = replica") >= 0;
         List<String> afterwards = new ArrayList<>(List.of("SET CONSTRAINTS ALL IMMEDIATE"));
         String names = tables.stream()
-                .map(table -> text(nameOf(table.id())) + "::regclass")
+                .map(table -> text(nameOf(table.name())) + "::regclass")
                 .collect(Collectors.joining(", "));
         for (List<String> trigger : session.query("""
                 SELECT tgrelid::regclass, quote_ident(tgname),
@@ -139,15 +139,92 @@ final class PostgresDialect implements SqlDialect {
     }
 
     @Override
-    public List<String> counters(SqlSession session) throws SQLException {
-        List<String> statements = new ArrayList<>();
-        for (List<String> sequence : session.query("""
-                SELECT oid::regclass FROM pg_class WHERE CASE WHEN relkind = 'S' AND relpersistence <> 't'
-                  THEN has_sequence_privilege(oid, 'SELECT') AND has_schema_privilege(relnamespace, 'USAGE') END""")) {
-            List<String> state = session.query("SELECT last_value, is_called::text FROM " + sequence.get(0))
-                    .get(0);
-            statements.add("SELECT setval(" + text(sequence.get(0)) + ", " + String.join(", ", state) + ")");
+    public void requireForeignKeys(SqlSession session) throws SQLException {
+        session.attempt("SET LOCAL session_replication_role = origin");
+    }
+
+    @Override
+    public List<String> links(SqlSession session) {
+        // Of the functions in C, the server's own and moddatetime are known to write no other row.
+        return List.of("""
+                SELECT kind, nspname, relname, events, code FROM (
+                  SELECT 'TRIGGER' AS kind, tgrelid AS relation, concat(CASE WHEN tgtype & 4 > 0 THEN 'INSERT ' END,
+                      CASE WHEN tgtype & 16 > 0 THEN 'UPDATE ' END, CASE WHEN tgtype & 40 > 0 THEN 'DELETE' END) AS events,
+                    tgfoid::regproc || '()' AS code FROM pg_trigger WHERE NOT tgisinternal AND tgenabled <> 'D'
+                  UNION ALL SELECT CASE ev_type WHEN '1' THEN 'VIEW' ELSE 'TRIGGER' END, ev_class,
+                    CASE ev_type WHEN '2' THEN 'UPDATE' WHEN '3' THEN 'INSERT' ELSE 'DELETE' END, pg_get_ruledef(oid)
+                    FROM pg_rewrite WHERE ev_class >= 16384
+                  UNION ALL SELECT 'EXPRESSION', adrelid, 'INSERT UPDATE', pg_get_expr(adbin, 0) FROM pg_attrdef
+                    WHERE adbin::text !~ '[{]VAR '
+                  UNION ALL SELECT 'EXPRESSION', polrelid, 'READ INSERT UPDATE DELETE',
+                    concat(pg_get_expr(polqual, polrelid), ';', pg_get_expr(polwithcheck, polrelid)) FROM pg_policy
+                  UNION ALL SELECT 'VIEW', inhparent, '', 'TABLE ' || inhrelid::regclass FROM pg_inherits
+                  UNION ALL SELECT 'VIEW', oid, '', 'TABLE ' || pg_partition_root(oid) FROM pg_class WHERE relispartition
+                  UNION ALL SELECT 'REMOTE', ftrelid, '', '' FROM pg_foreign_table) links
+                JOIN pg_class c ON c.oid = relation JOIN pg_namespace n ON n.oid = relnamespace""", """
+                SELECT CASE WHEN proname = 'dblink_exec' THEN 'REMOTE' ELSE 'ROUTINE' END, nspname, proname, '',
+                  CASE WHEN lanname IN ('sql', 'plpgsql') THEN coalesce(nullif(prosrc, ''), pg_get_functiondef(p.oid)) END
+                FROM pg_proc p JOIN pg_namespace n ON n.oid = pronamespace JOIN pg_language l ON l.oid = prolang
+                WHERE p.oid >= 16384 AND (lanname NOT IN ('c', 'internal') OR provolatile = 'v' AND prosrc <> 'moddatetime')""");
+    }
+
+    @Override
+    public String foreignKeys() {
+        return """
+                SELECT k.oid, cn.nspname, c.relname, pn.nspname, p.relname, confupdtype, confdeltype, ca.attname, pa.attname
+                FROM pg_constraint k CROSS JOIN unnest(conkey, confkey) pair(child, parent)
+                  JOIN pg_class c ON c.oid = conrelid JOIN pg_namespace cn ON cn.oid = c.relnamespace
+                  JOIN pg_class p ON p.oid = confrelid JOIN pg_namespace pn ON pn.oid = p.relnamespace
+                  JOIN pg_attribute ca ON ca.attrelid = c.oid AND ca.attnum = child
+                  JOIN pg_attribute pa ON pa.attrelid = p.oid AND pa.attnum = parent
+                WHERE contype = 'f'""";
+    }
+
+    @Override
+    public String writeMark() {
+        return "SELECT CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_insert_lsn() END";
+    }
+
+    @Override
+    public boolean acceptsPlainText(SqlSession session) throws SQLException {
+        String rules = "SELECT 1 FROM pg_hba_file_rules WHERE type IN ('hostssl', 'hostnossl')";
+        return session.value("SHOW ssl").equals("on")
+                && session.attempt(rules) >= 0
+                && session.query(rules).isEmpty();
+    }
+
+    /** Of a sequence that the user may not read, nothing is known but its tables. */
+    @Override
+    public List<Counter> counters(SqlSession session) throws SQLException {
+        List<List<String>> users = session.query("""
+                SELECT sequence, nspname, relname FROM (
+                  SELECT objid AS sequence, refobjid AS relation FROM pg_depend
+                    WHERE classid = 'pg_class'::regclass AND refclassid = classid
+                  UNION SELECT refobjid, adrelid FROM pg_depend JOIN pg_attrdef d ON d.oid = objid
+                    WHERE classid = 'pg_attrdef'::regclass) uses
+                JOIN pg_sequence ON seqrelid = sequence JOIN pg_class c ON c.oid = relation AND NOT relispartition
+                JOIN pg_namespace n ON n.oid = relnamespace""");
+        List<Counter> counters = new ArrayList<>();
+        for (List<String> row : session.query("""
+                SELECT c.oid, nspname, relname, (has_sequence_privilege(c.oid, 'SELECT') AND has_schema_privilege(n.oid, 'USAGE'))::int,
+                  CASE WHEN has_sequence_privilege(c.oid, 'USAGE')
+                    THEN coalesce(pg_sequence_last_value(c.oid) || ', true', seqstart || ', false') END
+                FROM pg_sequence JOIN pg_class c ON c.oid = seqrelid JOIN pg_namespace n ON n.oid = relnamespace
+                WHERE relpersistence <> 't'""")) {
+            ObjectName sequence = new ObjectName(row.get(1), row.get(2));
+            String state = row.get(3).equals("1")
+                    ? session.value("SELECT last_value || ', ' || is_called FROM " + nameOf(sequence))
+                    : row.get(4);
+            counters.add(new Counter(
+                    sequence,
+                    users.stream()
+                            .filter(user -> user.get(0).equals(row.get(0)))
+                            .map(user -> new ObjectName(user.get(1), user.get(2)))
+                            .toList(),
+                    state.isEmpty()
+                            ? List.of()
+                            : List.of("SELECT setval(" + text(nameOf(sequence)) + ", " + state + ")")));
         }
-        return statements;
+        return counters;
     }
 }

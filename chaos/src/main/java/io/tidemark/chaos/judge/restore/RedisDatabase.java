@@ -3,18 +3,16 @@ package io.tidemark.chaos.judge.restore;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.tidemark.chaos.gateway.redis.KeyPattern;
-import io.tidemark.chaos.gateway.redis.RedisCommand;
 import io.tidemark.chaos.gateway.redis.RedisDumps;
 import io.tidemark.chaos.gateway.redis.RedisDumps.Value;
 import io.tidemark.chaos.gateway.redis.RedisLogin;
-import io.tidemark.chaos.gateway.service.ServiceRequest.Language;
 import io.tidemark.chaos.judge.effects.Effect;
 import io.tidemark.chaos.judge.effects.Place;
-import io.tidemark.chaos.judge.observe.Services;
 import io.tidemark.state.RecordText;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One database of a Redis server as a saved store. Its keys are undone whole, and its tables are the patterns of the keys. */
@@ -33,8 +33,9 @@ final class RedisDatabase extends SavedStore<RedisDatabase.State> {
 
     private static final int BYTES_OF_AN_ELEMENT = 100;
 
-    private final RedisDumps redis;
-    private final int database;
+    final RedisDumps redis;
+    final int database;
+    private final InetSocketAddress address;
     private final Set<String> withNewIds = new HashSet<>();
     private State known = new State(Map.of(), Map.of(), 0, "");
     private Map<String, Value> current = Map.of();
@@ -50,6 +51,25 @@ final class RedisDatabase extends SavedStore<RedisDatabase.State> {
             return since.getOrDefault(key, Optional.ofNullable(first.get(key))).orElse(null);
         }
 
+        /** Returns the state in which these keys have other values, or none. */
+        State with(Collection<String> keys, Function<String, @Nullable Value> values, long atMs) {
+            Map<String, Optional<Value>> changed = new HashMap<>(since);
+            keys.forEach(key -> changed.put(key, Optional.ofNullable(values.apply(key))));
+            return new State(first, changed, atMs, "");
+        }
+
+        /** Returns those of the keys that it has. */
+        Map<String, Value> valuesOf(Collection<String> keys) {
+            Map<String, Value> values = new HashMap<>();
+            keys.forEach(key -> Optional.ofNullable(valueOf(key)).ifPresent(value -> values.put(key, value)));
+            return values;
+        }
+
+        Stream<String> keys() {
+            return Stream.concat(
+                    first.keySet().stream().filter(key -> !since.containsKey(key)), since.keySet().stream());
+        }
+
         /** Returns null also if the key has expired by then. */
         @Nullable
         Value valueAt(String key, long atMs) {
@@ -58,7 +78,7 @@ final class RedisDatabase extends SavedStore<RedisDatabase.State> {
         }
     }
 
-    private interface Work<T> {
+    interface Work<T> {
         T run() throws IOException;
     }
 
@@ -66,6 +86,7 @@ final class RedisDatabase extends SavedStore<RedisDatabase.State> {
         super(name);
         this.redis = new RedisDumps(address, login);
         this.database = login.database();
+        this.address = address;
     }
 
     @Override
@@ -76,7 +97,7 @@ final class RedisDatabase extends SavedStore<RedisDatabase.State> {
                 && server().equals(store.server());
     }
 
-    private String server() {
+    private synchronized String server() {
         return retrying("Reading", redis::version).split(" ", 2)[0];
     }
 
@@ -145,9 +166,7 @@ final class RedisDatabase extends SavedStore<RedisDatabase.State> {
     }
 
     private static @Nullable Map<String, String> summary(String key, @Nullable Value value) {
-        return value == null
-                ? null
-                : Map.of("key", text(key), "content", text(value.rows().toString()));
+        return value == null ? null : Map.of("key", text(key));
     }
 
     @Override
@@ -201,50 +220,13 @@ final class RedisDatabase extends SavedStore<RedisDatabase.State> {
     }
 
     @Override
-    State undo(State left, State target, Set<Services.Kind> writes, Ownership ownership) {
-        return retrying("Restoring", () -> {
-            State now = scan(new Budget());
-            List<RowChange> edits = changes(now, target);
-            ownership.inspect(changes(left, now), edits, !writes.isEmpty(), change -> writes.stream()
-                    .anyMatch(kind -> reaches(kind, change.table())));
-            List<String> keys = edits.stream()
-                    .filter(edit -> !ownership.isForeign(edit))
-                    .map(RowChange::id)
-                    .toList();
-            if (keys.isEmpty()) {
-                return now;
-            }
-            Map<String, Value> wanted = new HashMap<>();
-            keys.forEach(key -> Optional.ofNullable(target.valueOf(key)).ifPresent(value -> wanted.put(key, value)));
-            if (!redis.replace(keys, current, wanted)) {
-                throw new IOException("somebody else changes its keys");
-            }
-            // Only these keys are taken over, so that the next undo sees what others have written meanwhile.
-            Map<String, Value> found = redis.read(keys, wanted);
-            Map<String, Optional<Value>> since = new HashMap<>(now.since());
-            keys.forEach(key -> since.put(key, Optional.ofNullable(found.get(key))));
-            State undone = new State(now.first(), since, redis.timeMs(), "");
-            for (String key : keys) {
-                Value is = undone.valueAt(key, undone.timeMs());
-                Value should = target.valueAt(key, undone.timeMs());
-                if (is == null || should == null ? !Objects.equals(is, should) : !is.hasContentOf(should)) {
-                    throw new CannotRestore("A key " + KeyPattern.of(key).name() + " of " + name
-                            + " differs right after it was restored. Run no other test on this store at the same time");
-                }
-            }
-            return undone;
-        });
+    StoreReplays<State> replays(State end, List<RowChange> ownRun, SavedStores.Terms terms) {
+        terms.announce(
+                name, "the Redis database " + database + ", at " + address.getHostString() + ":" + address.getPort());
+        return new RedisReplays(this, end, ownRun, terms.waived());
     }
 
-    private static boolean reaches(Services.Kind kind, String pattern) {
-        RedisCommand command = kind.command();
-        return command == null
-                ? kind.language() == Language.UNKNOWN
-                : command.reach() == RedisCommand.Reach.ANY_KEY
-                        || command.keys().stream().anyMatch(key -> key.ifHex().equals(pattern));
-    }
-
-    private <T> T retrying(String job, Work<T> work) {
+    <T> T retrying(String job, Work<T> work) {
         for (int attempt = 1; ; attempt++) {
             try {
                 return work.run();
@@ -260,7 +242,7 @@ final class RedisDatabase extends SavedStore<RedisDatabase.State> {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         redis.close();
     }
 }

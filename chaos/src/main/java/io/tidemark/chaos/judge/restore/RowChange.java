@@ -9,11 +9,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +72,14 @@ record RowChange(
     /** Returns what tells the row from all others of its store. */
     List<String> address() {
         return List.of(table, id);
+    }
+
+    static Set<List<String>> addressesOf(List<RowChange> changes) {
+        return changes.stream().map(RowChange::address).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    static Set<String> tablesOf(List<RowChange> changes) {
+        return changes.stream().map(RowChange::table).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns the row as it was last. */

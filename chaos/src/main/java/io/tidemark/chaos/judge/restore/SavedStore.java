@@ -1,19 +1,21 @@
 package io.tidemark.chaos.judge.restore;
 
 import io.tidemark.chaos.judge.effects.Place;
-import io.tidemark.chaos.judge.observe.Services;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One store and its states at the checkpoints.
+ * One store and its states at the checkpoints. Thread-safe; a subclass is called under the lock of this object.
  *
  * @param <S> an immutable state
  */
@@ -22,18 +24,14 @@ abstract class SavedStore<S> implements AutoCloseable {
     static final int MOST_ATTEMPTS = 3;
 
     final String name;
+    /** All names under which it was added. */
+    final Set<String> names = ConcurrentHashMap.newKeySet();
     /** Why something cannot be read, by its name. */
-    final Map<String, String> unread = new TreeMap<>();
+    final Map<String, String> unread = new ConcurrentHashMap<>();
 
     private final Map<Checkpoint, S> states = new WeakHashMap<>();
-    /** The application's statements since the last undo that has succeeded. */
-    private final Set<Services.Kind> writes = new LinkedHashSet<>();
-
     private @Nullable S first;
-    /** The state in which the test or the last undo has left the store. */
-    private @Nullable S left;
-
-    private @Nullable Ownership ownership;
+    private volatile @Nullable StoreReplays<S> replays;
 
     SavedStore(String name) {
         this.name = name;
@@ -45,77 +43,86 @@ abstract class SavedStore<S> implements AutoCloseable {
 
     abstract List<Place> places(S from, S to);
 
-    /** Brings all rows that are not foreign to the target, and returns the state that this gives. */
-    abstract S undo(S left, S target, Set<Services.Kind> writes, Ownership ownership);
-
-    /** Returns the values of a row that its writer has chosen, as text. */
-    Map<String, String> written(RowChange change) {
-        return change.row();
-    }
+    /** @param ownRun what the test has changed, from each checkpoint to the next */
+    abstract StoreReplays<S> replays(S end, List<RowChange> ownRun, SavedStores.Terms terms);
 
     /** Returns true if both are one real store under two names. */
     boolean isSameAs(SavedStore<?> other) {
         return false;
     }
 
-    /** Notes where the sequences stand. */
-    void saveCounters() {}
-
-    void restoreCounters() {}
-
     @Override
     public abstract void close();
 
-    final void open(Budget budget) {
+    final boolean belongsTo(String service) {
+        return names.stream().anyMatch(one -> one.equals(service) || one.startsWith(service + "."));
+    }
+
+    final synchronized void open(Budget budget) {
         first = read(budget);
     }
 
-    final void save(Checkpoint checkpoint, Budget budget) {
-        states.put(checkpoint, read(budget));
+    final synchronized void save(Checkpoint checkpoint, Budget budget) {
+        S state = read(budget);
+        states.put(checkpoint, replays == null ? state : replays().asFound(state));
     }
 
-    final S at(Checkpoint checkpoint) {
+    /** Changes the states at all checkpoints. */
+    final synchronized void amend(UnaryOperator<S> change) {
+        first = first == null ? null : change.apply(first);
+        states.replaceAll((checkpoint, state) -> change.apply(state));
+    }
+
+    private S at(Checkpoint checkpoint) {
         return states.getOrDefault(checkpoint, Objects.requireNonNull(first));
     }
 
-    final List<Place> placesBetween(Checkpoint from, Checkpoint to) {
+    final synchronized List<Place> placesBetween(Checkpoint from, Checkpoint to) {
         return places(at(from), at(to));
     }
 
-    final void beginReplays(List<Checkpoint> ownRun, List<String> input) {
+    final synchronized void beginReplays(List<Checkpoint> ownRun, SavedStores.Terms terms) {
         List<RowChange> changes = new ArrayList<>();
         S state = at(ownRun.get(0));
         for (Checkpoint next : ownRun) {
             changes.addAll(changes(state, at(next)));
             state = at(next);
         }
-        left = state;
-        ownership = new Ownership(changes, input, this::written);
-        saveCounters();
+        replays = replays(state, changes, terms);
     }
 
-    final void onInput(List<String> input) {
-        Objects.requireNonNull(ownership).onInput(input);
+    final StoreReplays<S> replays() {
+        return Objects.requireNonNull(replays, "The replays have not begun");
     }
 
-    final void claim(Checkpoint from, Checkpoint to) {
-        Objects.requireNonNull(ownership).claim(changes(at(from), at(to)));
+    final synchronized void restore(Checkpoint target) {
+        replays().restore(at(target));
     }
 
-    /** @param isLast true if no replay follows. Then only foreign rows that were not reported before are an error. */
-    void restore(Checkpoint target, List<Services.Sent> sent, boolean isLast) {
-        Ownership owners = Objects.requireNonNull(ownership);
-        int reported = isLast ? owners.foreignRows() : 0;
-        sent.forEach(one -> writes.add(one.kind()));
-        left = undo(Objects.requireNonNull(left), at(target), writes, owners);
-        writes.clear();
-        if (owners.foreignRows() > reported) {
-            throw new CannotRestore("Somebody else writes to " + name + ": " + owners.evidence()
-                    + ". Such rows were left alone. Run no other test on this store at the same time");
+    /** Runs a step under the lock, if the replays have begun. */
+    final synchronized void inReplays(Consumer<StoreReplays<S>> step) {
+        if (replays != null) {
+            step.accept(replays());
         }
-        // Rows that have stayed may have values that a counter would give out again.
-        if (isLast && owners.foreignRows() == 0 && unread.isEmpty()) {
-            restoreCounters();
-        }
+    }
+
+    /** Returns what tells whether the store has changed since this call. */
+    final synchronized BooleanSupplier hasChangedSinceNow() {
+        S before = read(new Budget());
+        return () -> {
+            synchronized (this) {
+                return !changes(before, read(new Budget())).isEmpty();
+            }
+        };
+    }
+
+    final CannotRestore otherWriter(String evidence) {
+        return new CannotRestore(
+                "Somebody else writes to " + name + ": " + evidence
+                        + ". Run no other test or program on this store at the same time, and lead all connections of the application through the proxy");
+    }
+
+    final String differences(List<RowChange> sinceTheTest, Function<RowChange, String> keyOf) {
+        return name + " is not as the test has left it: " + Leftovers.of(sinceTheTest, keyOf);
     }
 }

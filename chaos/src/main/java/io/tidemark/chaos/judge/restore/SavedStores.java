@@ -2,10 +2,10 @@ package io.tidemark.chaos.judge.restore;
 
 import io.tidemark.chaos.gateway.redis.RedisLogin;
 import io.tidemark.chaos.judge.effects.Place;
-import io.tidemark.chaos.judge.observe.Services;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +13,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -25,14 +27,29 @@ public final class SavedStores implements AutoCloseable {
     /** The most memory that one state of all stores may take. Checkpoints share what is equal. */
     public static final int MOST_BYTES = 96 << 20;
 
-    private final LocalHosts hosts = new LocalHosts(System.getenv());
-    private final List<SavedStore<?>> stores = new ArrayList<>();
+    private final LocalHosts hosts = LocalHosts.ofThisMachine();
+    private final List<SavedStore<?>> stores = new CopyOnWriteArrayList<>();
     /** Also has the names of databases that were there under another name. */
     private final Set<String> added = new HashSet<>();
 
+    /** The stores that the reset of a store of the test writes to. */
+    private final Set<SavedStore<?>> resetByTest = new HashSet<>();
+
     private Budget used = new Budget();
     private List<Checkpoint> ownRun = List.of();
-    private List<String> input = List.of();
+    private Terms terms = new Terms(Set.of(), line -> {});
+
+    /**
+     * What the replays of one test go by.
+     *
+     * @param waived the places that the test does not want to have checked
+     * @param console gets lines for the user
+     */
+    public record Terms(Set<String> waived, Consumer<String> console) {
+        void announce(String store, String description) {
+            console.accept("The replays change [" + store + "] and restore it: " + description);
+        }
+    }
 
     /**
      * Adds H2, PostgreSQL, MySQL or MariaDB, and holds a connection to it. Adding reads a store at once, and that state also counts
@@ -59,10 +76,13 @@ public final class SavedStores implements AutoCloseable {
         }
         SavedStore<?> store = source.get();
         try {
-            if (stores.stream().noneMatch(store::isSameAs)) {
+            SavedStore<?> same =
+                    stores.stream().filter(store::isSameAs).findFirst().orElse(store);
+            same.names.add(store.name);
+            if (same.equals(store)) {
                 store.open(used);
                 if (!ownRun.isEmpty()) {
-                    store.beginReplays(ownRun, input);
+                    store.beginReplays(ownRun, terms);
                 }
                 stores.add(store);
             }
@@ -74,7 +94,7 @@ public final class SavedStores implements AutoCloseable {
         }
     }
 
-    public synchronized Set<String> names() {
+    public Set<String> names() {
         return stores.stream().map(store -> store.name).collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -107,51 +127,77 @@ public final class SavedStores implements AutoCloseable {
      * Says that the user's test has ended.
      *
      * @param ownRun its checkpoints in order; the last one is the state to leave behind
-     * @param input the keys, values and header values that were sent to Kafka during the test
      */
-    public synchronized void beginReplays(List<Checkpoint> ownRun, List<String> input) {
+    public synchronized void beginReplays(List<Checkpoint> ownRun, Terms terms) {
         if (ownRun.isEmpty()) {
             throw new IllegalArgumentException("The own run needs a checkpoint");
         }
         this.ownRun = List.copyOf(ownRun);
-        this.input = List.copyOf(input);
-        forEach(store -> store.beginReplays(this.ownRun, this.input));
+        this.terms = terms;
+        forEach(store -> store.beginReplays(this.ownRun, terms));
     }
 
-    /** Replaces the input of {@link #beginReplays}, once a replay has told it from the application's output. */
-    public synchronized void onInput(List<String> texts) {
-        if (!input.equals(texts)) {
-            input = List.copyOf(texts);
-            stores.forEach(store -> store.onInput(texts));
-        }
+    /** Returns true if a store has the name of this service, or one that begins with it. */
+    public boolean has(String service) {
+        return stores.stream().anyMatch(store -> store.belongsTo(service));
     }
 
-    /** Says that an instance has started between two checkpoints, so that the changes are its own although they have no input. */
-    public synchronized void claim(Checkpoint from, Checkpoint to) {
-        stores.forEach(store -> store.claim(from, to));
+    /** Takes no lock, because the proxy must not wait for a reading. */
+    List<SavedStore<?>> all() {
+        return stores;
     }
 
     /**
-     * Brings each store to the target in one transaction, and checks that it is there. No instance of the application may run.
-     * Sequences go on, so that generated ids differ between replays. If somebody else has written, it keeps those rows, undoes the
-     * others, and throws.
-     *
-     * @param writes what the application has sent since the last restore; empty if it has not run
+     * Lets the application find each store at the target. Sequences go on, so that generated ids differ between replays. If somebody
+     * else has written, it changes nothing in that store, and throws.
      */
-    public synchronized void restore(Checkpoint target, List<Services.Sent> writes) {
-        if (ownRun.isEmpty()) {
-            throw new IllegalStateException("Call beginReplays before restore");
+    public synchronized void restore(Checkpoint target) {
+        // A function that resets a store of the test may write to one of the others.
+        Map<SavedStore<?>, BooleanSupplier> others = new HashMap<>();
+        boolean hasOwn = stores.stream().anyMatch(OwnStore.class::isInstance);
+        forEach(store -> {
+            if (!(store instanceof OwnStore)) {
+                store.restore(target);
+                others.put(store, hasOwn ? store.hasChangedSinceNow() : () -> false);
+            }
+        });
+        try {
+            forEach(store -> {
+                if (store instanceof OwnStore) {
+                    store.restore(target);
+                }
+            });
+        } finally {
+            others.forEach((store, hasChanged) -> {
+                if (hasChanged.getAsBoolean() || resetByTest.contains(store)) {
+                    resetByTest.add(store);
+                    store.inReplays(StoreReplays::trustUnseenWrites);
+                }
+            });
         }
-        forEach(store -> store.restore(target, writes, false));
     }
 
-    /**
-     * Leaves the databases as the test has left them, with their sequences unless somebody else has written. It does not reset the
-     * test's own stores, and does not throw again for foreign rows that {@link #restore} has reported.
-     */
-    public synchronized void finish(List<Services.Sent> writes) {
-        if (!ownRun.isEmpty()) {
-            forEach(store -> store.restore(ownRun.get(ownRun.size() - 1), writes, true));
+    /** Fails if somebody else has written, because the outcome of the open replay may then not be the application's. */
+    public synchronized void requireNoOtherWriter() {
+        forEach(store -> store.inReplays(StoreReplays::requireNoOtherWriter));
+    }
+
+    /** Says that all instances of a replay have ended, and their connections too. */
+    public synchronized void onApplicationEnded() {
+        stores.forEach(store -> store.inReplays(StoreReplays::onApplicationEnded));
+    }
+
+    /** Leaves the stores as the test has left them, and throws if one differs afterwards. It does not reset the test's own stores. */
+    public synchronized void finish() {
+        // A driver may refuse to work in a thread that a timeout has interrupted.
+        boolean isInterrupted = Thread.interrupted();
+        try {
+            onApplicationEnded();
+            forEach(store -> store.inReplays(StoreReplays::finish));
+        } finally {
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 

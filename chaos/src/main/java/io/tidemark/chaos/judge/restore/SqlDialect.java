@@ -35,12 +35,34 @@ sealed interface SqlDialect permits H2Dialect, PostgresDialect, MySqlDialect {
     /**
      * Returns a query for the columns of all tables, those of the current schema first: the schema, the table, its storage, whether
      * it is transactional, the column, its type, whether it is in the key, whether it is nullable, and its source. Yes is 1.
+     *
+     * @param further tables in other databases of a MySQL server
      */
-    String columns();
+    String columns(Set<ObjectName> further);
 
     /** Returns a query whose answer changes with that of {@link #columns}, and is quicker if there is one. */
-    default String schema() {
-        return columns();
+    default String schema(Set<ObjectName> further) {
+        return columns(further);
+    }
+
+    /**
+     * Returns queries for the {@link SqlLinks}. A row has the kind, the schema, the name, the verbs at which its code runs, and the
+     * code.
+     */
+    List<String> links(SqlSession session) throws SQLException;
+
+    /**
+     * Returns a query for the columns of all foreign keys: the name of the key, the schema and name of the child and of the parent, the
+     * rules for updates and deletions, and the columns of the child and of the parent.
+     */
+    String foreignKeys();
+
+    /** Returns a quick query whose result changes when any session writes, even within a transaction that has a snapshot. */
+    String writeMark();
+
+    /** Returns true if the server certainly accepts this login without TLS. */
+    default boolean acceptsPlainText(SqlSession session) throws SQLException {
+        return false;
     }
 
     /** Returns a text for each table that is another one after any change of it. */
@@ -61,13 +83,13 @@ sealed interface SqlDialect permits H2Dialect, PostgresDialect, MySqlDialect {
         return '"' + name.replace("\"", "\"\"") + '"';
     }
 
-    default String nameOf(TableId id) {
-        return quoted(id.owner()) + "." + quoted(id.table());
+    default String nameOf(ObjectName object) {
+        return quoted(object.owner()) + "." + quoted(object.name());
     }
 
     /** Returns the table as a query, an update or a deletion names it. */
     default String from(SqlShape table) {
-        return nameOf(table.id());
+        return nameOf(table.name());
     }
 
     /** Returns the expression by which a column is read. */
@@ -100,6 +122,21 @@ sealed interface SqlDialect permits H2Dialect, PostgresDialect, MySqlDialect {
         return List.of();
     }
 
-    /** Returns the statements that set each sequence and counter to where it stands now. */
-    List<String> counters(SqlSession session) throws SQLException;
+    /** Lets the database check foreign keys again after {@link #loosen}. */
+    default void requireForeignKeys(SqlSession session) throws SQLException {}
+
+    /**
+     * A sequence, or the counter of a column.
+     *
+     * @param tables those that take values from it by themselves
+     * @param setBack the statements that set it to where it stands now
+     */
+    record Counter(ObjectName name, List<ObjectName> tables, List<String> setBack) {}
+
+    List<Counter> counters(SqlSession session) throws SQLException;
+
+    /** Returns where a sequence stands within its cache, if the server tells that only by giving out a value. */
+    default Optional<Counter> withinCache(SqlSession session, ObjectName sequence) throws SQLException {
+        return Optional.empty();
+    }
 }

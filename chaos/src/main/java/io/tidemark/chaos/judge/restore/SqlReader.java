@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.stream.Collectors;
 
 /** Reads all tables of a database in the transaction that is open, and fetches as little as it can of what it knows. */
@@ -27,33 +29,61 @@ final class SqlReader {
     private static final int CELLS_OF_A_FETCH = 5_000;
 
     private final SqlSession session;
-    private final TableNames names = new TableNames();
+    private final TableNames names;
+    /** The tables in other databases of a MySQL server that it reads too. */
+    private final Set<ObjectName> further;
+
     private Optional<Map<TableId, String>> versionsBefore = Optional.empty();
     private List<SqlShape> shapes = List.of();
     private List<List<String>> schema = List.of();
 
     SqlReader(SqlSession session) {
+        this(session, new TableNames(), new CopyOnWriteArraySet<>());
+    }
+
+    private SqlReader(SqlSession session, TableNames names, Set<ObjectName> further) {
         this.session = session;
+        this.names = names;
+        this.further = further;
+    }
+
+    /** Returns a reader of the same tables under the same names, for another thread. */
+    SqlReader on(SqlSession other) {
+        return new SqlReader(other, names, further);
+    }
+
+    /** Returns false if it reads all these tables already. */
+    boolean include(Set<ObjectName> tables) {
+        return further.addAll(tables);
+    }
+
+    /** Returns the tables of the last reading by their names, also those that could not be read. */
+    Map<String, SqlShape> tables() {
+        Map<String, SqlShape> tables = new TreeMap<>();
+        shapes.forEach(shape -> tables.put(nameOf(shape), shape));
+        return tables;
+    }
+
+    private String nameOf(SqlShape shape) {
+        synchronized (names) {
+            return names.of(shape.id());
+        }
     }
 
     /** Begins a transaction, and reads in it. */
     SqlState begin(SqlState known, Budget budget) throws SQLException {
         versionsBefore = session.dialect().begin(session);
-        List<List<String>> now = session.query(session.dialect().schema());
+        return readAll(known, budget);
+    }
+
+    /** Reads the definitions of the tables, and their rows. */
+    SqlState readAll(SqlState known, Budget budget) throws SQLException {
+        List<List<String>> now = session.query(session.dialect().schema(further));
         if (!now.equals(schema)) {
             shapes = shapes();
             schema = now;
         }
         return read(known, budget);
-    }
-
-    /** Returns the state with the versions that its tables have now, so that it counts as their content. */
-    SqlState assumed(SqlState state) throws SQLException {
-        Map<TableId, String> versions = session.dialect().versions(session, shapes);
-        Map<String, SqlRows> tables = new TreeMap<>(state.tables());
-        tables.replaceAll((name, rows) ->
-                new SqlRows(rows.shape(), versions.getOrDefault(rows.shape().id(), ""), rows.buckets()));
-        return new SqlState(tables, state.unread());
     }
 
     SqlState read(SqlState known, Budget budget) throws SQLException {
@@ -62,7 +92,7 @@ final class SqlReader {
         Map<String, String> unread = new TreeMap<>();
         Savepoint start = session.connection().setSavepoint();
         for (SqlShape shape : shapes) {
-            String name = names.of(shape.id());
+            String name = nameOf(shape);
             String where = "the table " + name + " of " + session.name();
             SqlRows rows = known.tables().get(name);
             rows = rows != null && rows.shape().equals(shape) ? rows : SqlRows.none(shape);
@@ -78,7 +108,7 @@ final class SqlReader {
                 unread.put(
                         name,
                         "reading it has failed with SQL state " + e.getSQLState()
-                                + ". Let the test's user read it, and hold no lock on the whole table");
+                                + ". Let the test's user read all its rows, also past row-level security, and hold no lock on the whole table");
             }
         }
         return new SqlState(tables, unread);
@@ -86,7 +116,7 @@ final class SqlReader {
 
     private List<SqlShape> shapes() throws SQLException {
         Map<List<String>, List<Column>> columns = new LinkedHashMap<>();
-        for (List<String> row : session.query(session.dialect().columns())) {
+        for (List<String> row : session.query(session.dialect().columns(further))) {
             columns.computeIfAbsent(row.subList(0, 4), table -> new ArrayList<>())
                     .add(new Column(
                             row.get(4),

@@ -3,6 +3,7 @@ package io.tidemark.chaos.judge.restore;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The rows of a table at one moment. They lie in buckets, and states share each bucket that is equal.
@@ -64,5 +65,12 @@ record SqlRows(SqlShape shape, String version, Map<Integer, Bucket> buckets) {
                 .filter(one -> !one.getValue().rows.equals(other.bucket(one.getKey()).rows))
                 .flatMap(one -> one.getValue().rows.stream())
                 .toList();
+    }
+
+    Optional<Map<String, String>> anyRow() {
+        return buckets.values().stream()
+                .flatMap(bucket -> bucket.rows.stream())
+                .findFirst()
+                .map(shape::unpacked);
     }
 }

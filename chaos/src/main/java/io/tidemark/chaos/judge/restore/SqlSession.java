@@ -79,7 +79,32 @@ final class SqlSession implements AutoCloseable {
         }
     }
 
-    private void rollBack() {
+    /** Returns a further session with the same login. */
+    SqlSession another() {
+        return new SqlSession(name, login, hosts);
+    }
+
+    /** Ends the open transaction, and connects if that is necessary. */
+    void begin() throws SQLException {
+        rollBack();
+        if (open == null) {
+            connect();
+        }
+    }
+
+    /** Returns true if a transaction of this login keeps its first snapshot, unless it asks for another isolation level. */
+    boolean keepsSnapshotsByDefault() {
+        return Objects.requireNonNull(open).isolation() > Connection.TRANSACTION_READ_COMMITTED;
+    }
+
+    /** Returns the product, the database and its address. */
+    String describe() throws SQLException {
+        DatabaseMetaData about = connection().getMetaData();
+        return "the " + about.getDatabaseProductName() + " database "
+                + connection().getCatalog() + ", " + hosts.requireUrl(name, String.valueOf(about.getURL()));
+    }
+
+    void rollBack() {
         try {
             if (open != null) {
                 connection().rollback();
@@ -152,6 +177,11 @@ final class SqlSession implements AutoCloseable {
             }
         }
         return rows;
+    }
+
+    /** Returns the first value of the first row. */
+    String value(String sql) throws SQLException {
+        return query(sql).get(0).get(0);
     }
 
     /** Returns the number of rows that it has changed. */

@@ -60,6 +60,10 @@ record SqlShape(TableId id, List<Column> columns, String storage, boolean isTran
         }
     }
 
+    ObjectName name() {
+        return new ObjectName(id.owner(), id.table());
+    }
+
     List<Column> keys() {
         return columns.stream().filter(Column::isKey).toList();
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The tables of a database at one moment, by their names. One that did not exist counts as empty.
@@ -36,5 +37,20 @@ record SqlState(Map<String, SqlRows> tables, Map<String, String> unread) {
 
     SqlShape shapeOf(String table) {
         return Objects.requireNonNull(tables.get(table)).shape();
+    }
+
+    /** Returns this state, with some tables as another one has them. A table that the other has not read stays. */
+    SqlState with(SqlState other, Predicate<String> isTaken) {
+        Map<String, SqlRows> mixed = new TreeMap<>(tables);
+        mixed.replaceAll((name, rows) ->
+                isTaken.test(name) && !other.unread.containsKey(name) ? SqlRows.none(rows.shape()) : rows);
+        other.tables.forEach((name, rows) -> {
+            if (isTaken.test(name)) {
+                mixed.put(name, rows);
+            }
+        });
+        Map<String, String> stillUnread = new TreeMap<>(unread);
+        stillUnread.keySet().removeAll(mixed.keySet());
+        return new SqlState(mixed, stillUnread);
     }
 }

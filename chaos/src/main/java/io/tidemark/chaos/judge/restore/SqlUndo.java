@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,7 +28,26 @@ final class SqlUndo {
     private final SqlReader reader;
     private final SqlState start;
     private final SqlState target;
-    private final Ownership ownership;
+    private final RowStatements sql;
+    private final Set<List<String>> kept;
+
+    /** Some rows cannot be written back. The message says why, and what to do. The transaction must be rolled back. */
+    static final class Stuck extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        final transient List<RowChange> edits;
+
+        Stuck(List<RowChange> edits, String reason) {
+            super(reason);
+            this.edits = edits;
+        }
+
+        static String refused(String state) {
+            return "the database refuses to write a row back, with SQL state " + state
+                    + ". Let the test's user own the table, and run the test without a trigger that forbids this";
+        }
+    }
 
     /** The ways to write a row. The next one is taken when a round has not helped. */
     private enum Way {
@@ -38,16 +58,18 @@ final class SqlUndo {
         DELETED_AND_INSERTED
     }
 
-    SqlUndo(SqlSession session, SqlReader reader, SqlState start, SqlState target, Ownership ownership) {
+    /** @param kept the addresses of the rows that must stay as they are at the start */
+    SqlUndo(SqlSession session, SqlReader reader, SqlState start, SqlState target, Set<List<String>> kept) {
         this.session = session;
         this.dialect = session.dialect();
         this.reader = reader;
         this.start = start;
         this.target = target;
-        this.ownership = ownership;
+        this.sql = new RowStatements(dialect);
+        this.kept = kept;
     }
 
-    /** Returns the state that it has read last, which is the target with the foreign rows. The caller commits. */
+    /** Returns the state that it has read last, which is the target with the kept rows. The caller commits. */
     SqlState run() throws SQLException {
         List<RowChange> edits = edits(start);
         if (edits.isEmpty()) {
@@ -56,7 +78,7 @@ final class SqlUndo {
         Set<SqlShape> tables =
                 edits.stream().map(edit -> start.shapeOf(edit.table())).collect(Collectors.toSet());
         requireUnchanged(edits);
-        List<String> afterwards = dialect.loosen(session, tables, ownership.foreignRows() > 0);
+        List<String> afterwards = dialect.loosen(session, tables, !kept.isEmpty());
         session.takeRefusal();
         SqlState state = start;
         Set<List<String>> tried = new HashSet<>();
@@ -64,15 +86,7 @@ final class SqlUndo {
         for (int round = 0; !edits.isEmpty(); round++) {
             if (round == MOST_ROUNDS) {
                 String refusal = session.takeRefusal();
-                throw failure(
-                        edits.get(0).table(),
-                        (refusal.isEmpty()
-                                        ? "a trigger or a rule changes what is written back"
-                                        : "the database refuses to write a row back, with SQL state " + refusal)
-                                + (ownership.foreignRows() > 0
-                                        ? ". Somebody else writes too, as " + ownership.evidence()
-                                                + ". Run no other test on it at the same time"
-                                        : ". Let the test's user own the table, or run the test without such triggers"));
+                throw new Stuck(edits, refusal.isEmpty() ? whyItDiffers(edits.get(0)) : Stuck.refused(refusal));
             }
             boolean isStuck = edits.stream().allMatch(edit -> tried.contains(edit.address()));
             boolean mayTryOtherWay = round % 2 == 1 && (isStuck || round > 2);
@@ -91,9 +105,24 @@ final class SqlUndo {
         return state;
     }
 
+    private String whyItDiffers(RowChange edit) {
+        Map<String, String> found = Objects.requireNonNullElse(edit.before(), edit.row());
+        Optional<Column> column = start.shapeOf(edit.table()).columns().stream()
+                .filter(one -> !Objects.equals(found.get(one.name()), edit.row().get(one.name())))
+                .findFirst();
+        return column.map(one -> "its column " + one.field()).orElse("a row")
+                + " reads differently after it was written back. "
+                + (dialect instanceof MySqlDialect
+                                && column.filter(one -> one.type().equals("json"))
+                                        .isPresent()
+                        ? "MySQL does that to a decimal in JSON_OBJECT; let the application send the JSON as text"
+                        : "If a trigger or a rule does that, run the test without it"
+                                + (dialect instanceof PostgresDialect ? ", or as the owner of the table" : ""));
+    }
+
     /** Returns true if the edited rows alone show that the target is reached, which spares a scan of large tables. */
     private boolean isDoneBy(List<RowChange> edits) throws SQLException {
-        if (ownership.foreignRows() > 0
+        if (!kept.isEmpty()
                 || !start.unread().isEmpty()
                 || !start.tables().keySet().equals(target.tables().keySet())
                 || dialect.mayPassWritesOn(session)) {
@@ -109,7 +138,7 @@ final class SqlUndo {
     }
 
     private boolean exists(SqlShape table, Map<String, String> row) throws SQLException {
-        return !session.query("SELECT 1 FROM " + dialect.from(table) + " WHERE " + condition(table, row))
+        return !session.query("SELECT 1 FROM " + dialect.from(table) + " WHERE " + sql.condition(table, row))
                 .isEmpty();
     }
 
@@ -119,7 +148,7 @@ final class SqlUndo {
             SqlShape table = start.shapeOf(edit.table());
             Map<String, String> row = edit.before();
             if (row != null
-                    && session.query("SELECT 1 FROM " + dialect.from(table) + " WHERE " + condition(table, row)
+                    && session.query("SELECT 1 FROM " + dialect.from(table) + " WHERE " + sql.condition(table, row)
                                     + " FOR UPDATE")
                             .isEmpty()) {
                 throw new SQLException("Somebody has changed a row since the snapshot", "40001");
@@ -127,7 +156,7 @@ final class SqlUndo {
         }
     }
 
-    /** Returns what is left to do. A foreign row must stay as it was at the start. */
+    /** Returns what is left to do. A kept row must stay as it was at the start. */
     private List<RowChange> edits(SqlState state) throws SQLException {
         for (String table : state.unread().keySet()) {
             if (!target.unread().containsKey(table)
@@ -136,9 +165,9 @@ final class SqlUndo {
             }
         }
         List<RowChange> edits = Stream.concat(
-                        state.changesTo(target).stream().filter(edit -> !ownership.isForeign(edit)),
+                        state.changesTo(target).stream().filter(edit -> !kept.contains(edit.address())),
                         state.changesTo(start).stream()
-                                .filter(edit -> ownership.isForeign(edit)
+                                .filter(edit -> kept.contains(edit.address())
                                         || target.unread().containsKey(edit.table())))
                 .toList();
         for (String table : edits.stream().map(RowChange::table).distinct().toList()) {
@@ -148,11 +177,17 @@ final class SqlUndo {
                     || (wanted != null
                             && wanted.size() > 0
                             && !wanted.shape().columns().equals(now.shape().columns()))) {
-                throw failure(
-                        table,
+                throw new Stuck(
+                        edits.stream()
+                                .filter(edit -> edit.table().equals(table))
+                                .toList(),
                         "it was dropped or has other columns now. Create the schema before the test, and keep it");
             } else if (!now.shape().isTransactional()) {
-                throw failure(table, "its engine has no transactions. Use InnoDB");
+                throw new Stuck(
+                        edits.stream()
+                                .filter(edit -> edit.table().equals(table))
+                                .toList(),
+                        WayBack.NO_TRANSACTIONS);
             }
         }
         return edits;
@@ -177,15 +212,15 @@ final class SqlUndo {
                 after.keySet().removeAll(references.getOrDefault(edit.table(), Set.of()));
             }
             if (before != null && after != null && taken == Way.DELETED_AND_INSERTED) {
-                first.add(dialect.deleteOne(table, condition(table, before)));
+                first.add(sql.delete(table, before));
                 before = null;
             }
             if (before == null) {
-                inserts.add(insert(table, Objects.requireNonNull(after)));
+                inserts.add(sql.insert(table, Objects.requireNonNull(after)));
             } else if (after == null) {
-                deletes.add(dialect.deleteOne(table, condition(table, before)));
+                deletes.add(sql.delete(table, before));
             } else if (!after.equals(before)) {
-                updates.add(update(table, before, after));
+                updates.add(sql.update(table, before, after));
             }
         }
         // A row often refers to an older one, so the newest is deleted first.
@@ -226,57 +261,5 @@ final class SqlUndo {
                 .map(Column::name)
                 .toList());
         return names;
-    }
-
-    private String insert(SqlShape table, Map<String, String> row) {
-        List<Column> columns = writable(table).toList();
-        return "INSERT INTO " + dialect.nameOf(table.id())
-                + columns.stream()
-                        .map(column -> dialect.quoted(column.name()))
-                        .collect(Collectors.joining(", ", " (", ")"))
-                + dialect.overriding()
-                + columns.stream()
-                        .map(column -> literal(column, row))
-                        .collect(Collectors.joining(", ", " VALUES (", ")"));
-    }
-
-    /** It also sets the columns that are equal, because one with {@code ON UPDATE} would change otherwise. */
-    private String update(SqlShape table, Map<String, String> before, Map<String, String> after) {
-        return "UPDATE " + dialect.from(table) + " SET "
-                + writable(table)
-                        .filter(column -> !(column.isKey() || column.source() == SqlShape.Source.COUNTER)
-                                || !Objects.equals(before.get(column.name()), after.get(column.name())))
-                        .map(column -> dialect.quoted(column.name()) + " = " + literal(column, after))
-                        .collect(Collectors.joining(", "))
-                + " WHERE " + condition(table, before);
-    }
-
-    /** It names all values, so that a row which somebody has changed since the snapshot is not overwritten. */
-    private String condition(SqlShape table, Map<String, String> row) {
-        return table.columns().stream()
-                .map(column -> {
-                    String value = row.get(column.name());
-                    if (value == null) {
-                        return dialect.selected(column) + " IS NULL";
-                    }
-                    return column.isKey() && !column.type().equals("float")
-                            ? dialect.quoted(column.name()) + " = " + dialect.literal(column, value)
-                            : dialect.has(column, value);
-                })
-                .collect(Collectors.joining(" AND "));
-    }
-
-    private static Stream<Column> writable(SqlShape table) {
-        return table.columns().stream().filter(column -> column.source() != SqlShape.Source.COMPUTED);
-    }
-
-    private String literal(Column column, Map<String, String> row) {
-        String value = row.get(column.name());
-        return value == null ? "NULL" : dialect.literal(column, value);
-    }
-
-    private CannotRestore failure(String table, String reason) {
-        return new CannotRestore("Nothing was undone in " + session.name() + ". Its table " + table
-                + " cannot be restored, because " + reason);
     }
 }

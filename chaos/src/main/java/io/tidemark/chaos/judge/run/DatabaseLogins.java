@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,8 @@ public final class DatabaseLogins {
     private final Map<String, Login> logins = new TreeMap<>();
     private final Map<String, DataSource> given;
     private final Set<String> unrouted = new TreeSet<>();
+
+    private volatile Predicate<String> withoutTls = name -> false;
 
     private record Route(String name, String host, int port) {}
 
@@ -57,6 +61,25 @@ public final class DatabaseLogins {
         if (proxy.getPort() != port) {
             routes.put(proxy.getPort(), new Route(name, host, port));
         }
+    }
+
+    /** Names the databases to which instances use TLS only if their URL asks for it. */
+    public void avoidTlsTo(Predicate<String> databases) {
+        withoutTls = databases;
+    }
+
+    public boolean avoidsTls(String name) {
+        return withoutTls.test(name);
+    }
+
+    /** Returns the names of the services that an instance reaches through its gateway. */
+    public synchronized Set<String> routed() {
+        return routes.values().stream().map(Route::name).collect(Collectors.toSet());
+    }
+
+    /** Returns the names of the databases for which the test has given a data source. */
+    public Set<String> given() {
+        return given.keySet();
     }
 
     /** @param url as the application has it, with the address of its gateway */

@@ -29,6 +29,11 @@ public final class RoutedConfig extends AbstractMap<String, String> {
         /** Notes a database of the instance, whose URL has the address that the instance uses. */
         default void onDatabase(String name, String url, @Nullable String user, @Nullable String password) {}
 
+        /** Returns true if the instance should not use TLS to this database unless its URL asks for that. */
+        default boolean avoidsTls(String name) {
+            return false;
+        }
+
         /** Returns true if an embedded database needs no address, because no fault has to reach it. */
         default boolean acceptsEmbedded() {
             return false;

@@ -3,23 +3,29 @@ package io.tidemark.chaos.judge.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.chaos.gateway.service.ServiceRequest.Language;
+import io.tidemark.chaos.gateway.service.ServiceRequest;
+import io.tidemark.chaos.gateway.service.Witness;
+import io.tidemark.chaos.gateway.sql.Dialect;
 import io.tidemark.chaos.judge.effects.Place;
-import io.tidemark.chaos.judge.observe.Services;
+import io.tidemark.chaos.judge.run.DatabaseLogins;
+import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.net.InetSocketAddress;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,10 +34,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What holds for each kind of database. Each test has a database of its own, in which it also plays the application. */
 abstract class DatabaseRestores {
-    static final List<String> INPUT =
-            List.of("o-1", "{\"order\":\"o-1\",\"customer\":\"c-7\",\"amount\":30,\"currency\":\"EUR\"}");
-
     final SavedStores stores = new SavedStores();
+    final StoreGuard guard = new StoreGuard(stores, new DatabaseLogins(Map.of()));
+    final List<String> console = new ArrayList<>();
+    final Set<String> waived = new HashSet<>();
     final String database = "ledger" + UUID.randomUUID().toString().replace("-", "");
     /** Runs before each statement of the stores, and before and after their commits. */
     Hook hook = (connection, sql) -> {};
@@ -118,10 +124,38 @@ abstract class DatabaseRestores {
         return rows.stream().sorted().toList();
     }
 
-    static List<Services.Sent> sent(String... statements) {
-        return Stream.of(statements)
-                .map(sql -> new Services.Sent(new Services.Kind("db", Language.SQL, sql, null, null), false, false))
-                .toList();
+    /** Shows a statement to the guard, as the proxy does. An obstacle that makes a replay repeat is thrown by the next restore. */
+    LongConsumer announce(String service, String sql) {
+        String text = Dialect.STANDARD.withoutValues(sql, true);
+        try {
+            return guard.before(new Witness.Request(
+                    service, new InetSocketAddress(0), ServiceRequest.ofSql(text), null, List.of()));
+        } catch (IOException e) {
+            guard.check();
+            nextReplay();
+            throw new AssertionError("The guard has held back " + sql, e);
+        }
+    }
+
+    /** Runs statements of the application in a replay. */
+    void replay(String... statements) throws SQLException {
+        for (String sql : statements) {
+            LongConsumer done = announce("db", sql);
+            try (Statement statement = writer.createStatement()) {
+                statement.execute(sql);
+                done.accept(statement.getUpdateCount());
+            }
+        }
+    }
+
+    /** Lets the application read these tables in one statement. */
+    void reach(String... tables) {
+        announce("db", "select * from " + String.join(", ", tables)).accept(0);
+    }
+
+    void nextReplay() {
+        guard.onApplicationEnded();
+        stores.restore(before);
     }
 
     <T> T hooked(Class<T> type, T real, Connection connection) {
@@ -155,7 +189,8 @@ abstract class DatabaseRestores {
         before = stores.save();
         run(statements);
         after = stores.save();
-        stores.beginReplays(List.of(before, after), INPUT);
+        stores.beginReplays(List.of(before, after), new SavedStores.Terms(waived, console::add));
+        nextReplay();
     }
 
     static String[] pay() {
@@ -173,13 +208,13 @@ abstract class DatabaseRestores {
         List<String> last = rows(all);
         assertThat(last).isNotEqualTo(first);
 
-        stores.restore(before, List.of());
+        reach(all);
         assertThat(rows(all)).isEqualTo(first);
-        run(statements);
-        stores.restore(before, sent(statements));
+        replay(statements);
+        nextReplay();
         assertThat(rows(all)).isEqualTo(first);
         assertThat(stores.changes(before, stores.save())).isEmpty();
-        stores.finish(List.of());
+        stores.finish();
         assertThat(rows(all)).isEqualTo(last);
         assertThat(stores.unread()).isEmpty();
     }
@@ -210,12 +245,11 @@ abstract class DatabaseRestores {
     @Test
     void idsGoOnDuringReplaysAndAreSetBackAtTheEnd() throws SQLException {
         ownRun(pay());
-        stores.restore(before, List.of());
-        run(pay());
-        run(pay());
+        replay(pay());
+        replay(pay());
         assertThat(rows("select id from payment")).containsExactly("2", "3");
 
-        stores.finish(sent(pay()));
+        stores.finish();
 
         run(pay());
         assertThat(rows("select id from payment")).containsExactly("1", "2");
@@ -318,9 +352,9 @@ abstract class DatabaseRestores {
         forbidDeletion();
         ownRun(pay());
 
-        assertThatThrownBy(() -> stores.restore(before, List.of()))
+        assertThatThrownBy(() -> replay(pay()))
                 .isInstanceOf(CannotRestore.class)
-                .hasMessageContaining("Nothing was undone in db. Its table payment");
+                .hasMessageContaining("The table payment of db cannot be restored");
 
         assertThat(rows("account", "payment")).containsExactly("1 o-1 c-7 30", "c-7 30 0", "c-8 5 0");
     }
@@ -338,7 +372,8 @@ abstract class DatabaseRestores {
             }
         };
 
-        stores.restore(before, List.of());
+        reach("account", "payment");
+        stores.requireNoOtherWriter();
 
         List<String> undone = List.of("c-7 0 0", "c-8 5 0");
         assertThat(seen)
@@ -353,22 +388,21 @@ abstract class DatabaseRestores {
     @Test
     void finishUndoesWhatAFailedRestoreHasLeft() throws SQLException {
         ownRun(pay());
-        stores.restore(before, List.of());
-        run(pay());
-        run(pay());
+        replay(pay());
+        replay(pay());
         hook = (connection, sql) -> {
             if (sql.startsWith("DELETE")) {
                 breakOff(connection);
                 throw new SQLException("jdbc:x?password=hunter2", "08006");
             }
         };
-        assertThatThrownBy(() -> stores.restore(before, sent(pay())))
+        assertThatThrownBy(this::nextReplay)
                 .hasMessageContaining("08006")
                 .hasMessageNotContaining("hunter2")
                 .hasNoCause();
         hook = (connection, sql) -> {};
 
-        stores.finish(List.of());
+        stores.finish();
 
         assertThat(rows("account", "payment")).containsExactly("1 o-1 c-7 30", "c-7 30 0", "c-8 5 0");
     }
@@ -376,15 +410,14 @@ abstract class DatabaseRestores {
     @Test
     void typicalHarmIsUndone() throws SQLException {
         ownRun(pay());
-        stores.restore(before, List.of());
         String[] harm = {
             "insert into payment(ord, customer, amount) values ('o-1', 'c-7', 60), ('o-1', null, null)",
             "insert into audit(what) values ('failed')",
             "update account set balance = 60 where id = 'c-7'"
         };
-        run(harm);
+        replay(harm);
 
-        stores.restore(before, sent(harm));
+        nextReplay();
 
         assertThat(rows("account", "payment", "audit")).containsExactly("c-7 0 0", "c-8 5 0");
     }
@@ -398,60 +431,102 @@ abstract class DatabaseRestores {
                 "delete from account where id = 'c-8'"
             })
     void foreignChangeStaysAndStopsTheReplays(String foreign) throws SQLException {
+        run("create unique index one_for_an_order on payment(ord)");
         String[] ours = {"select * from payment where ord = 'o-1'", "select * from account where id = 'c-7'"};
         String[] theirs = {"audit", "select * from payment where ord = 'o-2'", "select * from account where id = 'c-8'"
         };
         ownRun(pay());
-        stores.restore(before, List.of());
-        run(pay());
+        replay(pay());
         run(foreign);
         List<String> expected = rows(theirs);
 
-        assertThatThrownBy(() -> stores.restore(before, sent(pay())))
+        assertThatThrownBy(this::nextReplay)
                 .isInstanceOf(CannotRestore.class)
                 .hasMessageContaining("Somebody else writes to db");
-        assertThat(rows(ours)).containsExactly("c-7 0 0");
-        assertThat(rows(theirs)).isEqualTo(expected);
 
-        stores.finish(List.of());
+        assertThatThrownBy(stores::finish).hasMessageContaining("db is not as the test has left it");
         assertThat(rows(ours)).containsExactly("1 o-1 c-7 30", "c-7 30 0");
         assertThat(rows(theirs)).isEqualTo(expected);
-        run(pay());
-        assertThat(rows("select id from payment"))
-                .as("the counter has stayed ahead")
-                .doesNotContain("2");
+        run("insert into payment(ord) values ('o-3')");
+        assertThat(rows("select id from payment where ord = 'o-3'"))
+                .as("the counter stays ahead only of a row that stays")
+                .containsExactly(foreign.contains("payment") ? "4" : "2");
     }
 
     @Test
-    void oldRowIsToldByItsCountedKey() throws SQLException {
-        run("insert into audit(what) values ('a'), ('b')");
-        String ours = "update audit set what = 'x' where id = 1";
-        stores.addDatabase("db", this::connect);
-        Checkpoint first = stores.save();
-        run(ours);
-        stores.beginReplays(List.of(first, stores.save()), List.of("{\"entry\":1}"));
-        run("update audit set what = 'x' where id = 2");
+    void tableOutsideTheReachIsNeverWritten() throws SQLException {
+        List<String> statements = new ArrayList<>();
+        hook = (connection, sql) -> statements.add(sql);
+        ownRun(pay()[0], "insert into audit(what) values ('theirs')");
 
-        assertThatThrownBy(() -> stores.restore(first, sent(ours))).hasMessageContaining("nothing to do with");
+        replay(pay());
+        nextReplay();
+        stores.finish();
 
-        assertThat(rows("audit")).containsExactly("1 a", "2 x");
+        assertThat(statements)
+                .filteredOn(sql -> sql.matches("(?s)(INSERT|UPDATE|DELETE|ALTER|SELECT setval).*"))
+                .isNotEmpty()
+                .noneMatch(sql -> sql.matches("(?is).*audit.*"));
+        assertThat(console).singleElement().asString().containsIgnoringCase("database " + database);
     }
 
     @Test
-    void referenceToANewKeyIsNoNumberOfTheInput() throws SQLException {
-        run("create table line(payment int, sku varchar(20))");
+    void rowCountShowsAWriterAtTheMomentOfTheApplicationsWrite() throws SQLException {
+        ownRun(pay());
+        LongConsumer done = announce("db", pay()[0]);
+        run(pay()[0], pay()[0]);
+        done.accept(1);
+
+        assertThatThrownBy(stores::requireNoOtherWriter).hasMessageContaining("than the responses");
+        assertThatThrownBy(stores::finish).hasMessageEndingWith("payment has 2 more rows (2, 3)");
+
+        assertThat(rows("select id from payment")).containsExactly("1", "2", "3");
+    }
+
+    @Test
+    void otherWriterOfATableThatTheTestIgnoresStopsNothing() throws SQLException {
+        waived.add("audit");
+        ownRun(pay());
+        replay(pay());
+        run("insert into audit(what) values ('theirs')");
+
+        nextReplay();
+        stores.finish();
+
+        assertThat(rows("audit", "payment")).containsExactly("1 o-1 c-7 30", "1 theirs");
+    }
+
+    @Test
+    void resetOfTheTestMayWriteToASavedDatabase() throws SQLException {
+        stores.addOwn("payments", () -> rows("payment"), () -> {
+            try {
+                run("delete from payment");
+            } catch (SQLException e) {
+                throw new IllegalStateException(e);
+            }
+        });
+        ownRun(pay());
+        assertThat(guard.preparation()).isEqualTo(Preparation.REPEAT);
+
+        nextReplay();
+        replay(pay());
+        nextReplay();
+        stores.finish();
+
+        assertThat(rows("account", "payment")).containsExactly("1 o-1 c-7 30", "c-7 30 0", "c-8 5 0");
+    }
+
+    @Test
+    void referenceToANewKeyIsUndoneWithItsRow() throws SQLException {
+        run("create table line(payment int, sku varchar(20), foreign key (payment) references payment(id))");
         String[] ours = {
             "insert into payment(ord, customer) values ('1', 'anna')",
             "insert into line select max(id), 'tea' from payment"
         };
-        stores.addDatabase("db", this::connect);
-        Checkpoint first = stores.save();
-        run(ours);
-        stores.beginReplays(List.of(first, stores.save()), List.of("{\"order\":1}"));
-        stores.restore(first, List.of());
-        run(ours);
+        ownRun(ours);
+        replay(ours);
 
-        stores.restore(first, sent(ours));
+        nextReplay();
 
         assertThat(rows("payment", "line")).isEmpty();
     }
@@ -459,11 +534,14 @@ abstract class DatabaseRestores {
     @Test
     void changeWhileTheApplicationDoesNotRunIsForeign() throws SQLException {
         ownRun(pay());
+        replay(pay());
+        nextReplay();
         run("update account set balance = 99 where id = 'c-7'");
 
-        assertThatThrownBy(() -> stores.restore(before, List.of())).hasMessageContaining("wrote nothing");
+        assertThatThrownBy(this::nextReplay).hasMessageContaining("wrote nothing");
 
-        assertThat(rows("account", "payment")).containsExactly("c-7 99 0", "c-8 5 0");
+        assertThatThrownBy(stores::finish).hasMessageEndingWith("account has 1 changed row");
+        assertThat(rows("account", "payment")).containsExactly("1 o-1 c-7 30", "c-7 99 0", "c-8 5 0");
     }
 
     @ParameterizedTest
@@ -471,6 +549,7 @@ abstract class DatabaseRestores {
             strings = {"update account set balance = 99 where id = 'c-7'", "insert into account values ('c-9', 99, 0)"})
     void foreignWriteDuringTheUndoStays(String foreign) throws SQLException {
         ownRun(pay());
+        replay(pay());
         AtomicBoolean isDone = new AtomicBoolean();
         hook = (connection, sql) -> {
             if (sql.matches("UPDATE .*|.* FOR UPDATE") && !isDone.getAndSet(true)) {
@@ -479,14 +558,15 @@ abstract class DatabaseRestores {
         };
 
         assertThatThrownBy(() -> {
-                    stores.restore(before, List.of());
+                    nextReplay();
                     stores.save();
-                    stores.restore(before, List.of());
+                    nextReplay();
                 })
                 .hasMessageContaining("Somebody else");
 
+        assertThatThrownBy(stores::finish).hasMessageContaining("account has 1");
         assertThat(rows("account")).anyMatch(row -> row.contains("99"));
-        assertThat(rows("payment")).isEmpty();
+        assertThat(rows("payment")).containsExactly("1 o-1 c-7 30");
     }
 
     @Test
@@ -494,21 +574,24 @@ abstract class DatabaseRestores {
         run(
                 "create table refund(id int primary key, payment int, foreign key (payment) references payment(id) on delete cascade)");
         ownRun(pay());
-        run("insert into refund values (4, 1)");
+        replay(pay());
+        run("insert into refund values (4, 2)");
 
-        assertThatThrownBy(() -> stores.restore(before, List.of())).hasMessageContaining("Somebody else");
+        assertThatThrownBy(this::nextReplay).hasMessageContaining("Somebody else");
 
-        assertThat(rows("refund", "payment")).containsExactly("1 o-1 c-7 30", "4 1");
+        assertThatThrownBy(stores::finish)
+                .hasMessageEndingWith("payment has 1 more row (2), and refund has 1 more row (4)");
+        assertThat(rows("refund", "payment")).containsExactly("1 o-1 c-7 30", "2 o-1 c-7 30", "4 2");
     }
 
     @Test
     void tableThatDidNotExistCountsAsEmpty() throws SQLException {
         ownRun("create table late(id int primary key)", "insert into late values (1)");
 
-        stores.restore(before, List.of());
+        reach("late");
         assertThat(rows("late")).isEmpty();
 
-        stores.finish(List.of());
+        stores.finish();
         assertThat(rows("late")).containsExactly("1");
     }
 
@@ -516,7 +599,7 @@ abstract class DatabaseRestores {
     void tableWithOtherColumnsIsRefused() throws SQLException {
         ownRun("alter table account add tier int default 3");
 
-        assertThatThrownBy(() -> stores.restore(before, List.of())).hasMessageContaining("other columns");
+        assertThatThrownBy(() -> reach("account")).hasMessageContaining("other columns");
 
         assertThat(rows("account")).containsExactly("c-7 0 0 3", "c-8 5 0 3");
     }
@@ -524,6 +607,7 @@ abstract class DatabaseRestores {
     @Test
     void saveSeesARowOnlyOnceItIsCommitted() throws SQLException {
         ownRun();
+        reach("account", "payment");
         writer.setAutoCommit(false);
         run(pay());
         assertThat(stores.changes(before, stores.save())).isEmpty();

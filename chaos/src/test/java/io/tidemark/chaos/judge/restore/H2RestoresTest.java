@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -142,12 +143,16 @@ class H2RestoresTest extends DatabaseRestores {
         stores.addDatabase("second", () -> DriverManager.getConnection(url));
         stores.addDatabase("again", () -> DriverManager.getConnection(url));
         String[] writes = {"insert into log(line) values ('a')", "insert into bag values (1)"};
-        run(writes);
+        for (String write : writes) {
+            LongConsumer done = announce("again", write);
+            run(write);
+            done.accept(1);
+        }
         assertThat(stores.changes(before, stores.save()))
                 .extracting(Place::service)
                 .containsExactly("second", "second");
 
-        stores.finish(sent(writes));
+        stores.finish();
 
         assertThat(rows("log", "bag")).isEmpty();
     }

@@ -95,13 +95,35 @@ class MariaDbRestores extends DatabaseRestores {
     }
 
     @Test
-    void writeToAnotherDatabaseIsUnread() throws SQLException {
-        run("create table own(n int)");
-        ownRun("insert into own values (1)");
+    void writeToAnotherDatabaseIsUndoneButUnread() throws SQLException {
+        String archive = database + "_archive";
+        run("create database " + archive, "create table " + archive + ".own(n int)");
+        try {
+            ownRun("insert into " + archive + ".own values (1)");
+            replay("insert into " + archive + ".own values (2)");
+            guard.skips("db", "use " + archive);
+            run("use " + archive);
+            replay("insert into own values (3)");
 
-        stores.restore(before, sent("insert into own values (?)", "insert into archive.own values (?)"));
+            stores.finish();
 
-        assertThat(stores.unread()).containsOnlyKeys("archive.own");
+            assertThat(stores.unread()).containsOnlyKeys(archive + ".own");
+            assertThat(rows("own")).containsExactly("1");
+        } finally {
+            run("drop database " + archive);
+        }
+    }
+
+    @Test
+    void sequenceGoesBackWithinItsCache() throws SQLException {
+        run("create sequence ids");
+        String insert = "insert into audit values (nextval(ids), 'a')";
+        ownRun(insert);
+        replay(insert, insert);
+
+        stores.finish();
+
+        assertThat(rows("select nextval(ids)")).containsExactly("2");
     }
 
     @Test
@@ -109,7 +131,7 @@ class MariaDbRestores extends DatabaseRestores {
         run("create table plain(n int) engine MyISAM");
         ownRun("insert into plain values (1)");
 
-        assertThatThrownBy(() -> stores.restore(before, List.of())).hasMessageContaining("Use InnoDB");
+        assertThatThrownBy(() -> replay("insert into plain values (2)")).hasMessageContaining("Use InnoDB");
 
         assertThat(rows("plain")).containsExactly("1");
     }

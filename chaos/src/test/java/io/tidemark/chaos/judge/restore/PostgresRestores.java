@@ -133,16 +133,27 @@ class PostgresRestores extends DatabaseRestores {
     @Test
     void tableThatWasLockedAtACheckpointIsNotEmptied() throws SQLException {
         ownRun();
-        run(pay());
+        replay(pay());
         writer.setAutoCommit(false);
         run("lock table account");
         Checkpoint locked = stores.save();
         writer.rollback();
         writer.setAutoCommit(true);
 
-        stores.restore(locked, sent(pay()));
+        stores.restore(locked);
 
         assertThat(stores.unread()).containsOnlyKeys("account");
         assertThat(rows("account")).hasSize(2);
+    }
+
+    @Test
+    void rowsInAPartitionThatAReplayCreatesAreUndone() throws SQLException {
+        run("create table event(n int) partition by list (n)");
+        ownRun();
+        replay("create table first partition of event for values in (1)", "insert into first values (1)");
+
+        nextReplay();
+
+        assertThat(rows("event")).isEmpty();
     }
 }

@@ -7,9 +7,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.tidemark.chaos.gateway.redis.RedisCommand;
 import io.tidemark.chaos.gateway.redis.RedisLogin;
+import io.tidemark.chaos.gateway.service.ServiceRequest;
 import io.tidemark.chaos.gateway.service.ServiceRequest.Language;
+import io.tidemark.chaos.gateway.service.Witness;
 import io.tidemark.chaos.judge.effects.Effect;
-import io.tidemark.chaos.judge.observe.Services;
+import io.tidemark.chaos.judge.run.DatabaseLogins;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -21,9 +23,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -43,6 +47,7 @@ class RedisRestores {
     private final RedisLogin login = new RedisLogin("default", url.getUserInfo().split(":")[1], DATABASE);
     private final Jedis redis = new Jedis(url, 60_000);
     private final SavedStores stores = new SavedStores();
+    private final StoreGuard guard = new StoreGuard(stores, new DatabaseLogins(Map.of()));
     private Checkpoint before;
     private Checkpoint after;
 
@@ -63,13 +68,18 @@ class RedisRestores {
         before = stores.save();
         application.run();
         after = stores.save();
-        stores.beginReplays(List.of(before, after), DatabaseRestores.INPUT);
+        stores.beginReplays(List.of(before, after), new SavedStores.Terms(Set.of(), line -> {}));
+        stores.restore(before);
     }
 
-    private static List<Services.Sent> sent(String key) {
-        RedisCommand command = RedisCommand.of("SET", List.of(key, "1"), true, true);
-        return List.of(
-                new Services.Sent(new Services.Kind("cache", Language.REDIS, "SET", null, command), false, false));
+    /** Shows a command to the guard, as the proxy does, and runs it. */
+    private void replay(String name, String... arguments) throws IOException {
+        boolean isChange = !name.matches("GET|DBSIZE");
+        ServiceRequest command = new ServiceRequest(
+                name, isChange, true, Language.REDIS, RedisCommand.of(name, List.of(arguments), true, isChange));
+        LongConsumer done = guard.before(new Witness.Request("cache", address, command, login, List.of(arguments)));
+        redis.sendCommand(() -> name.getBytes(ISO_8859_1), arguments);
+        done.accept(Witness.UNCOUNTED);
     }
 
     private List<Object> content() {
@@ -85,7 +95,7 @@ class RedisRestores {
     }
 
     @Test
-    void keysOfAllTypesComeBackWithTheirExpiry() {
+    void keysOfAllTypesComeBackWithTheirExpiry() throws IOException {
         redis.set(new byte[] {-1, 0}, new byte[] {-2, 13, 10});
         IntStream.range(0, 600).forEach(field -> redis.hset("hash", "f" + field, "1"));
         redis.rpush("list", "a", "b", "a");
@@ -104,11 +114,11 @@ class RedisRestores {
         });
         List<Object> last = content();
 
-        stores.restore(before, List.of());
+        replay("DBSIZE");
         assertThat(content()).isEqualTo(first);
         assertThat(stores.changes(before, stores.save())).isEmpty();
 
-        stores.finish(List.of());
+        stores.finish();
         assertThat(content()).isEqualTo(last);
     }
 
@@ -135,16 +145,14 @@ class RedisRestores {
 
     @ParameterizedTest
     @ValueSource(strings = {"paid:o-2", "other"})
-    void foreignKeyStaysAndStopsTheReplays(String foreign) {
+    void foreignKeyStaysAndStopsTheReplays(String foreign) throws IOException {
         ownRun(address, () -> redis.set("paid:o-1", "30"));
-        stores.restore(before, List.of());
-        redis.mset("paid:o-1", "60", foreign, "30");
+        replay("SET", "paid:o-1", "60");
+        redis.set(foreign, "30");
 
-        assertThatThrownBy(() -> stores.restore(before, sent("paid:o-1")))
-                .hasMessageContaining("Somebody else writes to cache");
-        assertThat(redis.keys("*")).containsExactly(foreign);
+        assertThatThrownBy(() -> stores.restore(before)).hasMessageContaining("Somebody else writes to cache");
 
-        stores.finish(List.of());
+        assertThatThrownBy(stores::finish).hasMessageEndingWith("has 1 more row");
         assertThat(redis.mget("paid:o-1", foreign)).containsExactly("30", "30");
     }
 
@@ -154,7 +162,7 @@ class RedisRestores {
         try (ServerSocket proxy = proxy(() -> keysAtBreak.compareAndSet(null, redis.dbSize()))) {
             ownRun((InetSocketAddress) proxy.getLocalSocketAddress(), () -> redis.mset("a", "1", "b", "2"));
 
-            stores.restore(before, List.of());
+            replay("DBSIZE");
         }
 
         assertThat(keysAtBreak).hasValue(2L);
@@ -171,10 +179,36 @@ class RedisRestores {
         })) {
             ownRun((InetSocketAddress) proxy.getLocalSocketAddress(), () -> redis.mset("a", "1", "b", "2"));
 
-            assertThatThrownBy(() -> stores.restore(before, List.of())).hasMessageContaining("Somebody else");
+            replay("DBSIZE");
+
+            assertThatThrownBy(stores::requireNoOtherWriter).hasMessageContaining("Somebody else");
         }
 
         assertThat(redis.mget("a", "b")).containsExactly("99", null);
+    }
+
+    @Test
+    void keyHasItsTimeToLiveInEachReplayAndAfterwards() throws IOException {
+        redis.setex("quota", 3, "100");
+        redis.setex("unused", 3, "1");
+        ownRun(address, () -> redis.decrBy("quota", 30));
+        await("the expiry").pollInSameThread().until(() -> redis.exists("quota", "unused") == 0);
+
+        replay("DECRBY", "quota", "30");
+        assertThat(stores.changes(before, stores.save())).hasSize(1).isEqualTo(stores.changes(before, after));
+        stores.finish();
+
+        assertThat(redis.mget("quota", "unused")).containsExactly("70", "1");
+        assertThat(redis.pttl("quota")).isBetween(1L, 3_000L);
+    }
+
+    @Test
+    void commandThatWritesToAnotherDatabaseIsHeldBack() {
+        ownRun(address, () -> redis.set("a", "1"));
+
+        assertThatThrownBy(() -> replay("MOVE", "a", "12")).isInstanceOf(IOException.class);
+
+        assertThatThrownBy(guard::check).hasMessageContaining("sends MOVE to cache");
     }
 
     /** @param breaks is asked before each EXEC whether the connection ends there */

@@ -1,0 +1,172 @@
+package io.tidemark.chaos.judge.restore;
+
+import io.tidemark.chaos.judge.restore.SqlReach.Verb;
+import io.tidemark.chaos.time.SystemTime;
+import java.sql.SQLException;
+import java.sql.Savepoint;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Proves that writes can be undone, before they happen. It works in the open transaction, and rolls back all that it writes. */
+final class WayBack {
+    static final String NO_TRANSACTIONS = "its engine has no transactions. Use InnoDB";
+
+    private final SqlSession session;
+    private final SqlReader reader;
+    private final SqlLinks links;
+    private final Supplier<SqlState> end;
+    private final Set<String> waived;
+
+    /**
+     * @param end as the test has left the database
+     * @param waived the places that the test does not want to have checked
+     */
+    WayBack(SqlSession session, SqlReader reader, SqlLinks links, Supplier<SqlState> end, Set<String> waived) {
+        this.session = session;
+        this.reader = reader;
+        this.links = links;
+        this.end = end;
+        this.waived = waived;
+    }
+
+    /** A trigger that sets the time in whole seconds would pass a rehearsal in the same second as the test's write. */
+    static void awaitNextSecond() {
+        Duration second = Duration.ofSeconds(1);
+        for (long start = SystemTime.nanos(); !SystemTime.hasPassed(second, start); ) {
+            LockSupport.parkNanos(second.minus(SystemTime.since(start)).toNanos());
+        }
+    }
+
+    /** Refuses writes to what is not saved. A test may waive a table that only gets new rows, because that loses none. */
+    void requireSaved(SqlReach reach) {
+        reader.tables().forEach((table, shape) -> {
+            Set<Verb> writes = reach.writesOn(shape.name());
+            String whyUnread = end.get().unread().get(table);
+            boolean isHarmless = waived.contains(table)
+                    ? Set.of(Verb.INSERT).containsAll(writes)
+                    : writes.isEmpty() && !reach.isOpaque();
+            if (whyUnread != null && !isHarmless) {
+                throw refusal(table, whyUnread);
+            } else if (!shape.isTransactional() && !writes.isEmpty()) {
+                throw refusal(table, NO_TRANSACTIONS);
+            } else if (!writes.isEmpty()
+                    && links.namesOf(SqlLinks.Kind.VERSIONED).contains(shape.name())
+                    && !waived.contains(table + ".history")) {
+                throw refusal(
+                        table,
+                        "its history would keep the rows of all replays. Run the test without system versioning, or accept that with @Replay(ignoring = \""
+                                + table + ".history\")");
+            }
+        });
+        List<ObjectName> visible = Stream.concat(
+                        reader.tables().values().stream().map(SqlShape::name),
+                        links.namesOf(SqlLinks.Kind.VIEW).stream())
+                .toList();
+        for (ObjectName table : links.elsewhere(reach)) {
+            // A statement that itself names such a table fails, but a trigger has the rights of its author.
+            boolean isNamed = reach.accesses().stream()
+                    .anyMatch(access -> access.isCounted() && access.table().equals(table));
+            if (!isNamed && visible.stream().noneMatch(table::mayBe) && !waived.contains(table.toString())) {
+                throw refusal(
+                        table.toString(),
+                        "the test's user cannot see it. Give that user all rights to it, or accept that with @Replay(ignoring = \""
+                                + table + "\")");
+            }
+        }
+        for (ObjectName remote : links.namesOf(SqlLinks.Kind.REMOTE)) {
+            if (!reach.writesOn(remote).isEmpty() && !waived.contains(remote.toString())) {
+                throw refusal(
+                        remote.toString(),
+                        "it leads to another database. Give the test a local table, or accept that with @Replay(ignoring = \""
+                                + remote + "\")");
+            }
+        }
+    }
+
+    /** Goes to the target, and from there to the end of the test. */
+    void rehearse(SqlState now, SqlState target, Predicate<String> tables) throws SQLException {
+        Savepoint start = session.connection().setSavepoint();
+        undo(undo(now, target, tables), end.get(), tables);
+        session.connection().rollback(start);
+    }
+
+    /** Brings some tables to a target. Unlike the other methods, it does not roll back. */
+    SqlState undo(SqlState now, SqlState target, Predicate<String> tables) throws SQLException {
+        SqlState wanted = now.with(target, tables);
+        now.changesTo(wanted).stream()
+                .collect(Collectors.groupingBy(
+                        edit -> edit.before() == null ? Verb.INSERT : edit.after() == null ? Verb.DELETE : Verb.UPDATE,
+                        Collectors.mapping(edit -> wanted.shapeOf(edit.table()).name(), Collectors.toSet())))
+                .forEach((verb, names) -> requireSaved(links.ofWrites(names, Set.of(verb))));
+        try {
+            return new SqlUndo(session, reader, now, wanted, Set.of()).run();
+        } catch (SqlUndo.Stuck e) {
+            throw refusal(e.edits.get(0).table(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Tries the undo of a write to a table that the test has not changed, on one of its rows or on one that it makes up. */
+    void rehearseOnAnyRow(SqlState now, String table, Verb verb) throws SQLException {
+        SqlShape shape = now.shapeOf(table);
+        SqlDialect dialect = session.dialect();
+        RowStatements sql = new RowStatements(dialect);
+        Optional<Map<String, String>> row =
+                Objects.requireNonNull(now.tables().get(table)).anyRow();
+        Savepoint start = session.connection().setSavepoint();
+        dialect.requireForeignKeys(session);
+        if (verb == Verb.INSERT) {
+            requireSaved(links.ofWrites(Set.of(shape.name()), Set.of(Verb.DELETE)));
+            String deletion = "DELETE FROM " + dialect.from(shape) + " WHERE 1 = 0";
+            if (links.namesOf(SqlLinks.Kind.TRIGGER).contains(shape.name())) {
+                dialect.loosen(session, Set.of(shape), false);
+                if (row.isEmpty() && session.attempt(sql.insert(shape, madeUp(shape))) > 0) {
+                    row = Optional.ofNullable(reader.read(now.withoutVersions(), new Budget())
+                                    .tables()
+                                    .get(table))
+                            .flatMap(SqlRows::anyRow);
+                }
+                deletion = row.map(one -> sql.delete(shape, one)).orElse(deletion);
+            }
+            // A foreign key may hold this row, but not one that a replay adds.
+            String state = session.attempt(deletion) < 0 ? session.takeRefusal() : "";
+            if (!state.isEmpty() && !state.startsWith("23")) {
+                throw refusal(table, SqlUndo.Stuck.refused(state));
+            }
+        } else if (row.isPresent()
+                && session.attempt(
+                                verb == Verb.UPDATE
+                                        ? sql.update(shape, row.get(), row.get())
+                                        : sql.delete(shape, row.get()))
+                        > 0) {
+            undo(reader.read(now.withoutVersions(), new Budget()), now, any -> true);
+        }
+        session.connection().rollback(start);
+    }
+
+    private static Map<String, String> madeUp(SqlShape table) {
+        return table.columns().stream()
+                .filter(column -> !column.isNullable())
+                .collect(Collectors.toMap(
+                        SqlShape.Column::name,
+                        column -> column.type().equals("uuid")
+                                ? new UUID(0, 0).toString()
+                                : column.type().matches("date.*|time.*")
+                                        ? "2000-01-01 00:00:00"
+                                        : column.isBytes() ? "00" : "1"));
+    }
+
+    private CannotRestore refusal(String table, String reason) {
+        return new CannotRestore(
+                "The table " + table + " of " + session.name() + " cannot be restored, because " + reason);
+    }
+}
