@@ -1,6 +1,7 @@
 package io.tidemark.dropin.hooks;
 
 import io.tidemark.Cluster;
+import io.tidemark.dropin.fixtures.ObservedTest;
 import io.tidemark.dropin.fixtures.StandIn;
 import io.tidemark.dropin.fixtures.StandIns;
 import io.tidemark.junit5.Replays;
@@ -161,6 +162,7 @@ public final class JupiterHook
 
     @Override
     public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        ObservedTest.current().ifPresent(ObservedTest::onFailedSetUp);
         handleTestExecutionException(context, failure);
     }
 
