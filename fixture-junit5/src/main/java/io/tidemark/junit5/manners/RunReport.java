@@ -148,7 +148,7 @@ final class RunReport {
             } else if (run.isEmpty()) {
                 text = text() + "The report of this JVM: " + ReportOutput.write(ReportOutput.newPageIn(folder), page());
             } else {
-                text = FolderLock.hold(folder, () -> join(SharedReport.of(folder, run.get(), manners)));
+                text = FolderLock.hold(folder, () -> join(SharedReport.of(folder, run.get(), manners, hasHabits)));
             }
         } catch (IOException | IllegalArgumentException e) {
             text = text() + "No page was written, see tidemark.evidence.directory: " + e;

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -34,19 +35,24 @@ final class SharedReport {
     /**
      * Returns the report that this run has begun, or else an empty one in the place of the task's last run. Another task, or a part of
      * the run with other manners, keeps its own page.
+     *
+     * @param keepsOtherManners true if the page of a last run with other manners gets another number, instead of being replaced
      */
-    static SharedReport of(Path folder, BuildRun run, String manners) throws IOException {
+    static SharedReport of(Path folder, BuildRun run, String manners, boolean keepsOtherManners) throws IOException {
         String task = URLEncoder.encode(run.task(), UTF_8);
         String habits = URLEncoder.encode(manners, UTF_8);
         for (int number = 1; ; number++) {
             Path page = ReportOutput.page(folder, number);
-            List<String> lines = Files.exists(fileOf(page)) ? Files.readAllLines(fileOf(page)) : List.of();
+            List<String> lines = linesOf(page);
             if (lines.size() >= HEADER && !lines.get(0).equals(task)) {
                 continue;
             }
             Set<String> ids = new LinkedHashSet<>(
                     lines.size() < HEADER ? List.of() : List.of(lines.get(2).split(" ")));
             if (Collections.disjoint(ids, run.ids())) {
+                if (keepsOtherManners && lines.size() >= HEADER && !lines.get(1).equals(habits)) {
+                    moveAside(folder, number, List.of(task, habits));
+                }
                 return new SharedReport(page, List.of(task, habits, String.join(" ", run.ids())), List.of());
             }
             if (lines.get(1).equals(habits)) {
@@ -57,6 +63,27 @@ final class SharedReport {
                         lines.stream().skip(HEADER).map(TestResult::parse).toList());
             }
         }
+    }
+
+    /** Moves a report to the place of the one that the new run outdates, or else to the next free number. */
+    private static void moveAside(Path folder, int from, List<String> outdatedHeader) throws IOException {
+        Path page = ReportOutput.page(folder, from);
+        for (int number = from + 1; ; number++) {
+            Path target = ReportOutput.page(folder, number);
+            List<String> lines = linesOf(target);
+            if (lines.isEmpty() ? !Files.exists(target) : Collections.indexOfSubList(lines, outdatedHeader) == 0) {
+                Files.deleteIfExists(target);
+                if (Files.exists(page)) {
+                    Files.move(page, target);
+                    Files.move(fileOf(page), fileOf(target), StandardCopyOption.REPLACE_EXISTING);
+                }
+                return;
+            }
+        }
+    }
+
+    private static List<String> linesOf(Path page) throws IOException {
+        return Files.exists(fileOf(page)) ? Files.readAllLines(fileOf(page)) : List.of();
     }
 
     Path page() {

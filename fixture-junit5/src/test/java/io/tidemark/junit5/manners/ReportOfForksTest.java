@@ -65,6 +65,23 @@ class ReportOfForksTest {
     }
 
     @Test
+    void lastRunOfEachMannersKeepsAPageAndTheNewestHasTheFirst() throws IOException {
+        List<String> runs = List.of("late-answers", "small-batches", "redelivery", "late-answers");
+        for (int number = 0; number < runs.size(); number++) {
+            for (String fork : List.of("a", "b")) {
+                RunReport report = report(folder, runs.get(number));
+                report.add(fork, harm("of run " + number));
+                publish(report, run("test", "id" + number));
+            }
+            assertThat(page("report.html")).contains("of run " + number, "2 of 2 tests");
+        }
+
+        assertThat(pages()).hasSize(3);
+        assertThat(page("report-2.html")).contains("of run 2", "manners=redelivery");
+        assertThat(page("report-3.html")).contains("of run 1", "manners=small-batches");
+    }
+
+    @Test
     void runWithoutANearMissRemovesThePageAndStillCountsItsTests() throws IOException {
         fork(run("test", "1"), "bills");
         RunReport calm = report(folder, "normal");
