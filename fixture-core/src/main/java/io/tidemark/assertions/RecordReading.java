@@ -120,14 +120,14 @@ final class RecordReading<K, V> implements AutoCloseable {
                             .map(RegistryAccess.Registry::readerConfig)
                             .orElse(Map.of()));
         }
-        ObjectReading objects = new ObjectReading(
-                type,
-                ClusterWork.localClients(cluster).applications().stream()
-                        .flatMap(application -> application.jsonMappers(isKey).stream())
-                        .toList());
+        ApplicationMappers mappers =
+                ApplicationMappers.of(ClusterWork.localClients(cluster).applications(), type, isKey);
+        ObjectReading objects = new ObjectReading(type, mappers.candidates());
         return (topic, record, bytes) -> {
             JsonValue forms = formsOf(cluster, topic, record, isKey);
-            ObjectReading.Result result = forms == null ? objects.read(textOf(record, isKey)) : objects.read(forms);
+            ObjectReading.Result result = forms == null
+                    ? objects.read(textOf(record, isKey), mappers.writersOf(topic, record))
+                    : objects.read(forms);
             lost.addAll(isStrict ? objects.emptyFields(result) : result.lostFields());
             return result.value();
         };

@@ -1,6 +1,7 @@
 package io.tidemark.clients;
 
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.state.ReplicaRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -8,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +39,20 @@ public final class LocalClients {
 
         /** Returns the mappers of Jackson with which it may write keys or values, the likeliest first. */
         List<Object> jsonMappers(boolean isKey);
+
+        /** Returns the mappers that its serializers of keys or values have. */
+        default List<JsonWriter> jsonWriters(boolean isKey) {
+            return List.of();
+        }
     }
+
+    /**
+     * A mapper of Jackson in a Kafka serializer.
+     *
+     * @param type the class for which the serializer is declared; {@code Object} if there is none
+     * @param mayHaveWritten tests a record with its topic
+     */
+    public record JsonWriter(Object mapper, Class<?> type, BiPredicate<String, ReplicaRecord> mayHaveWritten) {}
 
     /** A producer holds a record from {@code send} until the broker has acknowledged it, or the send has failed. */
     public record SendBuffer(String clientId, boolean holdsRecords) {}

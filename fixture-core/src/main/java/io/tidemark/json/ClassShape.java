@@ -5,7 +5,11 @@ import io.tidemark.json.JsonValue.JsonArray;
 import io.tidemark.json.JsonValue.JsonObject;
 import io.tidemark.json.JsonValue.JsonString;
 import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -46,7 +50,9 @@ final class ClassShape {
     private @Nullable JacksonObject typeDeserializer;
     private @Nullable ClassShape element;
     private @Nullable List<Property> properties;
+    private @Nullable ClassShape ofAnySetter;
     private boolean ignoresCase;
+    private boolean hasFormat;
 
     private ClassShape(UserJackson mapper, Kind kind, @Nullable JacksonObject type, @Nullable JacksonObject reader) {
         this.mapper = mapper;
@@ -144,8 +150,72 @@ final class ClassShape {
                                     .flatMap(reader -> reader.find("getContentDeserializer")),
                             Optional.empty())
                     : kind == Kind.UNTYPED ? of(mapper, Object.class) : new ClassShape(mapper, Kind.OPAQUE, null, null);
+            element.hasFormat = hasFormat;
         }
         return element;
+    }
+
+    /** Returns true if the property has a format of its own, as with {@code @JsonFormat}. */
+    boolean hasFormat() {
+        return hasFormat;
+    }
+
+    boolean isWrittenAsObject() {
+        return kind == Kind.BEAN
+                && declarationsOf(raw)
+                        .noneMatch(place -> isMarked(place, "JsonValue") || isMarked(place, "JsonSerialize"));
+    }
+
+    /** A deserializer does not show its {@code @JsonAnySetter}. One that converts its values itself could want any form. */
+    private ClassShape ofAnySetter() {
+        if (ofAnySetter == null) {
+            ofAnySetter = declarationsOf(raw)
+                    .filter(place -> isMarked(place, "JsonAnySetter") && !isMarked(place, "JsonDeserialize"))
+                    .flatMap(place -> Stream.ofNullable(valuesOf(place)))
+                    .findFirst()
+                    .filter(shape -> shape.kind != Kind.UNTYPED)
+                    .orElseGet(this::element);
+        }
+        return ofAnySetter;
+    }
+
+    private @Nullable ClassShape valuesOf(AnnotatedElement anySetter) {
+        if (anySetter instanceof Method method && method.getParameterCount() == 2) {
+            return declaredAs(method.getGenericParameterTypes()[1], method.getDeclaringClass());
+        }
+        if (anySetter instanceof Field field) {
+            return declaredAs(field.getGenericType(), field.getDeclaringClass()).element();
+        }
+        return anySetter instanceof Parameter map
+                ? declaredAs(map.getParameterizedType(), raw).element()
+                : null;
+    }
+
+    private ClassShape declaredAs(Type declared, Class<?> owner) {
+        JacksonObject arguments =
+                Objects.requireNonNull(type).call("findSuperType", owner).call("getBindings");
+        return of(mapper, mapper.resolve(declared, arguments), Optional.empty(), Optional.empty());
+    }
+
+    /** Returns the class and its supertypes, with their fields, their methods and the parameters of their constructors. */
+    private static Stream<AnnotatedElement> declarationsOf(@Nullable Class<?> owner) {
+        if (owner == null || owner == Object.class) {
+            return Stream.empty();
+        }
+        List<AnnotatedElement> all = new ArrayList<>(List.of(owner));
+        try {
+            all.addAll(List.of(owner.getDeclaredFields()));
+            all.addAll(List.of(owner.getDeclaredMethods()));
+            Stream.of(owner.getDeclaredConstructors()).forEach(creator -> all.addAll(List.of(creator.getParameters())));
+        } catch (NoClassDefFoundError ofAnOptionalLibrary) {
+            // Jackson does not see these members either.
+        }
+        Stream.of(owner.getInterfaces()).flatMap(ClassShape::declarationsOf).forEachOrdered(all::add);
+        return Stream.concat(all.stream(), declarationsOf(owner.getSuperclass()));
+    }
+
+    private static boolean isMarked(AnnotatedElement place, String annotation) {
+        return Stream.of(place.getAnnotations()).anyMatch(found -> new JacksonObject(found).is(annotation));
     }
 
     Optional<Property> property(String name) {
@@ -157,7 +227,10 @@ final class ClassShape {
 
     /** Returns the shape of a field of an object. */
     ClassShape member(String name, JsonValue value, JsonObject owner) {
-        return property(name).map(Property::shape).orElseGet(this::element).forValue(value, owner);
+        return property(name)
+                .map(Property::shape)
+                .orElseGet(() -> kind == Kind.BEAN ? ofAnySetter() : element())
+                .forValue(value, owner);
     }
 
     List<Property> properties() {
@@ -183,14 +256,14 @@ final class ClassShape {
     private Property propertyOf(JacksonObject property, JacksonObject config) {
         List<String> names = new ArrayList<>(List.of(property.text("getName")));
         property.list("findAliases", config).forEach(alias -> names.add(alias.text("getSimpleName")));
-        return new Property(
-                names,
-                property.is("CreatorProperty"),
-                of(
-                        mapper,
-                        property.call("getType"),
-                        property.find("getValueDeserializer"),
-                        property.find("getValueTypeDeserializer")));
+        ClassShape shape = of(
+                mapper,
+                property.call("getType"),
+                property.find("getValueDeserializer"),
+                property.find("getValueTypeDeserializer"));
+        JacksonObject format = property.call("findPropertyFormat", config, Object.class);
+        shape.hasFormat = format.test("hasPattern") || format.test("hasShape");
+        return new Property(names, property.is("CreatorProperty"), shape);
     }
 
     /** A deserializer does not list the properties that {@code @JsonUnwrapped} gives it. */

@@ -7,16 +7,20 @@ import io.tidemark.json.JsonValue.JsonArray;
 import io.tidemark.json.JsonValue.JsonLiteral;
 import io.tidemark.json.JsonValue.JsonObject;
 import io.tidemark.json.JsonValue.JsonString;
+import io.tidemark.json.UserJackson.RoundTrip;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** Finds out how well JSON fits a mapper. It neither writes an object of the user nor looks into one, so it calls no getter. */
+/** Finds out how well JSON fits a mapper. It writes only enums and values of the JDK, so it calls no getter of an object. */
 final class MapperFit {
     static final Comparator<MapperFit> BEST_FIRST = Comparator.<MapperFit>comparingInt(fit -> fit.skippedCount)
             .thenComparingInt(fit -> fit.changedCount)
@@ -27,6 +31,12 @@ final class MapperFit {
 
     private final Set<String> lostFields = new TreeSet<>();
     private final boolean hasRivals;
+
+    /** The single values whose form the mapper alone decides, by their paths and their JSON. */
+    private final Map<String, RoundTrip> trips = new HashMap<>();
+
+    /** The fields that reach the object. One skipped field may hold any number of them. */
+    private int keptCount;
 
     /** The fields for which the mapper has no property. */
     private int skippedCount;
@@ -48,6 +58,22 @@ final class MapperFit {
         return lostFields;
     }
 
+    /**
+     * Returns true if the JSON shows that another mapper has not written it: that one would keep fewer fields than this one, or read
+     * another value from what only this one writes in that way.
+     */
+    boolean refutes(MapperFit other) {
+        return keptCount > other.keptCount
+                || !lostFields.containsAll(other.lostFields)
+                || trips.entrySet().stream().anyMatch(own -> {
+                    RoundTrip theirs = other.trips.get(own.getKey());
+                    return theirs != null
+                            && !theirs.isWrittenBack()
+                            && own.getValue().isWrittenBack()
+                            && !Objects.deepEquals(own.getValue().value(), theirs.value());
+                });
+    }
+
     private void add(String path, JsonValue value, ClassShape shape) {
         if (value instanceof JsonObject object) {
             List<Property> unfilled = unfilled(shape, object);
@@ -62,6 +88,7 @@ final class MapperFit {
                         lostFields.add(path + "." + name);
                     }
                 } else {
+                    keptCount++;
                     add(path + "." + name, field.getValue(), shape.member(name, field.getValue(), object));
                 }
             }
@@ -80,17 +107,34 @@ final class MapperFit {
                 if (shape.kind() == Kind.PLAIN && shape.read(value).isEmpty()) {
                     lostFields.add(path);
                     changedCount++;
+                } else if (hasRivals
+                        && value instanceof JsonLiteral
+                        && !shape.hasFormat()
+                        && !writesBack(path, value, shape)) {
+                    // Jackson takes any number for the position of a constant, also if it would write the name.
+                    changedCount++;
                 }
             } catch (Refusal isReportedByReading) {
                 changedCount++;
             }
         } else if (hasRivals && isOfJdk(shape.raw())) {
-            if (!shape.mapper().writesBack(shape.raw(), value.toString())) {
+            if (!writesBack(path, value, shape)) {
                 changedCount++;
             } else if (shape.kind() == Kind.OPAQUE) {
                 customCount++;
             }
+        } else if (hasRivals && shape.isWrittenAsObject()) {
+            // Jackson would pass the value to a constructor with one parameter, whatever its unit is.
+            changedCount++;
         }
+    }
+
+    private boolean writesBack(String path, JsonValue value, ClassShape shape) {
+        Optional<RoundTrip> trip = shape.mapper().roundTrip(shape.raw(), value.toString());
+        if (!shape.hasFormat()) {
+            trip.ifPresent(made -> trips.put(path + "=" + value, made));
+        }
+        return trip.filter(RoundTrip::isWrittenBack).isPresent();
     }
 
     private static boolean isOfJdk(Class<?> type) {

@@ -6,19 +6,24 @@ import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads JSON as a class with the mapper that has written it. An application may have several mappers, and a wrong one leaves
- * fields empty without an error. So the one with the best {@link MapperFit} reads first; among equals, that is the default mapper.
- * Not thread-safe.
+ * fields empty without an error. The mapper of a Kafka serializer reads first, unless the JSON shows that it has another writer.
+ * Of the others, the one with the best {@link MapperFit} reads first; among equals, that is the default mapper. Not thread-safe.
  */
 public final class ObjectReading {
+    private final Class<?> type;
+    private final IdentityHashMap<Object, List<Reader>> readersOfMappers = new IdentityHashMap<>();
     private final Reader standard;
     private final List<Reader> readers = new ArrayList<>();
 
@@ -36,23 +41,47 @@ public final class ObjectReading {
 
     /** @throws IllegalStateException if there is no Jackson; the message says what to do */
     public ObjectReading(Class<?> type, List<Object> applicationMappers) {
+        this.type = type;
         this.standard = Reader.of(UserJackson.readerOf(type), type);
         readers.add(standard);
-        if (type.getClassLoader() != null && !JacksonObject.isOfJackson(type)) {
-            UserJackson.ofApplication(type, applicationMappers).forEach(mapper -> readers.add(Reader.of(mapper, type)));
+        if (isOfUser(type)) {
+            readers.addAll(readersOf(applicationMappers));
             UserJackson.secondReaderOf(type).ifPresent(mapper -> readers.add(Reader.of(mapper, type)));
         }
     }
 
+    private static boolean isOfUser(Class<?> type) {
+        return type.getClassLoader() != null && !JacksonObject.isOfJackson(type);
+    }
+
+    private List<Reader> readersOf(List<Object> mappers) {
+        List<Reader> found = new ArrayList<>();
+        for (Object mapper : mappers) {
+            found.addAll(readersOfMappers.computeIfAbsent(
+                    mapper, first -> UserJackson.ofApplication(type, List.of(mapper)).stream()
+                            .map(own -> Reader.of(own, type))
+                            .toList()));
+        }
+        return found;
+    }
+
     /** @throws Exception what Jackson throws if the JSON does not fit the class */
     public Result read(String json) throws Exception {
+        return read(json, List.of());
+    }
+
+    /**
+     * @param ofSerializers the mappers of the Kafka serializers that may have written the JSON
+     * @throws Exception what Jackson throws if the JSON does not fit the class
+     */
+    public Result read(String json, List<Object> ofSerializers) throws Exception {
         JsonValue parsed;
         try {
             parsed = JsonReader.readLeniently(json);
         } catch (ParseException isExplainedByJackson) {
             return new Result(standard.mapper().read(json), Set.of());
         }
-        return read(parsed, (shape, choice) -> json);
+        return readWithBest(parsed, isOfUser(type) ? readersOf(ofSerializers) : List.of(), (shape, choice) -> json);
     }
 
     /**
@@ -60,7 +89,7 @@ public final class ObjectReading {
      * @throws Exception what Jackson throws if no form fits the class
      */
     public Result read(JsonValue forms) throws Exception {
-        return read(forms, (shape, choice) -> JsonForms.forClass(forms, shape, choice)
+        return readWithBest(forms, List.of(), (shape, choice) -> JsonForms.forClass(forms, shape, choice)
                 .toString());
     }
 
@@ -82,18 +111,34 @@ public final class ObjectReading {
         return empty;
     }
 
-    private Result read(JsonValue forms, BiFunction<ClassShape, Choice, String> textOf) throws Exception {
-        List<Candidate> candidates = readers.stream()
+    /** Sorts by fit, and puts a writer before each candidate that does not refute it. */
+    private Set<Candidate> candidatesFor(JsonValue forms, List<Reader> writers) {
+        List<Reader> all =
+                Stream.concat(readers.stream(), writers.stream()).distinct().toList();
+        List<Candidate> byFit = all.stream()
                 .map(reader -> new Candidate(
                         reader,
                         new MapperFit(
                                 JsonForms.forClass(forms, reader.shape(), Choice.MEANT),
                                 reader.shape(),
-                                readers.size() > 1)))
+                                all.size() > 1)))
                 .sorted(Comparator.comparing(Candidate::fit, MapperFit.BEST_FIRST))
                 .toList();
+        Set<Candidate> ordered = new LinkedHashSet<>();
+        for (Candidate rival : byFit) {
+            byFit.stream()
+                    .filter(one ->
+                            writers.contains(one.reader()) && !rival.fit().refutes(one.fit()))
+                    .forEachOrdered(ordered::add);
+            ordered.add(rival);
+        }
+        return ordered;
+    }
+
+    private Result readWithBest(JsonValue forms, List<Reader> writers, BiFunction<ClassShape, Choice, String> textOf)
+            throws Exception {
         Exception failure = null;
-        for (Candidate candidate : candidates) {
+        for (Candidate candidate : candidatesFor(forms, writers)) {
             Set<String> lost = candidate.fit().lostFields();
             // Skipping the field that does not fit must not hide Jackson's error.
             if (failure != null && !lost.isEmpty()) {

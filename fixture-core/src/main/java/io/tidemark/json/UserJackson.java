@@ -21,6 +21,7 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Maps JSON to a class with the Jackson that is on the user's class path. Every mapper reads with these settings:
@@ -53,7 +54,7 @@ public final class UserJackson {
     private final JacksonObject parsers;
     private final JacksonObject context;
     private final boolean isJackson3;
-    private final Map<Class<?>, Object> readersOfJdkTypes = new HashMap<>();
+    private final Map<Class<?>, Object> readersOfSingleValues = new HashMap<>();
     private final Method readValue;
     private final Method writeValue;
 
@@ -178,6 +179,12 @@ public final class UserJackson {
         return context;
     }
 
+    /** Returns the {@code JavaType} of a member, given the {@code TypeBindings} of its class. */
+    JacksonObject resolve(Type declared, JacksonObject bindings) {
+        return context.call("getTypeFactory")
+                .call(isJackson3 ? "resolveMemberType" : "constructType", declared, bindings);
+    }
+
     Optional<JacksonObject> typeDeserializerOf(JacksonObject type) {
         return (isJackson3 ? context : context.call("getConfig")).find("findTypeDeserializer", type);
     }
@@ -216,17 +223,20 @@ public final class UserJackson {
         }
     }
 
-    /** Returns true if the mapper reads JSON as a type of the JDK, and writes the same for the result. */
-    boolean writesBack(Class<?> type, String json) {
+    /** @param isWrittenBack true if the mapper writes the value as the JSON from which it has read it */
+    record RoundTrip(@Nullable Object value, boolean isWrittenBack) {}
+
+    /** Reads JSON as an enum or a type of the JDK, and writes it again. Returns empty if the mapper refuses it. */
+    Optional<RoundTrip> roundTrip(Class<?> type, String json) {
         try {
-            Object ofType = readersOfJdkTypes.computeIfAbsent(
+            Object ofType = readersOfSingleValues.computeIfAbsent(
                     type,
                     first -> new JacksonObject(reader).call("forType", type).value());
-            return JsonReader.read(write(call(readValue, ofType, json)))
-                    .toString()
-                    .equals(json);
+            Object value = call(readValue, ofType, json);
+            return Optional.of(new RoundTrip(
+                    value, JsonReader.read(write(value)).toString().equals(json)));
         } catch (Exception e) {
-            return false;
+            return Optional.empty();
         }
     }
 

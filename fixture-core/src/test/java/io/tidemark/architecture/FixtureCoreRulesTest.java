@@ -72,7 +72,7 @@ class FixtureCoreRulesTest {
                                         "UserJackson",
                                         "uses the user's Jackson, whose two major versions have different packages"),
                                 Map.entry("JacksonObject", "the same"),
-                                Map.entry("ClassShape", "finds @JsonUnwrapped in a class of the user"))));
+                                Map.entry("ClassShape", "finds annotations of Jackson in a class of the user"))));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.tidemark.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.io.File;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -27,6 +29,8 @@ class BothJacksonsIT {
             return items;
         }
     }
+
+    public record Times(@JsonAnySetter Map<String, Instant> all) {}
 
     public record Visit(OffsetDateTime at) {}
 
@@ -55,6 +59,12 @@ class BothJacksonsIT {
                     .isEqualTo(List.of("tea"));
             assertThat(read(loader, Visit.class, "{\"at\":\"2026-03-01T10:00:00+02:00\"}"))
                     .hasToString("Visit[at=2026-03-01T10:00+02:00]");
+            JsonValue time = JsonForms.both(
+                    JsonReader.read("{\"at\":7000}"), JsonReader.read("{\"at\":\"1970-01-01T00:00:07Z\"}"));
+            assertThat(new ObjectReading(loader.loadClass(Times.class.getName()), List.of())
+                            .read(time)
+                            .value())
+                    .hasToString("Times[all={at=1970-01-01T00:00:07Z}]");
             String paid = "{'type':'paid','at':%1$s,'ms':%1$s,'order_id':'a'}";
             JsonValue forms = JsonForms.both(
                     JsonReader.read(paid.formatted(7_123).replace('\'', '"')),

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -203,6 +204,30 @@ class ReleasedReadingIT {
         }
     }
 
+    @JsonIgnoreProperties({"kind", "copy", "day", "amount", "times"})
+    static class TypedAnySetter<T> {
+        final Map<String, T> all = new HashMap<>();
+
+        @JsonAnySetter
+        void put(String name, T value) {
+            all.put(name, value);
+        }
+    }
+
+    static class AnyInstants extends TypedAnySetter<Instant> {}
+
+    static class AnyLongs extends TypedAnySetter<Long> {}
+
+    @JsonIgnoreProperties({"kind", "copy", "day", "amount", "times"})
+    record AnyComponent(@JsonAnySetter Map<String, Instant> all) {}
+
+    @JsonIgnoreProperties({"kind", "copy", "day", "amount", "times"})
+    static class AnyMillis {
+        @JsonAnySetter
+        @JsonDeserialize(contentUsing = OfMillis.class)
+        final Map<String, Instant> all = new HashMap<>();
+    }
+
     static class Envelope<T> {
         public T at;
     }
@@ -308,6 +333,22 @@ class ReleasedReadingIT {
         assertThat(read(TextSetter.class).at).isEqualTo(AT);
         assertThat(read(OfInstant.class).at).isEqualTo(AT);
         assertThat(read(TimedEvent.class)).isEqualTo(new PaidAt(AT));
+    }
+
+    @Test
+    void cb962ab0GivesATimeToAnAnySetterOfTimes() throws Exception {
+        sendAvro();
+
+        assertThat(read(AnyInstants.class).all).containsEntry("at", AT);
+        assertRead(new AnyComponent(Map.of("at", AT)));
+    }
+
+    @Test
+    void aad5a36fGivesTheStoredFormToAnAnySetterOfNumbers() throws Exception {
+        sendAvro();
+
+        assertThat(read(AnyLongs.class).all).containsEntry("at", MILLIS);
+        assertThat(read(AnyMillis.class).all).containsEntry("at", AT);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.tidemark.spring;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterWork;
 import io.tidemark.clients.LocalClients;
+import io.tidemark.clients.LocalClients.JsonWriter;
 import io.tidemark.clients.LocalClients.SendBuffer;
 import io.tidemark.clients.ProducerBuffer;
 import java.util.ArrayList;
@@ -20,6 +21,8 @@ import org.springframework.util.ClassUtils;
 
 /** Shows assertions the clients of an application context. */
 record ContextClients(ConfigurableApplicationContext context) implements LocalClients.Application {
+    private static final String PRODUCER_FACTORY = "org.springframework.kafka.core.ProducerFactory";
+
     static void announceTo(Cluster cluster, ConfigurableApplicationContext context) {
         ClusterWork.localClients(cluster).add(new ContextClients(context));
     }
@@ -28,7 +31,7 @@ record ContextClients(ConfigurableApplicationContext context) implements LocalCl
     @Override
     public List<SendBuffer> buffers() {
         List<SendBuffer> buffers = new ArrayList<>();
-        for (Object factory : beansOf("org.springframework.kafka.core.ProducerFactory")) {
+        for (Object factory : beansOf(PRODUCER_FACTORY)) {
             if (ByName.field(factory, "producer") instanceof Producer<?, ?> producer) {
                 buffers.add(new ProducerBuffer(producer).get());
             }
@@ -47,12 +50,44 @@ record ContextClients(ConfigurableApplicationContext context) implements LocalCl
             // The context is closed, or a factory does not show its serializer. A field that is lost without it is
             // reported.
         }
-        mappers.addAll(beansOf("tools.jackson.databind.ObjectMapper"));
-        mappers.addAll(beansOf("com.fasterxml.jackson.databind.ObjectMapper"));
+        SerializerMappers.MAPPERS.forEach(type -> mappers.addAll(beansOf(type)));
         return mappers.stream()
                 .flatMap(mapper -> originalOf(mapper).stream())
                 .distinct()
                 .toList();
+    }
+
+    @Override
+    public List<JsonWriter> jsonWriters(boolean isKey) {
+        SerializerMappers found = new SerializerMappers(isKey, context.getClassLoader());
+        try {
+            FactorySerde.ofProducers(context, isKey, this::unwatched).forEach(found::add);
+            for (Object template : beansOf("org.springframework.kafka.core.KafkaTemplate")) {
+                originalOf(template).ifPresent(original -> addTemplate(original, isKey, found));
+            }
+            if (found.writers().isEmpty()) {
+                // An injected producer then writes with the mapper of Spring's deserializer.
+                FactorySerde.ofConsumers(context, isKey, this::unwatched).stream()
+                        .filter(serde -> ContextSerdes.hasMapper(serde.setting().getClass()))
+                        .forEach(found::add);
+            }
+        } catch (RuntimeException e) {
+            // The context is closed, or a factory does not show its serializer.
+        }
+        return found.writers();
+    }
+
+    /** The factory of a template need not be a bean, and its converter may write the JSON in place of a serializer. */
+    private void addTemplate(Object template, boolean isKey, SerializerMappers found) {
+        Optional.ofNullable(ByName.field(template, "producerFactory"))
+                .filter(factory -> !beansOf(PRODUCER_FACTORY).contains(factory))
+                .flatMap(ContextClients::originalOf)
+                .ifPresent(factory -> FactorySerde.ofProducers(context, isKey, type -> Map.of("", factory))
+                        .forEach(found::add));
+        Object converter = ByName.field(template, "messageConverter");
+        if (converter != null && !isKey) {
+            found.add(new FactorySerde(converter, Map.of(), Object.class));
+        }
     }
 
     /** Returns the beans of a type as objects whose calls no test counts. */
@@ -63,7 +98,7 @@ record ContextClients(ConfigurableApplicationContext context) implements LocalCl
     }
 
     /** Returns the object behind proxies and spies; empty for a mock. */
-    private static Optional<Object> originalOf(Object bean) {
+    static Optional<Object> originalOf(Object bean) {
         Object target = ByName.targetOf(bean);
         return ByName.isPresent("org.mockito.Mockito") ? MockBeans.originalOf(target) : Optional.of(target);
     }
