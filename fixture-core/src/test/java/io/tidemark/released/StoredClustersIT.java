@@ -44,7 +44,9 @@ class StoredClustersIT {
                 "data-f3a7d3ce",
                 "saved-f3a7d3ce",
                 "data-cb962ab0",
-                "saved-cb962ab0"
+                "saved-cb962ab0",
+                "data-aad5a36f",
+                "saved-aad5a36f"
             })
     void folderOpensWithAllItsContent(String name, @TempDir Path folder) throws Exception {
         unzip(file(name + ".zip"), folder);
@@ -68,7 +70,14 @@ class StoredClustersIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"recording-fc9148a9", "recording-975964a3", "recording-f3a7d3ce", "recording-cb962ab0"})
+    @ValueSource(
+            strings = {
+                "recording-fc9148a9",
+                "recording-975964a3",
+                "recording-f3a7d3ce",
+                "recording-cb962ab0",
+                "recording-aad5a36f"
+            })
     void recordingOfALaterReleaseOpens(String name) throws Exception {
         ClusterRecording recording = ClusterRecording.read(file(name + ".zip"));
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
 /**
- * The configuration parameters and system properties {@code tidemark.*} up to commit cb962ab0. Add to them; never remove.
+ * The configuration parameters and system properties {@code tidemark.*} up to commit aad5a36f. Add to them; never remove.
  * An error that names an unusable value shows that the setting is read.
  */
 @Isolated("sets system properties")
@@ -70,6 +70,8 @@ class ReleasedSettingsIT {
                         "tidemark.manners",
                         "tidemark.manners.search.seconds",
                         "tidemark.near.misses",
+                        "tidemark.replay",
+                        "tidemark.replay.patience.seconds",
                         "tidemark.verdict.fail.fast",
                         "tidemark.verdict.strict");
     }
