@@ -44,7 +44,10 @@ public final class ClusterWork {
 
     /** Returns the lag of a group, also where it has never committed an offset. */
     public static FirstLag firstLag(Cluster cluster, GroupState group) {
-        return FirstLag.of(cluster.members(), () -> ClusterAccount.of(cluster), group);
+        Thread testThread =
+                RunningTests.of(cluster).find().map(test -> test.thread).orElse(Thread.currentThread());
+        return FirstLag.of(
+                cluster.members(), () -> ClusterAccount.of(cluster), group, localClients(cluster), testThread);
     }
 
     /**

@@ -83,7 +83,7 @@ public final class RunningTests {
     public static final class Test {
         private final String name;
         private final TestStart start;
-        private final Thread thread = Thread.currentThread();
+        final Thread thread = Thread.currentThread();
         final long startNanos = System.nanoTime();
         private volatile boolean hasCompany;
 

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,7 +79,9 @@ record AwaitedInput(List<String> topics, List<String> groups) {
                 Absence.UNEXPLAINED,
                 seen -> null,
                 output.name());
-        Expectation<Gaps> finished = new Expectation<Gaps>("the processing", "finished", gaps -> judge(gaps, awaited))
+        AtomicBoolean isProven = new AtomicBoolean();
+        Expectation<Gaps> finished = new Expectation<Gaps>(
+                        "the processing", "finished", gaps -> judge(gaps, awaited, isProven))
                 .reporting(gaps -> new Mismatch.Absent(gaps.output()));
         try {
             topic.checkWithoutProof(subject, finished, patience.every(INTERVAL));
@@ -87,7 +90,7 @@ record AwaitedInput(List<String> topics, List<String> groups) {
             throw refusal;
         }
         List<Obstacle> unfinished = weighing(last, awaited);
-        if (!unfinished.isEmpty() && awaited == Weight.BESIDE) {
+        if (!unfinished.isEmpty() && awaited == Weight.IN_PROGRESS) {
             LOG.warn(
                     "whenProcessed({}) has waited for its whole timeout, although the input is processed: {}. To skip that wait, {}",
                     String.join(", ", topics),
@@ -97,10 +100,14 @@ record AwaitedInput(List<String> topics, List<String> groups) {
         return last.size() > unfinished.size();
     }
 
-    private static Verdict judge(Gaps gaps, Weight awaited) {
+    /** Once only further groups are left to wait for, new obstacles come from their work, and cause no failure. */
+    static Verdict judge(Gaps gaps, Weight awaited, AtomicBoolean isProven) {
         List<Obstacle> between = weighing(gaps.all(), Weight.BETWEEN);
-        if (!between.isEmpty()) {
+        if (!between.isEmpty() && !isProven.get()) {
             return new NotYet(textOf(between, "\n  "));
+        }
+        if (awaited == Weight.IN_PROGRESS && weighing(gaps.all(), Weight.BESIDE).isEmpty()) {
+            isProven.set(true);
         }
         return weighing(gaps.all(), awaited).isEmpty() ? new Met() : new MetSoFar();
     }

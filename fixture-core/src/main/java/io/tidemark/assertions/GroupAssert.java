@@ -111,9 +111,6 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
     /**
      * Verifies that the group has no committed offset for a partition. Passes until the first commit. If the partition does not
      * exist, it passes with a warning that names a similar topic, because the test may create it later.
-     *
-     * @throws IllegalArgumentException if no client has asked for the topic, and its name is that of another topic with two letters
-     *     swapped
      */
     public GroupAssert hasNotCommitted(String topic, int partition) {
         String name = topic + "-" + partition;
@@ -230,6 +227,7 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
      * that has joined and hangs. It passes with a warning for one that reads everything and does not commit; {@link #hasCommitted}
      * demands the commit. Only the next fetch shows that poll, so this waits for it even without {@code eventually()}, for at most
      * {@code fetch.max.wait.ms} and two seconds. A running cluster shows no fetches, so there such a partition causes only the warning.
+     * A consumer of the fixture that commits automatically needs no further poll, if the test's thread polls it.
      */
     public GroupAssert hasNoLag() {
         isNotNull();

@@ -13,6 +13,7 @@ import io.tidemark.timeline.Period;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
@@ -47,14 +48,35 @@ final class GroupLag {
     }
 
     static Expectation<Lag> is(String what, long records, ToLongFunction<Lag> lagOf) {
-        return new Expectation<Lag>(what, Long.toString(records), lag -> {
-                    long seen = lagOf.applyAsLong(lag);
-                    return seen == records
-                            ? new Met()
-                            : new NotYet((seen < 0 ? "unknown, as it has committed nothing there" : seen)
-                                    + ", by partition " + lag.by());
-                })
+        return new Expectation<Lag>(
+                        what,
+                        Long.toString(records),
+                        lag -> {
+                            long seen = lagOf.applyAsLong(lag);
+                            return seen == records
+                                    ? new Met()
+                                    : new NotYet((seen < 0 ? "unknown, as it has committed nothing there" : seen)
+                                            + ", by partition " + lag.by());
+                        },
+                        lag -> records == 0 ? adviceOn((Lag) lag) : "")
                 .reporting(lag -> records == 0 ? new Mismatch.Absent("") : null);
+    }
+
+    private static String adviceOn(Lag lag) {
+        List<String> withoutOffset = lag.by().entrySet().stream()
+                .filter(each -> each.getValue() > 0 && !lag.state().committed().containsKey(each.getKey()))
+                .map(Map.Entry::getKey)
+                .toList();
+        if (withoutOffset.isEmpty() || lag.state().type().equals(GroupState.SHARE)) {
+            return "";
+        }
+        return "The group has never committed in " + withoutOffset
+                + ", so a record counts there until its consumer has got it and has polled again."
+                + "\nIf the consumer has read these records, call consumer.commitSync() before this assertion, or let it keep polling."
+                + (lag.state().committed().isEmpty()
+                        ? ""
+                        : "\nIf they wait on purpose, replace this assertion with hasLag(topic, partition, 0) for "
+                                + lag.state().committed().keySet() + ".");
     }
 
     /** Returns the lag in the partitions that have a committed offset. */

@@ -144,7 +144,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
         }
         Patience limit = patience instanceof Eventually ? patience : new Eventually(PATIENCE);
         Patience afterwards = patience instanceof Eventually ? null : patience;
-        if (input.await(this, selection, limit, Weight.BESIDE)) {
+        if (input.await(this, selection, limit, Weight.IN_PROGRESS)) {
             if (subject.unmet(expectation, null) == null) {
                 return afterwards == null ? this : super.check(subject, expectation, afterwards);
             }

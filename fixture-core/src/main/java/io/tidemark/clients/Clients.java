@@ -15,8 +15,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.consumer.ConsumerRecords;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -166,14 +164,7 @@ public final class Clients implements AutoCloseable {
         Map<String, Object> all = consumerSettings(settings);
         LocalClients.Polled polled =
                 local.addConsumer(String.valueOf(all.get("client.id")), settings.containsKey("group.id"));
-        Consumer<K, V> consumer = new KafkaConsumer<K, V>(all, key, value) {
-            @Override
-            public ConsumerRecords<K, V> poll(Duration timeout) {
-                polled.startNanos = System.nanoTime();
-                polled.thread = Thread.currentThread();
-                return super.poll(timeout);
-            }
-        };
+        Consumer<K, V> consumer = new WatchedConsumer<>(all, key, value, polled);
         return closedLater(consumer, () -> consumer.close(CLOSE_TIMEOUT));
     }
 

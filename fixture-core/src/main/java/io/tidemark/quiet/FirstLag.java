@@ -1,6 +1,7 @@
 package io.tidemark.quiet;
 
 import io.tidemark.account.Account;
+import io.tidemark.clients.LocalClients;
 import io.tidemark.inspection.GroupSurvey;
 import io.tidemark.inspection.SubscribedGroup;
 import io.tidemark.node.ClusterNodes;
@@ -19,11 +20,19 @@ import java.util.function.Supplier;
  *
  * @param uncommitted counts from where its consumers have begun to read, which is the end of the log with
  *     {@code auto.offset.reset=latest}
- * @param unread leaves out the records after which a consumer has polled again, because it may keep its offsets elsewhere
+ * @param unread leaves out the records after which a consumer has polled again, because it may keep its offsets elsewhere, and
+ *     those that the test itself has polled
  */
 public record FirstLag(SortedMap<String, Long> uncommitted, SortedMap<String, Long> unread) {
-    /** @throws IllegalStateException if the lag is not known now */
+    /** @deprecated Use the other form, which knows the consumers of the fixture. */
+    @Deprecated
     public static FirstLag of(ClusterNodes nodes, Supplier<Account> accounts, GroupState group) {
+        return of(nodes, accounts, group, new LocalClients(), Thread.currentThread());
+    }
+
+    /** @throws IllegalStateException if the lag is not known now */
+    public static FirstLag of(
+            ClusterNodes nodes, Supplier<Account> accounts, GroupState group, LocalClients local, Thread testThread) {
         ClusterView view = nodes.view();
         SubscribedGroup surveyed = GroupSurvey.of(nodes).stream()
                 .filter(each -> each.state().groupId().equals(group.groupId())
@@ -57,6 +66,13 @@ public record FirstLag(SortedMap<String, Long> uncommitted, SortedMap<String, Lo
         for (PartitionState partition : view.partitions()) {
             if (uncommitted.containsKey(partition.name())) {
                 trail.readUpTo(partition).ifPresent(offset -> positions.put(partition.name(), offset));
+                trail.lastStart(partition)
+                        .flatMap(seek -> local.polledUpTo(
+                                seek.clientId(),
+                                partition.name(),
+                                testThread,
+                                seek.when().nanos()))
+                        .ifPresent(offset -> positions.merge(partition.name(), offset, Math::max));
             }
         }
         return new FirstLag(

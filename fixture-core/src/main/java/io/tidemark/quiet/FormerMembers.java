@@ -54,13 +54,18 @@ record FormerMembers(GroupTrail trail, LocalClients local, Set<String> connected
                             && last.when().isBefore(again.when()))
                     .findFirst()
                     .filter(again -> mayWork(last, offset, again.when(), beans))
-                    .ifPresent(again -> open.add(new Obstacle(
-                            Kind.FORMER_MEMBER,
-                            clientId,
-                            "consumer " + clientId + " may still work on the record at offset " + offset + " of "
-                                    + partition + ". Group " + trail.group().groupId() + " has given it to "
-                                    + again.clientId() + " too, and the first consumer has not polled or committed"
-                                    + " since. If the test has abandoned that consumer, close it")));
+                    .ifPresent(
+                            again -> open.add(
+                                    new Obstacle(
+                                            Kind.FORMER_MEMBER,
+                                            clientId,
+                                            "consumer " + clientId + " may still work on the record at offset " + offset
+                                                    + " of "
+                                                    + partition + ". Group "
+                                                    + trail.group().groupId() + " has given it to "
+                                                    + again.clientId()
+                                                    + " too, and the first consumer has not polled or committed"
+                                                    + " since. If the test has abandoned that consumer, call its close() before this assertion")));
         }
         return open;
     }

@@ -98,12 +98,17 @@ record GroupTrail(GroupState group, Account account, Set<String> readAnonymously
 
     /** Returns the position of the last consumer that has begun to read a partition, if it has polled again since it got there. */
     Optional<Long> readUpTo(PartitionState partition) {
+        return lastStart(partition)
+                .filter(seek -> account.client(seek.clientId()).hasFetchedAgain())
+                .map(seek -> account.positions().get(new Account.Reader(seek.clientId(), seek.partition())));
+    }
+
+    /** Returns where a consumer has last begun to read today's log, unless other members have replaced it. */
+    Optional<Seek> lastStart(PartitionState partition) {
         return seeks(nameOf(partition)).stream()
                 .reduce((earlier, later) -> later)
                 .filter(seek -> newestLeaderEpoch(seek.clientId(), seek.when(), partition) >= 0)
-                .filter(seek -> group.members().isEmpty() || hasMember(seek.clientId()))
-                .filter(seek -> account.client(seek.clientId()).hasFetchedAgain())
-                .map(seek -> account.positions().get(new Account.Reader(seek.clientId(), seek.partition())));
+                .filter(seek -> group.members().isEmpty() || hasMember(seek.clientId()));
     }
 
     /** Returns false only if the fetches show that the consumers have {@code isolation.level=read_committed}. */

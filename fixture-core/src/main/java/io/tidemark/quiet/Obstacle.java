@@ -49,6 +49,8 @@ public record Obstacle(Kind kind, String subject, String text, Weight weight) {
     public enum Weight {
         /** The input has not caused it, and the running test has no reason to wait for it. */
         LEFT_OVER,
+        /** It has no part in the proof, and matters only as long as a group makes progress with it. */
+        IN_PROGRESS,
         /** It cannot lie between the input and the output, but the running test has caused it and may rely on its end. */
         BESIDE,
         /** It may lie between the input and the output. */

@@ -83,13 +83,21 @@ record Steps(ProofScope scope, Account account, LocalClients local, Set<String> 
     /** Returns how much it matters that a group finishes a partition. */
     Weight weightOf(SubscribedGroup group, PartitionState partition) {
         Weight weight = route.weightOf(partition);
-        if (weight != Weight.BESIDE) {
+        if (weight == Weight.BETWEEN) {
             return weight;
         }
         boolean canGoOn = clientsOf(group.state()).stream().anyMatch(id -> connected.contains(id) && !local.isIdle(id));
+        if (!scope.groups().isEmpty() || !canGoOn) {
+            return Weight.LEFT_OVER;
+        }
         boolean isDownstream =
                 scope.isOnlyOutput(partition.topic()) && route.weightOf(group.topics()) != Weight.BETWEEN;
-        return scope.groups().isEmpty() && canGoOn && !isDownstream ? Weight.BESIDE : Weight.LEFT_OVER;
+        if (weight == Weight.BESIDE && !isDownstream) {
+            return weight;
+        }
+        return new GroupProgress(new GroupTrail(group.state(), account), scope).worksOn(partition)
+                ? Weight.IN_PROGRESS
+                : Weight.LEFT_OVER;
     }
 
     /** Returns how much it matters that a group ends its rebalance, during which the coordinator may not tell its topics. */

@@ -4,13 +4,14 @@ import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static io.tidemark.quiet.PlayedShop.LONG;
 import static io.tidemark.quiet.PlayedShop.pollUntil;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.ClusterAccount;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -101,7 +102,7 @@ class FirstLagIT {
     }
 
     @Test
-    void misspelledTopicIsRefusedUnlessACorrectTestCouldNameIt() {
+    void topicThatDoesNotExistYetHasNoCommitWhateverItsName() {
         Consumer<String, String> billing = shop.consumer("billing");
         billing.subscribe(List.of("orders", "aduit"));
         pollUntil(billing, "it has joined", () -> billing.assignment().contains(new TopicPartition("orders", 0)));
@@ -110,10 +111,77 @@ class FirstLagIT {
                 .hasNotCommitted("orders", 0)
                 .hasNotCommitted("orders", 1)
                 .hasNotCommitted("orders2", 0)
-                .hasNotCommitted("aduit", 0);
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> assertThat(shop.cluster.group("billing")).hasNotCommitted("ordres", 0))
-                .withMessageContaining("ordres-0, which does not exist. Did you mean [orders]?");
+                .hasNotCommitted("aduit", 0)
+                .hasNotCommitted("ordres", 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void recordsThatTheTestHasPolledWithAutomaticCommitsAreNoLag(String protocol) {
+        shop.write("orders");
+        shop.write("orders");
+        Consumer<String, String> billing = ofFixture(protocol, true);
+        assertThat(billing.poll(LONG)).hasSize(1);
+        assertKeepsLag(1);
+
+        assertThat(billing.poll(LONG)).hasSize(1);
+        assertThat(shop.cluster.group("billing")).hasNoLag();
+
+        billing.seek(new TopicPartition("orders", 0), 0);
+        assertKeepsLag(2);
+    }
+
+    @Test
+    void recordThatAnotherThreadHasPolledIsLag() throws InterruptedException {
+        shop.write("orders");
+        Consumer<String, String> billing = ofFixture("classic", true);
+        Thread application = new Thread(() -> billing.poll(LONG));
+        application.start();
+        application.join();
+
+        assertKeepsLag(1);
+    }
+
+    @Test
+    void failureNamesTheLineThatIsMissing() {
+        shop.write("orders");
+        Consumer<String, String> billing = ofFixture("classic", false);
+        assertThat(billing.poll(LONG)).hasSize(1);
+        var group = assertThat(shop.cluster.group("billing")).eventually(PlayedShop.SHORT);
+        assertThatThrownBy(group::hasNoLag).hasMessageContaining("call consumer.commitSync() before");
+
+        billing.commitSync(Map.of(new TopicPartition("audit", 0), new OffsetAndMetadata(0)));
+        assertThatThrownBy(group::hasNoLag).hasMessageContaining("hasLag(topic, partition, 0) for [audit-0]");
+        group.hasLag("audit", 0, 0);
+
+        billing.commitSync();
+        group.hasNoLag();
+    }
+
+    private Consumer<String, String> ofFixture(String protocol, boolean commitsAutomatically) {
+        Consumer<String, String> consumer = shop.cluster
+                .clients()
+                .consumer(
+                        String.class,
+                        String.class,
+                        Map.of(
+                                "group.id",
+                                "billing",
+                                "group.protocol",
+                                protocol,
+                                "enable.auto.commit",
+                                commitsAutomatically,
+                                "auto.commit.interval.ms",
+                                600_000,
+                                "max.poll.records",
+                                1));
+        consumer.subscribe(List.of("orders"));
+        return consumer;
+    }
+
+    private void assertKeepsLag(int count) {
+        assertThatThrownBy(assertThat(shop.cluster.group("billing")).eventually(PlayedShop.SHORT)::hasNoLag)
+                .hasMessageContaining("{orders-0=" + count + "}");
     }
 
     private void assertHasLag() {

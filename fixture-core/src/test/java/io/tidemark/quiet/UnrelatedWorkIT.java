@@ -116,8 +116,55 @@ class UnrelatedWorkIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void readerOfTheOutputAndOfAnotherTopicIsAwaitedWhileItWorks(boolean commits) {
+        try (PlayedShop shop = new PlayedShop()) {
+            shop.write("orders");
+            shop.receive("orders", "billing").commitSync();
+            shop.write("bills");
+            Consumer<String, String> mailer = shop.consumer("mailer");
+            mailer.subscribe(List.of("bills", "audit"));
+            assertThat(mailer.poll(LONG)).hasSize(1);
+
+            assertThat(awaitedIn(shop)).containsExactly("mailer");
+            shop.bills().eventually(PlayedShop.SHORT).hasRecords(1);
+
+            if (commits) {
+                mailer.commitSync();
+            } else {
+                PlayedShop.pollUntil(mailer, "it has polled again", () -> ClusterWork.firstLag(
+                                shop.cluster, shop.cluster.group("mailer").snapshot())
+                        .unread()
+                        .isEmpty());
+            }
+            assertThat(awaitedIn(shop)).isEmpty();
+        }
+    }
+
     @Test
-    void readerOfTheOutputAndOfAnotherTopicIsNotAwaited() {
+    void groupThatGoesOnWithARecordOfAnEarlierTestIsAwaited() throws Exception {
+        try (PlayedShop shop = new PlayedShop()) {
+            shop.write("audit");
+            try (AutoCloseable test = RunningTests.of(shop.cluster).begin("later")) {
+                shop.write("orders");
+                shop.receive("orders", "billing").commitSync();
+                shop.receive("audit", "audit");
+
+                assertThat(awaitedIn(shop)).containsExactly("audit");
+            }
+        }
+    }
+
+    private static List<String> awaitedIn(PlayedShop shop) {
+        return ClusterWork.obstacles(shop.cluster, List.of("orders"), List.of(), "bills", null).stream()
+                .filter(obstacle -> obstacle.weighs(Weight.IN_PROGRESS))
+                .map(Obstacle::subject)
+                .toList();
+    }
+
+    @Test
+    void readerOfTheOutputThatNobodyPollsIsNotAwaitedUntilTheTimeout() {
         try (PlayedShop shop = new PlayedShop()) {
             shop.write("orders");
             shop.write("bills");

@@ -108,17 +108,6 @@ final class Claims {
             count(java, holds ? Result.TRUE_AND_PASSED : Result.FALSE_AND_REJECTED);
         }
 
-        /** Claims that an assertion takes its argument for a mistake in the test. */
-        void isRefused(String java, Consumer<A> assertion) {
-            checks.add(() -> {
-                Throwable thrown = catchThrowable(() -> assertion.accept(start.get()));
-                if (!(thrown instanceof IllegalArgumentException)) {
-                    requireFailure(java, thrown);
-                }
-                count(java, Result.FALSE_AND_REJECTED);
-            });
-        }
-
         private void requirePass(String java, Consumer<A> assertion) {
             try {
                 assertion.accept(mayBeLate ? start.get().eventually(Wire.PATIENCE) : start.get());

@@ -94,11 +94,6 @@ final class GroupChecks {
         String where = arguments(List.of(topic, number));
         Long offset = application.committed.get(partition);
         group.passesIf(offset == null, "hasNotCommitted(" + where + ")", it -> it.hasNotCommitted(topic, number));
-        String mistyped = "" + topic.charAt(1) + topic.charAt(0) + topic.substring(2);
-        group.isRefused("hasNotCommitted('" + mistyped + "', 0)", it -> {
-            trial.traps.add(Trap.MISSPELLED_TOPIC);
-            it.hasNotCommitted(mistyped, 0);
-        });
         if (offset == null) {
             group.fails("hasCommitted(" + where + ", 0)", it -> it.hasCommitted(topic, number, 0));
         } else {

@@ -14,8 +14,7 @@ enum Trap {
     REMOVED_MEMBER(20),
     SPLIT_BATCH(15),
     ABORTED_INPUT(7),
-    LAG_WITHOUT_COMMIT(32),
-    MISSPELLED_TOPIC(1);
+    LAG_WITHOUT_COMMIT(32);
 
     final long seed;
 
