@@ -495,6 +495,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      */
     @Override
     public void close() {
+        UnusedWaits.onClose(this);
         services().closeWithNodes(clients);
     }
 

@@ -47,6 +47,7 @@ public final class RunningTests {
                 running.remove(test);
             }
             test.start.close();
+            UnusedWaits.onEnd(cluster, test);
         };
     }
 

@@ -41,6 +41,11 @@ public final class ClusterAssert extends WaitingAssert<ClusterAssert, Cluster> {
     }
 
     @Override
+    Cluster cluster() {
+        return actual;
+    }
+
+    @Override
     ClusterAssert waiting(@Nullable Patience patience) {
         return new ClusterAssert(actual, patience);
     }

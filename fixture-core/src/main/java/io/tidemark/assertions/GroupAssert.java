@@ -1,5 +1,6 @@
 package io.tidemark.assertions;
 
+import io.tidemark.Cluster;
 import io.tidemark.GroupHandle;
 import io.tidemark.TopicHandle;
 import io.tidemark.account.Mismatch;
@@ -47,6 +48,11 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
 
     GroupAssert(GroupHandle group, @Nullable Patience patience) {
         super(group, GroupAssert.class, patience);
+    }
+
+    @Override
+    Cluster cluster() {
+        return actual.cluster();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.tidemark.assertions;
 
+import io.tidemark.Cluster;
 import io.tidemark.ClusterMetrics;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.NotYet;
@@ -36,6 +37,11 @@ public final class MetricsAssert extends WaitingAssert<MetricsAssert, ClusterMet
 
     MetricsAssert(ClusterMetrics metrics, @Nullable Patience patience) {
         super(metrics, MetricsAssert.class, patience);
+    }
+
+    @Override
+    Cluster cluster() {
+        return actual.cluster();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.tidemark.assertions;
 
+import io.tidemark.Cluster;
 import io.tidemark.PartitionHandle;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.state.PartitionState;
@@ -24,6 +25,11 @@ public final class PartitionAssert extends WaitingAssert<PartitionAssert, Partit
 
     PartitionAssert(PartitionHandle partition, @Nullable Patience patience) {
         super(partition, PartitionAssert.class, patience);
+    }
+
+    @Override
+    Cluster cluster() {
+        return actual.cluster();
     }
 
     @Override

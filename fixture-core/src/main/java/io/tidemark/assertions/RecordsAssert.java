@@ -118,7 +118,7 @@ public final class RecordsAssert<K, V> {
     }
 
     /** Other exceptions count as a miss too: {@code list.get(0)} throws one until the first record has come. */
-    private static Optional<Throwable> failureOf(Runnable assertions) {
+    static Optional<Throwable> failureOf(Runnable assertions) {
         try {
             assertions.run();
             return Optional.empty();
@@ -127,7 +127,7 @@ public final class RecordsAssert<K, V> {
         }
     }
 
-    private static String textOf(Throwable failure) {
+    static String textOf(Throwable failure) {
         String text = failure instanceof AssertionError && failure.getMessage() != null
                 ? failure.getMessage().strip()
                 : "The assertions have thrown " + failure;

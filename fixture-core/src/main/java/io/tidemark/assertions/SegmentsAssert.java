@@ -1,5 +1,6 @@
 package io.tidemark.assertions;
 
+import io.tidemark.Cluster;
 import io.tidemark.ReplicaSegments;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
@@ -35,6 +36,11 @@ import org.jspecify.annotations.Nullable;
 public final class SegmentsAssert extends WaitingAssert<SegmentsAssert, ReplicaSegments> {
     SegmentsAssert(ReplicaSegments segments, @Nullable Patience patience) {
         super(segments, SegmentsAssert.class, patience);
+    }
+
+    @Override
+    Cluster cluster() {
+        return actual.partition().cluster();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.tidemark.assertions;
 
+import io.tidemark.Cluster;
 import io.tidemark.PartitionTiers;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
@@ -25,6 +26,11 @@ import org.jspecify.annotations.Nullable;
 public final class TiersAssert extends WaitingAssert<TiersAssert, PartitionTiers> {
     TiersAssert(PartitionTiers tiers, @Nullable Patience patience) {
         super(tiers, TiersAssert.class, patience);
+    }
+
+    @Override
+    Cluster cluster() {
+        return actual.partition().cluster();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.tidemark.assertions;
 
+import io.tidemark.Cluster;
 import io.tidemark.RunningTests;
 import io.tidemark.TopicHandle;
 import io.tidemark.account.Mismatch;
@@ -53,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 @ApiStatus.Stable
-public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
+public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> implements ResultNeeded.OfTopic {
     private final RecordSelection selection;
     private final @Nullable AwaitedInput input;
 
@@ -69,13 +70,19 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
     }
 
     @Override
+    Cluster cluster() {
+        return actual.cluster();
+    }
+
+    @Override
     TopicAssert waiting(@Nullable Patience patience) {
         return new TopicAssert(actual, selection, patience, input);
     }
 
     /**
      * Makes each of the following assertions wait for proof that the application has processed its input, and then check the
-     * topic once. Use it for "nothing was sent" and for "exactly these records".
+     * topic once. Use it for "nothing was sent" and for "exactly these records". It does not wait by itself: to wait only, let
+     * {@link #exists()} follow it.
      *
      * <pre>{@code
      * producer.send(new ProducerRecord<>("orders", "order-2", "cancelled"));
@@ -95,10 +102,11 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
      * @param moreTopics other input, or intermediate topics; if one of them has records, a group must read it too
      * @throws io.tidemark.errors.UnsupportedByBackendException on a backend that does not show the requests of clients
      */
+    @Override
     public TopicAssert whenProcessed(String inputTopic, String... moreTopics) {
         isNotNull();
         actual.cluster().require(Capability.REQUEST_FAULTS);
-        return of(
+        TopicAssert waiting = of(
                 selection,
                 new AwaitedInput(
                         Stream.of(
@@ -109,6 +117,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
                                 .distinct()
                                 .toList(),
                         input == null ? List.of() : input.groups()));
+        return expectingUseOf(waiting, "whenProcessed(...)");
     }
 
     /**
@@ -122,6 +131,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
      *
      * @throws IllegalStateException if {@code whenProcessed} does not come before it
      */
+    @Override
     public TopicAssert byGroups(String groupId, String... moreGroupIds) {
         if (input == null) {
             throw new IllegalStateException(
@@ -133,6 +143,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
         return of(selection, new AwaitedInput(input.topics(), List.copyOf(groups)));
     }
 
+    @Override
     boolean awaitsProof() {
         return input != null;
     }
@@ -218,6 +229,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> {
         isNotNull();
         TopicAssert same = new TopicAssert(actual, selected, patience(), awaited);
         same.info.description(info.description());
+        same.onUse = onUse;
         return same;
     }
 

@@ -1,5 +1,6 @@
 package io.tidemark.assertions;
 
+import io.tidemark.Cluster;
 import io.tidemark.ClusterNode;
 import io.tidemark.TransactionHandle;
 import io.tidemark.assertions.Verdict.Met;
@@ -32,6 +33,11 @@ public final class TransactionAssert extends WaitingAssert<TransactionAssert, Tr
 
     TransactionAssert(TransactionHandle transaction, @Nullable Patience patience) {
         super(transaction, TransactionAssert.class, patience);
+    }
+
+    @Override
+    Cluster cluster() {
+        return actual.cluster();
     }
 
     @Override

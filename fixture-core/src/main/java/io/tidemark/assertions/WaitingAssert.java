@@ -1,5 +1,7 @@
 package io.tidemark.assertions;
 
+import io.tidemark.Cluster;
+import io.tidemark.UnusedWaits;
 import io.tidemark.account.Mismatch;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.diagnosis.FailedAssertions;
@@ -7,7 +9,6 @@ import io.tidemark.secrets.Secrets;
 import io.tidemark.state.RecordText;
 import java.time.Duration;
 import java.util.List;
-import org.assertj.core.api.AbstractAssert;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * is repeated until it holds, the time is up, or it can no longer become true: the cluster is closed, the topic is
  * deleted, or a value that only rises is already higher than expected. A stopped node does not end the wait, because a
  * test may restart it. One that has {@linkplain io.tidemark.Cluster#requireNoHalt() halted by itself} does. After
- * {@link #throughout} an assertion must hold now, and for a time.
+ * {@link #throughout} an assertion must hold now, and for a time. Neither method does anything unless an assertion follows it.
  *
  * <pre>{@code
  * assertThat(cluster.partition("orders", 0)).eventually().hasHighWatermark(3);                      // 20 s at most
@@ -27,11 +28,15 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the type of the object that is checked
  */
 @ApiStatus.Stable
-public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends AbstractAssert<A, T> {
+public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends RepeatingAssert<A, T>
+        implements ResultNeeded.OfState {
     static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private final @Nullable Patience patience;
     private boolean hasChecked;
+
+    /** Withdraws the warning about the last wait of this chain. */
+    Runnable onUse = () -> {};
 
     WaitingAssert(T actual, Class<A> type, @Nullable Patience patience) {
         super(actual, type);
@@ -39,6 +44,7 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Ab
     }
 
     /** Makes each of the following assertions wait until it holds, for at most 20 seconds each. */
+    @Override
     public A eventually() {
         return eventually(PATIENCE);
     }
@@ -48,13 +54,14 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Ab
      *
      * @param timeout how long each assertion waits at most
      */
+    @Override
     public A eventually(Duration timeout) {
         if (patience instanceof Throughout && !hasChecked) {
             throw new IllegalStateException(
                     "No assertion stands between throughout(...) and eventually(), so nothing would"
                             + " be checked for that time. Write for example eventually().hasLeader(1).throughout(time).hasLeader(1)");
         }
-        return with(new Eventually(timeout));
+        return with(new Eventually(timeout), "eventually()");
     }
 
     /**
@@ -76,26 +83,50 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Ab
      *   <li>the state and the partitions of a transaction.
      * </ul>
      *
-     * <p>Other values, such as metrics, are only read. That misses no change of a value that only rises, such as a high
+     * <p>Other values, such as metrics and those in {@code satisfies}, are only read. That misses no change of a value that only rises, such as a high
      * watermark.
      *
      * @param time how long each assertion is checked, one after the other. It is real time, which
      *     {@linkplain io.tidemark.ClusterClock#advance advancing the clock} does not shorten.
      * @throws IllegalArgumentException if the time is shorter than a millisecond
      */
+    @Override
     public A throughout(Duration time) {
         if (time.compareTo(Duration.ofMillis(1)) < 0) {
             throw new IllegalArgumentException("Cannot check an assertion throughout [" + time + "]: use 1 ms or more");
         }
-        return with(new Throughout(time));
+        return with(new Throughout(time), "throughout(...)");
     }
 
-    private A with(Patience other) {
+    private A with(Patience other, String method) {
         isNotNull();
         A waiting = waiting(other);
         waiting.info.description(info.description());
-        return waiting;
+        return expectingUseOf(waiting, method);
     }
+
+    /** Returns the next link of the chain, and causes a warning unless an assertion follows it. */
+    A expectingUseOf(A next, String method) {
+        onUse.run();
+        next.onUse = UnusedWaits.note(cluster(), method, WaitingAssert.class);
+        return next;
+    }
+
+    @Override
+    protected A verify(Runnable assertion) {
+        if (patience == null && !awaitsProof()) {
+            assertion.run();
+        } else {
+            new InheritedCheck(assertion).verify(this, String.valueOf(actual));
+        }
+        return myself;
+    }
+
+    boolean awaitsProof() {
+        return false;
+    }
+
+    abstract Cluster cluster();
 
     /** Returns the same assertions on the same object, with another patience. */
     abstract A waiting(@Nullable Patience patience);
@@ -111,6 +142,7 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Ab
 
     <S> A check(Subject<S> subject, Expectation<S> expectation, @Nullable Patience patience) {
         hasChecked = true;
+        onUse.run();
         UnmetExpectation unmet = subject.unmet(expectation, patience);
         if (unmet != null) {
             String message = RecordText.legible(unmet.message());

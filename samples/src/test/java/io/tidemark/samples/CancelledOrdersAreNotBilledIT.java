@@ -1,6 +1,7 @@
 package io.tidemark.samples;
 
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.tidemark.Cluster;
@@ -9,6 +10,7 @@ import io.tidemark.junit5.Topic;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.CommitFailedException;
@@ -66,6 +68,29 @@ class CancelledOrdersAreNotBilledIT {
                     .withMessageContaining("order-3=bill");
             story.tell("A test that first waits until the order is processed finds the bill.")
                     .end();
+        }
+    }
+
+    @Test
+    @KafkaCluster(topics = {@Topic(name = "orders"), @Topic(name = "bills")})
+    void orderIsStoredWhenItIsProcessed(Cluster cluster, Producer<String, String> producer) throws Exception {
+        Repository repository = new Repository();
+        try (Billing billing = new Billing(cluster, repository.rows::add, new CountDownLatch(0))) {
+            producer.send(new ProducerRecord<>("orders", "order-1", "book")).get();
+
+            // docs: wait before a query
+            assertThat(cluster.topic("orders")).whenProcessed("orders").exists();
+            assertThat(repository.findAll()).containsExactly("book");
+            // docs: end
+        }
+    }
+
+    /** Stands for the database of the application. */
+    private static final class Repository {
+        private final List<String> rows = new CopyOnWriteArrayList<>();
+
+        List<String> findAll() {
+            return List.copyOf(rows);
         }
     }
 

@@ -309,6 +309,13 @@ class DocsFeaturesIT {
 
         assertThat(orders).throughout(Duration.ofMillis(500)).hasLastStableOffset(0);
         // docs: end
+
+        // docs: several facts throughout
+        assertThat(cluster).throughout(Duration.ofMillis(500)).satisfies(same -> {
+            assertThat(orders).hasLastStableOffset(0);
+            assertThat(cluster.transaction("billing")).hasState("Ongoing");
+        });
+        // docs: end
     }
 
     @Test

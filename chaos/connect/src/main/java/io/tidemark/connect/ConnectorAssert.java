@@ -1,5 +1,7 @@
 package io.tidemark.connect;
 
+import io.tidemark.UnusedWaits;
+import io.tidemark.assertions.RepeatingAssert;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.connect.ConnectorState.State;
 import java.time.Duration;
@@ -7,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.assertj.core.api.AbstractAssert;
 
 /**
  * Assertions on a connector. Each checks once, or after {@link #eventually()} until it holds. All of them fail if the
@@ -18,8 +19,11 @@ import org.assertj.core.api.AbstractAssert;
  * }</pre>
  */
 @ApiStatus.Stable
-public final class ConnectorAssert extends AbstractAssert<ConnectorAssert, ConnectorHandle> {
+public final class ConnectorAssert extends RepeatingAssert<ConnectorAssert, ConnectorHandle> {
     private final Duration timeout;
+
+    /** Withdraws the warning about the last wait of this chain. */
+    private Runnable onUse = () -> {};
 
     private ConnectorAssert(ConnectorHandle connector, Duration timeout) {
         super(connector, ConnectorAssert.class);
@@ -31,15 +35,39 @@ public final class ConnectorAssert extends AbstractAssert<ConnectorAssert, Conne
     }
 
     /** Makes each of the following assertions wait until it holds, for at most 90 seconds each. */
+    @Override
     public ConnectorAssert eventually() {
         return eventually(Polling.TIMEOUT);
     }
 
     /** Makes each of the following assertions wait until it holds, for at most this time each. */
+    @Override
     public ConnectorAssert eventually(Duration most) {
+        isNotNull();
         ConnectorAssert waiting = new ConnectorAssert(actual, most);
         waiting.info.description(info.description());
+        onUse.run();
+        waiting.onUse = UnusedWaits.note(actual.workers().cluster(), "eventually()", ConnectorAssert.class);
         return waiting;
+    }
+
+    @Override
+    protected ConnectorAssert verify(Runnable assertion) {
+        onUse.run();
+        if (timeout.isZero() || !actual.workers().until(timeout, () -> passes(assertion), passed -> passed)) {
+            assertion.run();
+        }
+        return this;
+    }
+
+    private static boolean passes(Runnable assertion) {
+        try {
+            assertion.run();
+            return true;
+        } catch (AssertionError | RuntimeException e) {
+            // The run after the timeout reports it.
+            return false;
+        }
     }
 
     /** Passes if the connector and all its tasks run. Fails if it has no task, or one on a killed worker. */
@@ -101,6 +129,7 @@ public final class ConnectorAssert extends AbstractAssert<ConnectorAssert, Conne
 
     private <T> ConnectorAssert check(String expected, Function<ConnectorHandle, T> read, Predicate<T> condition) {
         isNotNull();
+        onUse.run();
         Optional<String> mismatch = actual.workers().until(timeout, () -> mismatch(read, condition), Optional::isEmpty);
         if (mismatch.isPresent()) {
             throw failure(

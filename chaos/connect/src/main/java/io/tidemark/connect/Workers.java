@@ -1,6 +1,7 @@
 package io.tidemark.connect;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.Cluster;
 import io.tidemark.ClusterSecrets;
 import io.tidemark.secrets.JsonStrings;
 import java.net.URI;
@@ -27,6 +28,10 @@ final class Workers {
 
     Workers(WorkerSetup setup) {
         this.setup = setup;
+    }
+
+    Cluster cluster() {
+        return setup.cluster();
     }
 
     /** Starts a worker without waiting for it. */

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.zip.ZipInputStream;
@@ -62,6 +63,18 @@ class ConnectorIT {
         connect.connectors().forEach(name -> connect.connector(name).delete());
         assertThat(connect.connectors()).isEmpty();
         assertThat(cluster.services().all()).containsExactly(connect);
+    }
+
+    @Test
+    void methodsOfAssertJWaitAfterEventually() {
+        ConnectorHandle sink =
+                connect.create("copy", LineSink.class, Map.of("topics", topic, "file", lines.toString()));
+        AtomicInteger looks = new AtomicInteger();
+
+        assertThat(sink).eventually().matches(same -> looks.incrementAndGet() == 3);
+        assertThatThrownBy(
+                        () -> assertThat(sink).eventually(Duration.ofMillis(1)).matches(same -> false, "never true"))
+                .hasMessageContaining("never true");
     }
 
     @Test
