@@ -94,6 +94,8 @@ final class GroupChecks {
         String where = arguments(List.of(topic, number));
         Long offset = application.committed.get(partition);
         group.passesIf(offset == null, "hasNotCommitted(" + where + ")", it -> it.hasNotCommitted(topic, number));
+        String similar = "" + topic.charAt(1) + topic.charAt(0) + topic.substring(2);
+        group.passes("hasNotCommitted('" + similar + "', 0)", it -> it.hasNotCommitted(similar, 0));
         if (offset == null) {
             group.fails("hasCommitted(" + where + ", 0)", it -> it.hasCommitted(topic, number, 0));
         } else {
