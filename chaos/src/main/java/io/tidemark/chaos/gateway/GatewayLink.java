@@ -33,7 +33,10 @@ final class GatewayLink implements Exchange.Connection {
     private final Gateway gateway;
     private final Link client;
     private final Link broker;
+    /** The forwarded requests that the broker has not answered. */
     private final Deque<Sent> unanswered = new ArrayDeque<>();
+    /** The forwarded and the refused requests, until their answers are delivered. A held answer keeps its turn here. */
+    private final Deque<Sent> undelivered = new ArrayDeque<>();
     /** The requests whose answers the client still expects, held ones too, by correlation id. */
     private final Map<Integer, ByteBuf> expected = new LinkedHashMap<>();
 
@@ -41,7 +44,7 @@ final class GatewayLink implements Exchange.Connection {
     private boolean isReset;
 
     /**
-     * A request that was forwarded to the broker.
+     * A request that was forwarded to the broker, or refused.
      *
      * @param subject the group or the transactional id; empty for other requests
      */
@@ -113,29 +116,34 @@ final class GatewayLink implements Exchange.Connection {
         }
         pass(() -> {
             if (hasAnswer) {
-                unanswered.add(sent);
+                undelivered.add(sent);
             } else {
                 expected.remove(sent.correlationId());
             }
-            if (exchange.refusal() == null && shortened != null) {
+            if (exchange.refusal() != null) {
+                answerRefused();
+                return;
+            }
+            if (hasAnswer) {
+                unanswered.add(sent);
+            }
+            if (shortened != null) {
                 broker.send(RequestFrames.encode(
                         apiKey, sent.version(), sent.correlationId(), exchange.clientId(), shortened));
-            } else if (exchange.refusal() == null) {
+            } else {
                 forward(broker, frame);
             }
-            answerRefused();
         });
     }
 
     /** Answers the refused requests whose turn has come: clients expect answers in the order of their requests. */
     private void answerRefused() {
-        while (!unanswered.isEmpty()) {
-            ApiMessage refusal = unanswered.element().exchange().refusal();
+        while (!undelivered.isEmpty()) {
+            ApiMessage refusal = undelivered.element().exchange().refusal();
             if (refusal == null) {
                 return;
             }
-            Sent sent = unanswered.remove();
-            pass(() -> answer(sent, refusal));
+            answer(undelivered.remove(), refusal);
         }
     }
 
@@ -168,7 +176,6 @@ final class GatewayLink implements Exchange.Connection {
                 }
                 pass(() -> deliver(sent, answer, frame));
             });
-            answerRefused();
         }
     }
 
@@ -179,11 +186,14 @@ final class GatewayLink implements Exchange.Connection {
             expected.remove(sent.correlationId());
             forward(client, frame);
         }
+        undelivered.remove(sent);
+        answerRefused();
     }
 
     private @Nullable Sent requestOf(int correlationId) {
         Sent sent = unanswered.poll();
         while (sent != null && sent.correlationId() != correlationId) {
+            undelivered.remove(sent);
             sent = unanswered.poll();
         }
         return sent;
