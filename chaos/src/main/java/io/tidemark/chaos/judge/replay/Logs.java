@@ -2,15 +2,21 @@ package io.tidemark.chaos.judge.replay;
 
 import io.tidemark.Cluster;
 import io.tidemark.errors.ClusterException;
+import io.tidemark.secrets.KnownSecrets;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
+import org.slf4j.LoggerFactory;
 
 /** The committed records of a cluster. It reads a partition again only when its last stable offset has moved. */
 final class Logs {
+    /** Far more than a replayed test may write. The search for secrets is slow. */
+    private static final int MOST_SEARCHED_OFFSETS = 10_000;
+
     private final Cluster cluster;
     private final Map<String, Long> stableOffsets = new HashMap<>();
     private final Map<String, List<ReplicaRecord>> records = new HashMap<>();
@@ -47,6 +53,31 @@ final class Logs {
             }
         }
         return records.getOrDefault(partition.name(), List.of());
+    }
+
+    /** Makes the secrets in the newest records known, also in aborted ones: the application may print them without their names. */
+    void noteSecrets(ToLongFunction<PartitionState> fromOffset) {
+        for (PartitionState partition : partitions()) {
+            long endOffset = partition.highWatermark().orElse(0);
+            long first = Math.max(fromOffset.applyAsLong(partition), endOffset - MOST_SEARCHED_OFFSETS);
+            if (first < endOffset) {
+                noteSecrets(partition, first);
+            }
+        }
+    }
+
+    private void noteSecrets(PartitionState partition, long fromOffset) {
+        try {
+            cluster.partition(partition.topic(), partition.partition())
+                    .forEachRecordOn(partition.leader().orElseThrow(), record -> {
+                        if (record.offset() >= fromOffset) {
+                            KnownSecrets.noteRecord(record);
+                        }
+                    });
+        } catch (RuntimeException e) {
+            // A log that the test has damaged must not fail it.
+            LoggerFactory.getLogger(Logs.class).debug("Cannot search {} for secrets", partition.name(), e);
+        }
     }
 
     /** A crash of a leader may put another record at an offset. */

@@ -23,10 +23,13 @@ import io.tidemark.chaos.judge.restore.StoreGuard;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
 import io.tidemark.chaos.judge.run.RunScope;
 import io.tidemark.chaos.judge.run.Waits;
+import io.tidemark.secrets.Secrets;
 import io.tidemark.spi.TestReplayer;
 import io.tidemark.spi.TestReplayer.Demands;
 import io.tidemark.state.GroupState;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -81,6 +84,7 @@ final class Replaying {
         String obstacle = "";
         try {
             awaitOwnWork();
+            new Logs(cluster).noteSecrets(partition -> 0);
             Set<String> reading = readingGroups();
             Set<String> paused = new HashSet<>();
             try (RunScope scope = new RunScope(cluster, true);
@@ -101,7 +105,10 @@ final class Replaying {
                     .map(TestRecording::reasonOf)
                     .distinct()
                     .collect(Collectors.joining(". Also, "));
-            LoggerFactory.getLogger(Replaying.class).debug("{} is not replayed to its end", name, e);
+            StringWriter trace = new StringWriter();
+            e.printStackTrace(new PrintWriter(trace));
+            LoggerFactory.getLogger(Replaying.class)
+                    .debug("{} is not replayed to its end: {}", name, Secrets.KNOWN.hide(trace.toString()));
         }
         if (obstacle.isEmpty() && results.isEmpty()) {
             obstacle = "its application reads none of the records that it sends";

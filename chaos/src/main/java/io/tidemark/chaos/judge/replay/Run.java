@@ -153,6 +153,7 @@ final class Run implements AutoCloseable {
         try (copy;
                 gateways) {
             instances.close();
+            logs.noteSecrets(this::startOf);
         }
     }
 }
