@@ -95,13 +95,17 @@ public final class SegmentSource {
         /**
          * Moves to the next batch. Returns false at the end.
          *
-         * @throws CorruptBatchException if the next bytes are not a batch
+         * @throws CorruptBatchException if the next bytes are not a batch of this segment
          */
         public boolean next() throws IOException {
             boolean moved = scanner.next();
             String defect = scanner.defect();
             if (defect != null) {
                 throw new CorruptBatchException(defect);
+            }
+            if (moved && header().nextOffset() > endOffset) {
+                throw new CorruptBatchException("In " + segment + " at byte " + scanner.position()
+                        + ": a batch ends at offset " + header().lastOffset() + "; expected less than " + endOffset);
             }
             return moved;
         }
@@ -112,19 +116,18 @@ public final class SegmentSource {
         }
 
         /**
-         * Reads the whole current batch into a new buffer.
+         * Reads the whole current batch into a new buffer. Like Kafka's cleaner, this does not verify the checksum.
          *
-         * @throws CorruptBatchException if its checksum is wrong; otherwise damaged records could be rewritten with a
-         *     valid checksum
+         * @throws CorruptBatchException if the file ends inside the batch
          */
         public RecordBatch batch() throws IOException {
             ByteBuffer bytes = ByteBuffer.allocate(scanner.header().sizeInBytes());
             segment.file().read(bytes, scanner.position());
             ByteBuf whole = Unpooled.wrappedBuffer(bytes.flip());
             RecordBatch batch = new RecordBatch(whole, 0);
-            if (whole.readableBytes() != scanner.header().sizeInBytes() || !batch.isValid()) {
+            if (whole.readableBytes() != scanner.header().sizeInBytes()) {
                 throw new CorruptBatchException("In " + segment + " at byte " + scanner.position()
-                        + ": the batch at offset " + scanner.header().baseOffset() + " has a wrong checksum");
+                        + ": the batch at offset " + scanner.header().baseOffset() + " is incomplete");
             }
             return batch;
         }

@@ -19,6 +19,7 @@ public final class RetainedBatch {
      *
      * @param records at least one record of this batch, in order
      * @param deleteHorizonMs the time after which its tombstones or its marker are deleted, -1 for none (KIP-534)
+     * @throws CorruptBatchException if damage has given a record an offset outside of the batch
      */
     public static ByteBuf of(RecordBatch batch, List<LogRecord> records, long deleteHorizonMs) {
         RecordBatchBuilder builder = new RecordBatchBuilder()
@@ -37,6 +38,10 @@ public final class RetainedBatch {
             builder.control();
         }
         for (LogRecord record : records) {
+            if (record.offset() < batch.baseOffset() || record.offset() > batch.lastOffset()) {
+                throw new CorruptBatchException("A record has offset " + record.offset() + "; expected "
+                        + batch.baseOffset() + " to " + batch.lastOffset() + ", as its batch has");
+            }
             builder.atOffsetDelta((int) (record.offset() - batch.baseOffset()))
                     .add(record.timestamp(), bytesOf(record.key()), bytesOf(record.value()), record.headers());
         }

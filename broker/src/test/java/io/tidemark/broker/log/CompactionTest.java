@@ -395,13 +395,31 @@ class CompactionTest {
     }
 
     @Test
-    void aDamagedBatchIsNotGivenARightChecksum() throws IOException {
+    void anOutdatedRecordWithAWrongChecksumIsRemoved() throws IOException {
         try (CompactionBench bench = CompactionBench.in(folder)) {
             bench.put("a", "1");
             bench.put("a", "2");
             bench.rollWithFiller();
             byte[] bytes = Files.readAllBytes(bench.logs.file(FIRST_LOG));
-            bytes[65] ^= 0x55;
+            assertThat(bytes[68]).isEqualTo((byte) '1');
+            bytes[68] = 'X';
+            Files.write(bench.logs.file(FIRST_LOG), bytes);
+            bench.clean();
+
+            assertThat(bench.dataRecords()).isEqualTo(Map.of(1L, "a=2"));
+        }
+    }
+
+    /** The positions are those of the length of a key, and of the last offset of the segment's last batch. */
+    @ParameterizedTest
+    @ValueSource(ints = {65, 96})
+    void aDamagedLengthOrOffsetStopsTheCompaction(int position) throws IOException {
+        try (CompactionBench bench = CompactionBench.in(folder)) {
+            bench.put("a", "1");
+            bench.put("a", "2");
+            bench.rollWithFiller();
+            byte[] bytes = Files.readAllBytes(bench.logs.file(FIRST_LOG));
+            bytes[position] ^= 0x55;
             Files.write(bench.logs.file(FIRST_LOG), bytes);
             bench.clean();
 
