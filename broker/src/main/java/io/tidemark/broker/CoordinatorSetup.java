@@ -5,8 +5,10 @@ import io.tidemark.broker.coordinator.CoordinatorShard;
 import io.tidemark.broker.coordinator.runtime.CoordinatorRuntime;
 import io.tidemark.broker.protocol.CoordinatorRecordTypes;
 import io.tidemark.broker.quorum.MetadataSource;
+import io.tidemark.broker.record.CompressionType;
 import io.tidemark.broker.replication.HostedCoordinatorLog;
 import io.tidemark.broker.replication.HostedPartitions;
+import java.util.Objects;
 import java.util.function.IntFunction;
 
 /**
@@ -17,13 +19,15 @@ import java.util.function.IntFunction;
  * @param configuredPartitions the number of partitions that the topic will have, used until it exists
  * @param commitTimeoutMs how long to wait until records are committed
  * @param loadBufferBytes the number of bytes to read at a time while a coordinator loads
+ * @param codecId the id of the compression type that is configured for the records
  */
 record CoordinatorSetup(
         String topic,
         CoordinatorRecordTypes recordTypes,
         int configuredPartitions,
         long commitTimeoutMs,
-        int loadBufferBytes) {
+        int loadBufferBytes,
+        int codecId) {
     /**
      * Creates the runtime, which has to be started, and the access to it.
      *
@@ -32,7 +36,12 @@ record CoordinatorSetup(
     <S extends CoordinatorShard> CoordinatorAccess<S> create(
             NodeContext context, HostedPartitions partitions, MetadataSource metadata, IntFunction<S> shards) {
         CoordinatorRuntime<S> runtime = new CoordinatorRuntime<>(
-                new CoordinatorRuntime.Topic(topic, recordTypes, commitTimeoutMs, loadBufferBytes),
+                new CoordinatorRuntime.Topic(
+                        topic,
+                        recordTypes,
+                        commitTimeoutMs,
+                        loadBufferBytes,
+                        Objects.requireNonNull(CompressionType.forId(codecId))),
                 shards,
                 new HostedCoordinatorLog(partitions),
                 context.loop(),

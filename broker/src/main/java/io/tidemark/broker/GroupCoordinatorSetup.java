@@ -21,7 +21,8 @@ final class GroupCoordinatorSetup {
                 GroupRecordTypes.INSTANCE,
                 values.intValue(BrokerConfigs.OFFSETS_TOPIC_NUM_PARTITIONS),
                 values.longValue(BrokerConfigs.OFFSETS_COMMIT_TIMEOUT_MS),
-                values.intValue(BrokerConfigs.OFFSETS_LOAD_BUFFER_SIZE));
+                values.intValue(BrokerConfigs.OFFSETS_LOAD_BUFFER_SIZE),
+                values.intValue(BrokerConfigs.OFFSETS_TOPIC_COMPRESSION_CODEC));
         return setup.create(
                 context,
                 partitions,

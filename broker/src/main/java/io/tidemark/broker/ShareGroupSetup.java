@@ -40,7 +40,8 @@ final class ShareGroupSetup {
                 ShareRecordTypes.INSTANCE,
                 values.intValue("share.coordinator.state.topic.num.partitions"),
                 values.intValue("share.coordinator.write.timeout.ms"),
-                values.intValue("share.coordinator.load.buffer.size"));
+                values.intValue("share.coordinator.load.buffer.size"),
+                values.intValue("share.coordinator.state.topic.compression.codec"));
         ShareCoordinatorSettings settings = ShareCoordinatorSettings.of(values);
         this.coordinators =
                 setup.create(context, partitions, quorum.metadata(), partition -> new ShareCoordinator(settings));

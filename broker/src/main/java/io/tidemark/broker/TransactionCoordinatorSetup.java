@@ -14,6 +14,7 @@ import io.tidemark.broker.group.GroupCoordinator;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.transaction.TransactionRecordTypes;
 import io.tidemark.broker.quorum.BrokerQuorum;
+import io.tidemark.broker.record.CompressionType;
 import io.tidemark.broker.replication.HostedPartitions;
 import io.tidemark.broker.transaction.TransactionCoordinator;
 import io.tidemark.broker.transaction.TransactionSettings;
@@ -37,7 +38,8 @@ final class TransactionCoordinatorSetup {
                 TransactionRecordTypes.INSTANCE,
                 values.intValue(BrokerConfigs.TRANSACTION_STATE_LOG_NUM_PARTITIONS),
                 values.longValue(BrokerConfigs.REQUEST_TIMEOUT_MS),
-                values.intValue(BrokerConfigs.TRANSACTION_STATE_LOG_LOAD_BUFFER_SIZE));
+                values.intValue(BrokerConfigs.TRANSACTION_STATE_LOG_LOAD_BUFFER_SIZE),
+                CompressionType.NONE.id());
         this.transactions = setup.create(
                 context,
                 partitions,

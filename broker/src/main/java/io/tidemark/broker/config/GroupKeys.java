@@ -66,7 +66,7 @@ final class GroupKeys {
         keys.add("offsets.load.buffer.size", INT, "5242880", atLeast(1));
         keys.add("offsets.retention.check.interval.ms", LONG, "600000", atLeast(1));
         keys.add("offsets.retention.minutes", INT, "10080", atLeast(1));
-        keys.add("offsets.topic.compression.codec", INT, "0", between(0, 4)).with(MissingFeatures.COORDINATOR_BATCHES);
+        keys.add("offsets.topic.compression.codec", INT, "0", between(0, 4));
         keys.add("offsets.topic.num.partitions", INT, "50", atLeast(1));
         keys.add("offsets.topic.replication.factor", SHORT, "3", atLeast(1));
         keys.add("offsets.topic.segment.bytes", INT, "104857600", atLeast(1));

@@ -61,8 +61,7 @@ final class ShareGroupKeys {
         keys.add("share.coordinator.cold.partition.snapshot.interval.ms", INT, "300000", atLeast(1));
         keys.add("share.coordinator.load.buffer.size", INT, "5242880", atLeast(1));
         keys.add("share.coordinator.snapshot.update.records.per.snapshot", INT, "500", between(0, 500));
-        keys.add("share.coordinator.state.topic.compression.codec", INT, "0", between(0, 4))
-                .with(MissingFeatures.COORDINATOR_BATCHES);
+        keys.add("share.coordinator.state.topic.compression.codec", INT, "0", between(0, 4));
         keys.add("share.coordinator.state.topic.min.isr", SHORT, "2", atLeast(1));
         keys.add("share.coordinator.state.topic.num.partitions", INT, "50", atLeast(1));
         keys.add("share.coordinator.state.topic.prune.interval.ms", INT, "300000", atLeast(1));

@@ -61,6 +61,15 @@ public interface CoordinatorLog {
     boolean isUnderMinIsr(TopicPartition partition, int leaderEpoch) throws CoordinatorLogException;
 
     /**
+     * Returns the topic's {@code max.message.bytes}, which {@link #append} does not check.
+     *
+     * @throws CoordinatorLogException if this node does not lead the partition in that epoch
+     */
+    default int maxBatchBytes(TopicPartition partition, int leaderEpoch) throws CoordinatorLogException {
+        return Integer.MAX_VALUE;
+    }
+
+    /**
      * Returns the offsets of a partition's log.
      *
      * @throws CoordinatorLogException if this node does not lead the partition in that epoch

@@ -130,6 +130,11 @@ public final class HostedCoordinatorLog implements CoordinatorLog {
     }
 
     @Override
+    public int maxBatchBytes(TopicPartition partition, int leaderEpoch) throws CoordinatorLogException {
+        return led(partition, leaderEpoch).log().config().maxMessageBytes();
+    }
+
+    @Override
     public Bounds bounds(TopicPartition partition, int leaderEpoch) throws CoordinatorLogException {
         HostedPartition led = led(partition, leaderEpoch);
         return new Bounds(led.logStartOffset(), led.highWatermark(), led.logEndOffset());

@@ -11,6 +11,7 @@ import io.tidemark.broker.metadata.MetadataImage;
 import io.tidemark.broker.metadata.MetadataListener;
 import io.tidemark.broker.protocol.CoordinatorRecordTypes;
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.broker.record.CompressionType;
 import io.tidemark.broker.record.TransactionMarker;
 import io.tidemark.broker.time.Clock;
 import io.tidemark.broker.time.Loop;
@@ -54,15 +55,7 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> implements Met
         this.topic = topic.name();
         this.shards = shards;
         this.log = log;
-        this.surroundings = new ShardHost.ShardContext(
-                topic.recordTypes(),
-                log,
-                loop,
-                clock,
-                runningTimeMs,
-                () -> image,
-                topic.commitTimeoutMs(),
-                topic.loadBufferBytes());
+        this.surroundings = new ShardHost.ShardContext(topic, log, loop, clock, runningTimeMs, () -> image);
     }
 
     /**
@@ -72,8 +65,18 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> implements Met
      * @param recordTypes the types of its records
      * @param commitTimeoutMs the commit timeout for records that a shard writes at a deadline, without a request
      * @param loadBufferBytes the number of bytes to read at a time while a shard loads
+     * @param compression the codec after which the records of a request must fit {@code max.message.bytes}
      */
-    public record Topic(String name, CoordinatorRecordTypes recordTypes, long commitTimeoutMs, int loadBufferBytes) {}
+    public record Topic(
+            String name,
+            CoordinatorRecordTypes recordTypes,
+            long commitTimeoutMs,
+            int loadBufferBytes,
+            CompressionType compression) {
+        public Topic(String name, CoordinatorRecordTypes recordTypes, long commitTimeoutMs, int loadBufferBytes) {
+            this(name, recordTypes, commitTimeoutMs, loadBufferBytes, CompressionType.NONE);
+        }
+    }
 
     /** Starts to load and unload shards as this node gains and loses the leadership of their partitions. */
     public void start() {

@@ -13,7 +13,6 @@ import io.tidemark.broker.coordinator.runtime.CoordinatorRuntime.WriteOperation;
 import io.tidemark.broker.journal.NodeLog;
 import io.tidemark.broker.metadata.MetadataDelta;
 import io.tidemark.broker.metadata.MetadataImage;
-import io.tidemark.broker.protocol.CoordinatorRecordTypes;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.record.RecordBatchBuilder;
@@ -48,14 +47,19 @@ final class ShardHost<S extends CoordinatorShard> {
 
     /** The objects that all hosts of a runtime share. */
     record ShardContext(
-            CoordinatorRecordTypes recordTypes,
+            CoordinatorRuntime.Topic topic,
             CoordinatorLog log,
             Loop loop,
             Clock clock,
             LongSupplier runningTimeMs,
-            Supplier<MetadataImage> image,
-            long commitTimeoutMs,
-            int loadBufferBytes) {}
+            Supplier<MetadataImage> image) {}
+
+    /** What has made the shard write. */
+    private enum Cause {
+        REQUEST,
+        /** A deadline or new metadata. These records have no size limit: nobody could retry with fewer of them. */
+        UPKEEP
+    }
 
     /** Smaller differences come from rounding and from the system's corrections of its wall clock. */
     private static final long TOLERATED_LEAP_MS = 50;
@@ -114,7 +118,12 @@ final class ShardHost<S extends CoordinatorShard> {
     void load() {
         try {
             loadMore(new ShardLoader(
-                    partition, leaderEpoch, shard, with.recordTypes(), with.log(), with.loadBufferBytes()));
+                    partition,
+                    leaderEpoch,
+                    shard,
+                    with.topic().recordTypes(),
+                    with.log(),
+                    with.topic().loadBufferBytes()));
         } catch (CoordinatorLogException e) {
             fail("could not be loaded", e);
         }
@@ -156,7 +165,7 @@ final class ShardHost<S extends CoordinatorShard> {
             LOG.error("Coordinator {} failed to handle new metadata", partition, e);
         }
         if (!records.isEmpty()) {
-            commit(records, null, with.commitTimeoutMs(), error -> {});
+            commit(Cause.UPKEEP, records, null, with.topic().commitTimeoutMs(), error -> {});
             afterTurn();
         }
     }
@@ -203,7 +212,7 @@ final class ShardHost<S extends CoordinatorShard> {
             @Nullable TransactionalWriter writer,
             long timeoutMs,
             Completion<R> completion) {
-        commit(result.records(), writer, timeoutMs, error -> {
+        commit(Cause.REQUEST, result.records(), writer, timeoutMs, error -> {
             if (error == ErrorCode.NONE) {
                 completion.onReply(result.reply());
             } else {
@@ -215,11 +224,15 @@ final class ShardHost<S extends CoordinatorShard> {
 
     /** @return false if the operation failed and no request was answered */
     boolean writeWithAnswers(long timeoutMs, WriteOperation<S, List<Answer<?>>> operation) {
+        return writeWithAnswers(Cause.REQUEST, timeoutMs, operation);
+    }
+
+    private boolean writeWithAnswers(Cause cause, long timeoutMs, WriteOperation<S, List<Answer<?>>> operation) {
         CommandResult<CoordinatorRecord, List<Answer<?>>> result = decide(operation);
         if (result == null) {
             return false;
         }
-        commit(result.records(), null, timeoutMs, error -> {
+        commit(cause, result.records(), null, timeoutMs, error -> {
             for (Answer<?> answer : result.reply()) {
                 if (error == ErrorCode.NONE) {
                     answer.deliver();
@@ -267,6 +280,7 @@ final class ShardHost<S extends CoordinatorShard> {
     }
 
     private void commit(
+            Cause cause,
             List<CoordinatorRecord> records,
             @Nullable TransactionalWriter writer,
             long timeoutMs,
@@ -274,7 +288,7 @@ final class ShardHost<S extends CoordinatorShard> {
         if (!records.isEmpty()) {
             CoordinatorLog.Appended appended;
             try {
-                appended = append(records, writer);
+                appended = append(cause, records, writer);
             } catch (CoordinatorLogException e) {
                 outcome.on(notAppended(refused(e, records.size())));
                 return;
@@ -305,7 +319,8 @@ final class ShardHost<S extends CoordinatorShard> {
         return error;
     }
 
-    private CoordinatorLog.Appended append(List<CoordinatorRecord> records, @Nullable TransactionalWriter writer)
+    private CoordinatorLog.Appended append(
+            Cause cause, List<CoordinatorRecord> records, @Nullable TransactionalWriter writer)
             throws CoordinatorLogException {
         RecordBatchBuilder builder = new RecordBatchBuilder();
         if (writer != null) {
@@ -315,6 +330,10 @@ final class ShardHost<S extends CoordinatorShard> {
         long timestampMs = nowMs();
         for (CoordinatorRecord record : records) {
             builder.add(timestampMs, record.keyBytes(), record.valueBytes());
+        }
+        if (cause == Cause.REQUEST) {
+            new BatchLimit(with.log(), with.topic().compression())
+                    .check(partition, leaderEpoch, records, builder.sizeInBytes());
         }
         ByteBuf batch = builder.build();
         try {
@@ -386,7 +405,7 @@ final class ShardHost<S extends CoordinatorShard> {
         }
         long nowMs = nowMs();
         while (phase == Phase.ACTIVE && shard.nextDeadlineMs() <= nowMs) {
-            writeWithAnswers(with.commitTimeoutMs(), (decider, at) -> decider.onDeadline(at));
+            writeWithAnswers(Cause.UPKEEP, with.topic().commitTimeoutMs(), (decider, at) -> decider.onDeadline(at));
         }
         armDeadline();
     }

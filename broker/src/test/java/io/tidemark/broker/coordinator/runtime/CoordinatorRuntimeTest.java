@@ -108,6 +108,33 @@ class CoordinatorRuntimeTest {
         time.runDue();
     }
 
+    // ---- the size of a batch
+
+    @Test
+    void refusesARequestWhoseRecordsTogetherExceedTheLimitOfTheTopic() {
+        log.maxBatchBytes = 500;
+        leadFreshly(1);
+
+        Outcome<Integer> outcome = note("a".repeat(250), "b".repeat(250));
+        note("small");
+
+        assertThat(outcome.error).isEqualTo(ErrorCode.UNKNOWN_SERVER_ERROR);
+        assertThat(notes().reply).containsExactly("small@0");
+    }
+
+    @Test
+    void recordsWithoutARequestHaveNoLimit() {
+        log.maxBatchBytes = 1;
+        leadFreshly(1);
+
+        shard().onNextMetadata = List.of(NotesShard.record("deleted"));
+        shard().deadlineMs = clock.wallTimeMs();
+        runtime.onMetadataUpdate(new MetadataDelta(MetadataImage.EMPTY), MetadataImage.EMPTY);
+        time.runDue();
+
+        assertThat(notes().reply).containsExactly("deleted@0", "late@1");
+    }
+
     // ---- replies and commits
 
     @Test

@@ -30,6 +30,7 @@ public final class FakeCoordinatorLog implements CoordinatorLog {
 
     boolean isUnderMinIsr;
     int reads;
+    int maxBatchBytes = Integer.MAX_VALUE;
 
     @Override
     public void listen(String topic, Listener newListener) {
@@ -115,6 +116,11 @@ public final class FakeCoordinatorLog implements CoordinatorLog {
             }
         }
         return new BufferRecords(Unpooled.EMPTY_BUFFER);
+    }
+
+    @Override
+    public int maxBatchBytes(TopicPartition partition, int epoch) {
+        return maxBatchBytes;
     }
 
     @Override
