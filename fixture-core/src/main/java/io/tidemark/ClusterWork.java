@@ -2,6 +2,7 @@ package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.clients.LocalClients;
+import io.tidemark.quiet.ExtraWaits;
 import io.tidemark.quiet.FirstLag;
 import io.tidemark.quiet.Obstacle;
 import io.tidemark.quiet.ProcessingProof;
@@ -30,6 +31,15 @@ public final class ClusterWork {
         LocalClients first = new LocalClients();
         return (LocalClients)
                 Objects.requireNonNullElse(cluster.attachments.putIfAbsent(LocalClients.class, first), first);
+    }
+
+    /** Says that an assertion has its proof since a moment, and waits only for further groups. Returns what ends that wait. */
+    public static Runnable beginExtraWait(Cluster cluster, List<String> inputs, String output, long startNanos) {
+        return extraWaits(cluster).begin(inputs, output, startNanos);
+    }
+
+    private static ExtraWaits extraWaits(Cluster cluster) {
+        return HabitControl.attached(cluster, ExtraWaits.class, ExtraWaits::new);
     }
 
     /** @deprecated Use {@link #obstacles}. */
@@ -70,7 +80,8 @@ public final class ClusterWork {
                 output,
                 selected != null,
                 when -> test == null || when.nanos() - test.startNanos >= 0,
-                partition -> test == null ? record -> true : test.start().isLaterIn(partition));
+                partition -> test == null ? record -> true : test.start().isLaterIn(partition),
+                extraWaits(cluster).of(inputs, output));
         return ProcessingProof.obstacles(
                 cluster.members(), () -> ClusterAccount.of(cluster), localClients(cluster), scope);
     }

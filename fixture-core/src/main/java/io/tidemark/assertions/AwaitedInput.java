@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,6 +67,7 @@ record AwaitedInput(List<String> topics, List<String> groups) {
     boolean await(TopicAssert topic, RecordSelection selection, Patience patience, Weight awaited) {
         TopicHandle output = topic.handle();
         List<Obstacle> last = new ArrayList<>();
+        AtomicLong lookNanos = new AtomicLong();
         Subject<Gaps> subject = new Subject<>(
                 String.join(" and ", topics),
                 "topic",
@@ -72,6 +75,7 @@ record AwaitedInput(List<String> topics, List<String> groups) {
                 () -> {
                     // A look that throws has no obstacles.
                     last.clear();
+                    lookNanos.set(System.nanoTime());
                     last.addAll(
                             ClusterWork.obstacles(output.cluster(), topics, groups, output.name(), selection.test()));
                     return Optional.of(new Gaps(List.copyOf(last), output.name(), !groups.isEmpty()));
@@ -80,14 +84,25 @@ record AwaitedInput(List<String> topics, List<String> groups) {
                 seen -> null,
                 output.name());
         AtomicBoolean isProven = new AtomicBoolean();
-        Expectation<Gaps> finished = new Expectation<Gaps>(
-                        "the processing", "finished", gaps -> judge(gaps, awaited, isProven))
+        AtomicReference<Optional<Runnable>> extraWait = new AtomicReference<>(Optional.empty());
+        Expectation<Gaps> finished = new Expectation<Gaps>("the processing", "finished", gaps -> {
+                    Verdict verdict = judge(gaps, awaited, isProven);
+                    if (isProven.get()
+                            && verdict instanceof MetSoFar
+                            && extraWait.get().isEmpty()) {
+                        extraWait.set(Optional.of(
+                                ClusterWork.beginExtraWait(output.cluster(), topics, output.name(), lookNanos.get())));
+                    }
+                    return verdict;
+                })
                 .reporting(gaps -> new Mismatch.Absent(gaps.output()));
         try {
             topic.checkWithoutProof(subject, finished, patience.every(INTERVAL));
         } catch (AssertionError refusal) {
             refusal.addSuppressed(new NotProcessed(weighing(last, Weight.BETWEEN)));
             throw refusal;
+        } finally {
+            extraWait.get().ifPresent(Runnable::run);
         }
         List<Obstacle> unfinished = weighing(last, awaited);
         if (!unfinished.isEmpty() && awaited == Weight.IN_PROGRESS) {

@@ -15,6 +15,7 @@ import java.util.function.Predicate;
  * @param output the topic that the assertion checks
  * @param needsNewInput true if input from before the test proves nothing
  * @param newRecords selects the records of a partition that were appended during the test
+ * @param extraWaits the times of the {@link ExtraWaits} for the same inputs and output
  */
 public record ProofScope(
         List<String> inputs,
@@ -22,7 +23,8 @@ public record ProofScope(
         String output,
         boolean needsNewInput,
         Predicate<When> isInTest,
-        Function<PartitionState, Predicate<ReplicaRecord>> newRecords) {
+        Function<PartitionState, Predicate<ReplicaRecord>> newRecords,
+        List<Predicate<When>> extraWaits) {
     boolean isOnlyOutput(String topic) {
         return topic.equals(output) && !inputs.contains(topic);
     }

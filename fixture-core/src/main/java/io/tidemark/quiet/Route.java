@@ -34,6 +34,7 @@ final class Route {
     private final Map<String, Weight> weights = new HashMap<>();
     private final boolean hasNewInput;
     private final Predicate<When> isAfterInput;
+    private final Predicate<When> isAfterProof;
 
     /** A record without its content. It is new if it was appended during the test. */
     record Entry(long offset, int leaderEpoch, boolean isAborted, boolean isNew) {}
@@ -63,6 +64,10 @@ final class Route {
                 .findFirst()
                 .<Predicate<When>>map(first -> when -> !when.isBefore(first))
                 .orElse(counts);
+        // A proof says nothing about input that has come after it.
+        this.isAfterProof = scope.extraWaits().stream()
+                .filter(wait -> inputs.stream().map(Write::when).noneMatch(wait))
+                .reduce(when -> false, Predicate::or);
     }
 
     private boolean hasWriteOfFirstRecord(PartitionState input, List<Write> writes) {
@@ -110,8 +115,9 @@ final class Route {
         List<Write> writes = account.writes().stream()
                 .filter(write -> write.partition().equals(nameOf(partition)))
                 .toList();
-        if (writes.stream().map(Write::when).anyMatch(isAfterInput)) {
-            return Weight.BETWEEN;
+        List<When> later = writes.stream().map(Write::when).filter(isAfterInput).toList();
+        if (!later.isEmpty()) {
+            return later.stream().allMatch(isAfterProof) ? Weight.LEFT_OVER : Weight.BETWEEN;
         }
         if (!isReady(partition)) {
             return account.hasAllWrites()

@@ -6,9 +6,11 @@ import static io.tidemark.quiet.PlayedShop.reasons;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterWork;
+import io.tidemark.HabitControl;
 import io.tidemark.RunningTests;
 import io.tidemark.quiet.Obstacle.Kind;
 import io.tidemark.quiet.Obstacle.Weight;
@@ -153,6 +155,36 @@ class UnrelatedWorkIT {
 
                 assertThat(awaitedIn(shop)).containsExactly("audit");
             }
+        }
+    }
+
+    @Test
+    void whatAFurtherGroupWritesDuringTheWaitFailsNoLaterAssertion() {
+        try (PlayedShop shop = new PlayedShop(Cluster.builder()
+                .topic("orders")
+                .topic("bills")
+                .topic("refunds")
+                .topic("audit"))) {
+            shop.write("orders");
+            shop.receive("orders", "billing").commitSync();
+            shop.write("bills");
+            Consumer<String, String> mailer = shop.consumer("mailer");
+            mailer.subscribe(List.of("bills", "refunds"));
+            assertThat(mailer.poll(LONG)).hasSize(1);
+            ExtraWaits waits = HabitControl.attached(shop.cluster, ExtraWaits.class, ExtraWaits::new);
+
+            CompletableFuture<?> first =
+                    CompletableFuture.runAsync(() -> shop.bills().hasRecords(1));
+            await("the wait for the mailer").atMost(LONG).until(() -> !waits.of(List.of("orders"), "bills")
+                    .isEmpty());
+            shop.write("audit");
+            mailer.commitSync();
+            assertThat(first).succeedsWithin(LONG);
+            shop.receive("audit", "test");
+
+            assertThat(reasons(shop.bills())).isEmpty();
+            shop.write("audit");
+            assertThat(reasons(shop.bills())).containsExactly(Kind.UNFINISHED);
         }
     }
 
