@@ -4,7 +4,6 @@ import io.tidemark.Cluster;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
-import io.tidemark.errors.UnsupportedByBackendException;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -62,8 +61,8 @@ final class InheritedCheck {
     private Outcome run(Cluster cluster) {
         boolean wasClosed = cluster.isClosed();
         last = RecordsAssert.failureOf(assertion).orElse(null);
-        if (last instanceof UnsupportedByBackendException unsupported) {
-            throw unsupported;
+        if (last instanceof RuntimeException thrown && RepeatingAssert.endsTheWait(thrown)) {
+            throw thrown;
         }
         return new Outcome(last, wasClosed);
     }

@@ -1,9 +1,13 @@
 package io.tidemark.assertions;
 
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.errors.UnsupportedByBackendException;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.assertj.core.api.AbstractAssert;
 import org.assertj.core.api.Condition;
 import org.assertj.core.util.CheckReturnValue;
@@ -24,6 +28,11 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Experimental
 @SuppressWarnings("deprecation") // IntelliJ IDEA knows CheckReturnValue by this name.
 public abstract class RepeatingAssert<A extends RepeatingAssert<A, T>, T> extends AbstractAssert<A, T> {
+    private static final Set<String> SKIPS = Set.of(
+            "org.opentest4j.TestAbortedException",
+            "org.junit.internal.AssumptionViolatedException",
+            "org.testng.SkipException");
+
     protected RepeatingAssert(T actual, Class<A> type) {
         super(actual, type);
     }
@@ -40,6 +49,13 @@ public abstract class RepeatingAssert<A extends RepeatingAssert<A, T>, T> extend
 
     /** Runs an assertion of AssertJ when, and as often as, the earlier calls of the chain demand. */
     protected abstract A verify(Runnable assertion);
+
+    /** Returns true if repeating the test's code cannot help: the backend lacks a feature, or an assumption has skipped the test. */
+    protected static boolean endsTheWait(RuntimeException thrown) {
+        return thrown instanceof UnsupportedByBackendException
+                || Stream.<Class<?>>iterate(thrown.getClass(), Objects::nonNull, Class::getSuperclass)
+                        .anyMatch(type -> SKIPS.contains(type.getName()));
+    }
 
     @Override
     public A is(Condition<? super T> condition) {

@@ -25,11 +25,13 @@ import org.assertj.core.api.Condition;
 import org.assertj.core.api.SoftAssertions;
 import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.opentest4j.TestAbortedException;
 
 /** Finds every public method of AssertJ's base class. Each one honours the waits, unless a list here says why it need not. */
 @Timeout(120)
@@ -132,6 +134,14 @@ class InheritedMethodsIT {
                         .eventually(SHORT)
                         .matches(topic -> topic.committedRecords().get(0).offset() == 0))
                 .isInstanceOf(IndexOutOfBoundsException.class);
+    }
+
+    @Test
+    void assumptionSkipsTheTestAtOnce() {
+        assertThatThrownBy(() -> assertThat(bills())
+                        .eventually(LONG)
+                        .satisfies(same -> Assumptions.assumeTrue(looks.incrementAndGet() > 1)))
+                .isInstanceOf(TestAbortedException.class);
     }
 
     @Test

@@ -65,6 +65,9 @@ public final class ConnectorAssert extends RepeatingAssert<ConnectorAssert, Conn
             assertion.run();
             return true;
         } catch (AssertionError | RuntimeException e) {
+            if (e instanceof RuntimeException thrown && endsTheWait(thrown)) {
+                throw thrown;
+            }
             // The run after the timeout reports it.
             return false;
         }
