@@ -27,11 +27,12 @@ record ApplicationMappers(Class<?> type, List<Object> candidates, List<JsonWrite
                 .filter(writer -> writer.type().isAssignableFrom(type))
                 .toList();
         if (forType.isEmpty()) {
-            // The test may have a class of its own. A mapper that only the serializer of one class has says nothing
-            // about it.
+            // The test may have a class of its own. The serializer of another class counts if it has written to the
+            // topic.
             return possible.stream()
+                    .filter(writer -> candidates.contains(writer.mapper())
+                            || writer.hasWrittenTo().test(topic))
                     .map(JsonWriter::mapper)
-                    .filter(candidates::contains)
                     .toList();
         }
         boolean isDeclared = forType.stream().anyMatch(writer -> writer.type() != Object.class);

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -52,8 +53,13 @@ public final class LocalClients {
      *
      * @param type the class for which the serializer is declared; {@code Object} if there is none
      * @param mayHaveWritten tests a record with its topic
+     * @param hasWrittenTo accepts the topics to which a producer with the serializer is known to have written
      */
-    public record JsonWriter(Object mapper, Class<?> type, BiPredicate<String, ReplicaRecord> mayHaveWritten) {}
+    public record JsonWriter(
+            Object mapper,
+            Class<?> type,
+            BiPredicate<String, ReplicaRecord> mayHaveWritten,
+            Predicate<String> hasWrittenTo) {}
 
     /** A producer holds a record from {@code send} until the broker has acknowledged it, or the send has failed. */
     public record SendBuffer(String clientId, boolean holdsRecords) {}

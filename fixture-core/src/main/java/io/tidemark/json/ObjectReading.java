@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ObjectReading {
     private final Class<?> type;
-    private final IdentityHashMap<Object, List<Reader>> readersOfMappers = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, List<Reader>> readersOfSerializers = new IdentityHashMap<>();
     private final Reader standard;
     private final List<Reader> readers = new ArrayList<>();
 
@@ -45,7 +45,8 @@ public final class ObjectReading {
         this.standard = Reader.of(UserJackson.readerOf(type), type);
         readers.add(standard);
         if (isOfUser(type)) {
-            readers.addAll(readersOf(applicationMappers));
+            UserJackson.ofApplication(type, applicationMappers, false)
+                    .forEach(mapper -> readers.add(Reader.of(mapper, type)));
             UserJackson.secondReaderOf(type).ifPresent(mapper -> readers.add(Reader.of(mapper, type)));
         }
     }
@@ -57,8 +58,8 @@ public final class ObjectReading {
     private List<Reader> readersOf(List<Object> mappers) {
         List<Reader> found = new ArrayList<>();
         for (Object mapper : mappers) {
-            found.addAll(readersOfMappers.computeIfAbsent(
-                    mapper, first -> UserJackson.ofApplication(type, List.of(mapper)).stream()
+            found.addAll(readersOfSerializers.computeIfAbsent(
+                    mapper, first -> UserJackson.ofApplication(type, List.of(mapper), true).stream()
                             .map(own -> Reader.of(own, type))
                             .toList()));
         }

@@ -47,6 +47,8 @@ public final class UserJackson {
 
     private static final String ADJUSTS_DATES = "ADJUST_DATES_TO_CONTEXT_TIME_ZONE";
 
+    private static final String IN_NANOS = "_DATE_TIMESTAMPS_AS_NANOSECONDS";
+
     private static final Pattern START_OF_WORD = Pattern.compile("^[A-Z]|[_.-]([a-z])");
 
     private final Object reader;
@@ -58,7 +60,8 @@ public final class UserJackson {
     private final Method readValue;
     private final Method writeValue;
 
-    private UserJackson(Class<?> type, Object mapper, String jackson) throws ReflectiveOperationException {
+    private UserJackson(Class<?> type, Object mapper, String jackson, boolean isWriter)
+            throws ReflectiveOperationException {
         ClassLoader loader = loaderOf(type);
         Class<?> mappers = loader.loadClass(jackson + ANY_MAPPER);
         Class<?> readers = loader.loadClass(jackson + "databind.ObjectReader");
@@ -77,6 +80,12 @@ public final class UserJackson {
             without = readers.getMethod("without", loader.loadClass(jackson + "databind.cfg.DatatypeFeature"));
         }
         this.writer = mappers.getMethod("writer").invoke(mapper);
+        if (isWriter
+                && writesMillis(
+                        writer, isJackson3 ? feature : loader.loadClass(jackson + "databind.SerializationFeature"))) {
+            configured = without.invoke(
+                    configured, feature.getField("READ" + IN_NANOS).get(null));
+        }
         this.reader = without.invoke(configured, feature.getField(ADJUSTS_DATES).get(null));
         this.readValue = readers.getMethod("readValue", String.class);
         this.writeValue =
@@ -89,6 +98,13 @@ public final class UserJackson {
                 : new JacksonObject(mapper)
                         .call("getDeserializationContext")
                         .call("createInstance", reading.call("getConfig"), parser, null);
+    }
+
+    /** A mapper that only writes often lacks the setting for reading, and would take its own milliseconds for seconds. */
+    private static boolean writesMillis(Object writer, Class<?> features) throws ReflectiveOperationException {
+        return !new JacksonObject(writer)
+                .call("getConfig")
+                .test("isEnabled", features.getField("WRITE" + IN_NANOS).get(null));
     }
 
     private static ClassLoader loaderOf(Class<?> type) {
@@ -109,14 +125,18 @@ public final class UserJackson {
                         .orElse(present);
     }
 
-    /** Returns those of an application's mappers that can read a class. */
-    static List<UserJackson> ofApplication(Class<?> type, List<Object> mappers) {
+    /**
+     * Returns those of an application's mappers that can read a class.
+     *
+     * @param areWriters true if they are known to have written the JSON
+     */
+    static List<UserJackson> ofApplication(Class<?> type, List<Object> mappers, boolean areWriters) {
         List<UserJackson> found = new ArrayList<>();
         for (Object mapper : mappers) {
             for (String jackson : versionsFor(type)) {
                 try {
                     if (loaderOf(type).loadClass(jackson + ANY_MAPPER).isInstance(mapper)) {
-                        found.add(new UserJackson(type, mapper, jackson));
+                        found.add(new UserJackson(type, mapper, jackson, areWriters));
                     }
                 } catch (ReflectiveOperationException | RuntimeException e) {
                     // It refuses the class. The application cannot have written the class with it.
@@ -154,7 +174,7 @@ public final class UserJackson {
 
     private static UserJackson create(Class<?> type, String jackson) {
         try {
-            return new UserJackson(type, mapper(jackson, loaderOf(type)), jackson);
+            return new UserJackson(type, mapper(jackson, loaderOf(type)), jackson, false);
         } catch (ReflectiveOperationException | LinkageError e) {
             throw new IllegalStateException(
                     "Cannot create a " + jackson + MAPPER + " to read [" + type.getName() + "]: "

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.io.File;
+import java.lang.reflect.Array;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -59,6 +60,10 @@ class BothJacksonsIT {
                     .isEqualTo(List.of("tea"));
             assertThat(read(loader, Visit.class, "{\"at\":\"2026-03-01T10:00:00+02:00\"}"))
                     .hasToString("Visit[at=2026-03-01T10:00+02:00]");
+            assertThat(new ObjectReading(loader.loadClass(Visit.class.getName()), List.of())
+                            .read("{\"at\":7123}", List.of(writerOfMillis(loader)))
+                            .value())
+                    .hasToString("Visit[at=1970-01-01T00:00:07.123Z]");
             JsonValue time = JsonForms.both(
                     JsonReader.read("{\"at\":7000}"), JsonReader.read("{\"at\":\"1970-01-01T00:00:07Z\"}"));
             assertThat(new ObjectReading(loader.loadClass(Times.class.getName()), List.of())
@@ -73,6 +78,23 @@ class BothJacksonsIT {
                     .hasToString("Result[value=Paid[at=Optional[1970-01-01T00:00:07.123Z], millis=7123, orderId=null],"
                             + " lostFields=[$.order_id]]");
         }
+    }
+
+    private static Object writerOfMillis(ClassLoader loader) throws ReflectiveOperationException {
+        Class<?> features = loader.loadClass("tools.jackson.databind.cfg.DateTimeFeature");
+        return new JacksonObject(loader.loadClass("tools.jackson.databind.json.JsonMapper")
+                        .getMethod("builder")
+                        .invoke(null))
+                .call("enable", only(features, "WRITE_DATES_AS_TIMESTAMPS"))
+                .call("disable", only(features, "WRITE_DATE_TIMESTAMPS_AS_NANOSECONDS"))
+                .call("build")
+                .value();
+    }
+
+    private static Object only(Class<?> features, String name) throws ReflectiveOperationException {
+        Object array = Array.newInstance(features, 1);
+        Array.set(array, 0, features.getField(name).get(null));
+        return array;
     }
 
     private static Object read(ClassLoader loader, Class<?> type, String json) throws Exception {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
 import org.springframework.beans.BeanUtils;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -50,7 +51,7 @@ record ContextClients(ConfigurableApplicationContext context) implements LocalCl
             // The context is closed, or a factory does not show its serializer. A field that is lost without it is
             // reported.
         }
-        SerializerMappers.MAPPERS.forEach(type -> mappers.addAll(beansOf(type)));
+        mappers.addAll(mapperBeans());
         return mappers.stream()
                 .flatMap(mapper -> originalOf(mapper).stream())
                 .distinct()
@@ -61,10 +62,14 @@ record ContextClients(ConfigurableApplicationContext context) implements LocalCl
     public List<JsonWriter> jsonWriters(boolean isKey) {
         SerializerMappers found = new SerializerMappers(isKey, context.getClassLoader());
         try {
-            FactorySerde.ofProducers(context, isKey, this::unwatched).forEach(found::add);
-            for (Object template : beansOf("org.springframework.kafka.core.KafkaTemplate")) {
-                originalOf(template).ifPresent(original -> addTemplate(original, isKey, found));
-            }
+            Map<String, Object> factories = producerFactories();
+            List<Object> beans = mapperBeans();
+            factories.forEach((name, factory) -> FactorySerde.ofProducers(context, isKey, type -> Map.of(name, factory))
+                    .forEach(serde -> found.add(serde, new FactoryTopics(factory, factories.values()), beans)));
+            // The converter of a template may write the JSON in place of a serializer.
+            fieldOfTemplates("messageConverter")
+                    .filter(converter -> !isKey)
+                    .forEach(converter -> found.add(new FactorySerde(converter, Map.of(), Object.class)));
             if (found.writers().isEmpty()) {
                 // An injected producer then writes with the mapper of Spring's deserializer.
                 FactorySerde.ofConsumers(context, isKey, this::unwatched).stream()
@@ -77,17 +82,30 @@ record ContextClients(ConfigurableApplicationContext context) implements LocalCl
         return found.writers();
     }
 
-    /** The factory of a template need not be a bean, and its converter may write the JSON in place of a serializer. */
-    private void addTemplate(Object template, boolean isKey, SerializerMappers found) {
-        Optional.ofNullable(ByName.field(template, "producerFactory"))
-                .filter(factory -> !beansOf(PRODUCER_FACTORY).contains(factory))
-                .flatMap(ContextClients::originalOf)
-                .ifPresent(factory -> FactorySerde.ofProducers(context, isKey, type -> Map.of("", factory))
-                        .forEach(found::add));
-        Object converter = ByName.field(template, "messageConverter");
-        if (converter != null && !isKey) {
-            found.add(new FactorySerde(converter, Map.of(), Object.class));
+    /** The factory of a template need not be a bean. */
+    private Map<String, Object> producerFactories() {
+        Map<String, Object> factories = new LinkedHashMap<>();
+        if (ByName.isPresent(PRODUCER_FACTORY)) {
+            factories.putAll(unwatched(ClassUtils.resolveClassName(PRODUCER_FACTORY, ByName.class.getClassLoader())));
         }
+        fieldOfTemplates("producerFactory")
+                .flatMap(factory -> originalOf(factory).stream())
+                .filter(factory -> !factories.containsValue(factory))
+                .forEachOrdered(factory -> factories.put("#" + factories.size(), factory));
+        return factories;
+    }
+
+    private Stream<Object> fieldOfTemplates(String name) {
+        return beansOf("org.springframework.kafka.core.KafkaTemplate").stream()
+                .flatMap(template -> originalOf(template).stream())
+                .flatMap(template -> Stream.ofNullable(ByName.field(template, name)));
+    }
+
+    private List<Object> mapperBeans() {
+        return SerializerMappers.MAPPERS.stream()
+                .flatMap(type -> beansOf(type).stream())
+                .flatMap(mapper -> originalOf(mapper).stream())
+                .toList();
     }
 
     /** Returns the beans of a type as objects whose calls no test counts. */

@@ -4,6 +4,7 @@ import io.tidemark.clients.LocalClients.JsonWriter;
 import io.tidemark.state.ReplicaRecord;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,6 +40,23 @@ final class SerializerMappers {
         return writers;
     }
 
+    /**
+     * Adds the serializer of a factory.
+     *
+     * @param beans the mappers with which other code may write JSON too, and send it as text through any factory
+     */
+    void add(FactorySerde serde, FactoryTopics topics, Collection<Object> beans) {
+        int first = writers.size();
+        add(serde);
+        writers.subList(first, writers.size())
+                .replaceAll(writer -> new JsonWriter(
+                        writer.mapper(),
+                        writer.type(),
+                        writer.mayHaveWritten()
+                                .and((topic, record) -> beans.contains(writer.mapper()) || !topics.isRuledOut(topic)),
+                        topics::hasWritten));
+    }
+
     void add(FactorySerde serde) {
         try {
             objectOf(serde).ifPresent(found -> add(found, serde, serde.declared(), (topic, record) -> true, 0));
@@ -64,7 +82,7 @@ final class SerializerMappers {
             return;
         }
         if (isMapper(owner.getClass())) {
-            writers.add(new JsonWriter(owner, declared, gets));
+            writers.add(new JsonWriter(owner, declared, gets, topic -> false));
             return;
         }
         Class<?> handled = ResolvableType.forClass(owner.getClass())

@@ -158,6 +158,30 @@ class SerializerMappersIT {
         assertSentValues(2);
     }
 
+    @Test
+    void serializerOfAFactoryThatHasNotWrittenToTheTopicDoesNotRead() throws Exception {
+        context.getBeanFactory()
+                .registerSingleton(
+                        "forPartner",
+                        new DefaultKafkaProducerFactory<>(Map.of(), new StringSerializer(), json(8).noTypeInfo()));
+
+        template.send(bills.name(), new ObjectMapper().writeValueAsString(SENT)).get();
+
+        assertSentValues(1);
+    }
+
+    @Test
+    void serializerOfOneClassReadsAnotherInTheTopicsThatItHasWritten() throws Exception {
+        record View(
+                @JsonFormat(pattern = "yyyy-MM-dd HH:mm") Date due) {}
+        factory.updateConfigs(Map.of("value.serializer", OwnSerializer.class.getName()));
+
+        template.send(bills.name(), SENT).get();
+
+        assertThat(bills).records(String.class, View.class).satisfy(all -> all.extracting("value")
+                .containsExactly(new View(SENT.due())));
+    }
+
     private void assertSentValues(int count) {
         assertThat(bills)
                 .records(String.class, Bill.class)
