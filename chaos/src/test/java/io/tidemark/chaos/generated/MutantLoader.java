@@ -14,7 +14,7 @@ import java.util.function.LongFunction;
 import javax.tools.ToolProvider;
 
 /** Loads this module anew, with the classes of one changed source file in place of the original ones. */
-final class MutantLoader extends URLClassLoader {
+public final class MutantLoader extends URLClassLoader {
     private static final String MODULE = "io.tidemark.chaos.";
 
     /** Checks the properties for a seed, and returns the failure; empty if they hold. Its types are those of every loader. */
@@ -44,7 +44,7 @@ final class MutantLoader extends URLClassLoader {
      * @param file below the package {@code judge}, and without its extension
      * @param folder an empty one, for the changed source and its classes
      */
-    MutantLoader(String file, String snippet, String replacement, Path folder) throws IOException {
+    public MutantLoader(String file, String snippet, String replacement, Path folder) throws IOException {
         super(
                 new URL[] {
                     compile(file, snippet, replacement, folder), locationOf(Checker.class), locationOf(Generator.class)

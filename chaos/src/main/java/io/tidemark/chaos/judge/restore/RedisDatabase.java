@@ -235,7 +235,7 @@ final class RedisDatabase extends SavedStore<RedisDatabase.State> {
                 if (attempt == MOST_ATTEMPTS) {
                     throw new CannotRestore(
                             job + " the Redis " + name + " has failed " + attempt + " times: " + e.getMessage()
-                                    + ". Check that it runs, and that the test's user may use SCAN, DUMP, RESTORE and MULTI");
+                                    + ". Check that it runs, and that the test's user may use SCAN, DUMP, WATCH, MULTI, DEL and RESTORE");
                 }
             }
         }

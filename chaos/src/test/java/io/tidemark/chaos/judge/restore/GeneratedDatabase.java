@@ -4,6 +4,7 @@ import static io.tidemark.chaos.judge.restore.DatabaseServer.H2;
 import static io.tidemark.chaos.judge.restore.DatabaseServer.MARIADB;
 import static io.tidemark.chaos.judge.restore.DatabaseServer.MYSQL;
 import static io.tidemark.chaos.judge.restore.DatabaseServer.POSTGRES;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.gateway.sql.JdbcUrl;
@@ -18,6 +19,7 @@ import java.sql.SQLException;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
@@ -38,6 +40,10 @@ public final class GeneratedDatabase implements GeneratedStore {
     private final Rights rights;
     private final String audit;
     private final String ofOther;
+
+    /** If true, the first undo writes no row that has a trigger for times. It deletes payments, which the last one must write again. */
+    private final boolean isFirstUndoEasy;
+
     private int writesOfOther;
 
     private enum Key {
@@ -96,7 +102,7 @@ public final class GeneratedDatabase implements GeneratedStore {
                 DatabaseServer.run(
                         connection,
                         "insert into " + (job.endsWith("ELSEWHERE") ? connection.getCatalog() + "_2." : "")
-                                + "audit(ord) values ('a')");
+                                + "audit(ord) values ('" + row[0] + "')");
             } else {
                 throw new SQLException("forbidden", "45000");
             }
@@ -120,9 +126,12 @@ public final class GeneratedDatabase implements GeneratedStore {
         keepIf(has(Trait.AUDIT) && !hasHiddenTriggers(), Trait.AUDIT_ELSEWHERE);
         keepIf(server.isMySql() && rights == Rights.OWNER && has(Trait.AUDIT_ELSEWHERE), Trait.HIDDEN_SECOND);
         audit = has(Trait.AUDIT_ELSEWHERE) ? second + ".audit" : "audit";
-        ofOther = List.of(second + ".memo", "note", "payment", "account", audit).get(random.nextInt(5));
+        // A history would keep the rows that the second writer has replaced.
+        ofOther = List.of(second + ".memo", "note", "payment", audit, "account")
+                .get(random.nextInt(has(Trait.VERSIONED) ? 4 : 5));
         admin = server.create(name);
         createTables(random);
+        isFirstUndoEasy = random.nextBoolean();
         createTriggers();
         grant();
     }
@@ -189,14 +198,16 @@ public final class GeneratedDatabase implements GeneratedStore {
 
     private void createTriggers() throws SQLException {
         String time = server == POSTGRES ? "new.changed = clock_timestamp()" : "set new.changed = now(6)";
-        createTrigger(Trait.TIME_AT_UPDATE, "before update on account", time);
-        createTrigger(Trait.TIME_AT_INSERT, "before insert on account", time);
+        if (!isFirstUndoEasy) {
+            createTrigger(Trait.TIME_AT_UPDATE, "before update on account", time);
+            createTrigger(Trait.TIME_AT_INSERT, "before insert on account", time);
+        }
         createTrigger(Trait.TIME_AT_INSERT, "before insert on payment", time);
         createTrigger(Trait.TIME_AT_UPDATE, "before update on payment", time);
         createTrigger(
                 has(Trait.AUDIT_ELSEWHERE) ? Trait.AUDIT_ELSEWHERE : Trait.AUDIT,
                 "after update on account",
-                "insert into " + audit + "(ord) values ('a')");
+                "insert into " + audit + "(ord) values (new.ord)");
         createTrigger(
                 Trait.APPEND_ONLY,
                 "before delete on failure",
@@ -325,7 +336,7 @@ public final class GeneratedDatabase implements GeneratedStore {
         }
         List<String> statements = new ArrayList<>(List.of(has(Trait.ROUTINE) ? "call book()" : booking()));
         statements.addAll(has(Trait.CASCADE) ? List.of() : List.of("delete from line where payment = -1"));
-        statements.add("delete from payment where id = -1");
+        statements.add("delete from payment where id = " + (isFirstUndoEasy ? 0 : -1));
         statements.addAll(
                 has(Trait.OUTBOX) ? List.of("insert into outbox(ord) values ('a')", "delete from outbox") : List.of());
         for (String sql : statements) {
@@ -335,26 +346,35 @@ public final class GeneratedDatabase implements GeneratedStore {
     }
 
     @Override
-    public String writeAsOther() {
+    public List<String> writeAsOther(String gone, String added) {
         writesOfOther++;
-        String row = "'" + THEIRS + writesOfOther + "'";
         try {
-            run("insert into " + ofOther
-                    + (ofOther.equals("payment") && key != Key.COUNTED
-                            ? "(id, ord) values (" + (-1 - writesOfOther) + ", "
-                            : "(ord) values (")
-                    + row + ")");
+            if (gone.isEmpty()) {
+                run("insert into " + ofOther
+                        + (ofOther.equals("payment") && key != Key.COUNTED
+                                ? "(id, ord) values (" + (-1 - writesOfOther) + ", '"
+                                : "(ord) values ('")
+                        + added + "')");
+                return List.of(added);
+            }
+            // In MySQL, a scan would wait for the locks of the application.
+            String column = ofOther.equals("account") ? "ord" : "id";
+            List<String> keys = DatabaseServer.column(
+                    admin, "select " + column + " from " + ofOther + " where ord = '" + gone + "'");
+            assertThat(keys).as("the second writer's row %s", gone).hasSize(1);
+            run((added.isEmpty() ? "delete from " + ofOther : "update " + ofOther + " set ord = '" + added + "'")
+                    + " where " + column + " = '" + keys.get(0) + "'");
         } catch (SQLException e) {
             throw new AssertionError("The second writer has failed", e);
         }
-        return row;
+        boolean isAudited = ofOther.equals("account") && has(Trait.AUDIT);
+        return Collections.nCopies(added.isEmpty() ? 0 : isAudited ? 2 : 1, added);
     }
 
     @Override
-    public int rowsOfOther() {
+    public List<String> rowsOfOther() {
         try {
-            return DatabaseServer.column(admin, "select ord from " + ofOther + " where ord like '" + THEIRS + "%'")
-                    .size();
+            return DatabaseServer.column(admin, "select ord from " + ofOther + " where ord like '" + THEIRS + "%'");
         } catch (SQLException e) {
             throw new AssertionError("The second writer has failed", e);
         }

@@ -1,11 +1,13 @@
 package io.tidemark.chaos.judge.restore;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.tidemark.chaos.gateway.redis.RedisLogin;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -19,6 +21,7 @@ import redis.clients.jedis.Protocol.Command;
 /** A shop in Redis, with a random choice of types, expiries, scripts and rights. */
 final class GeneratedRedis implements GeneratedStore {
     private static final int DATABASE = 13;
+    private static final String SHORT_LIVED = "quota";
     private static final List<String> COMMANDS = List.of(
             "RPUSH orders #",
             "SADD paid #",
@@ -31,7 +34,8 @@ final class GeneratedRedis implements GeneratedStore {
             "DEL draft:#",
             "RPOPLPUSH queue done",
             "MSET a:# 1 b:# 2",
-            "PFADD visitors #");
+            "PFADD visitors #",
+            "EXISTS " + SHORT_LIVED);
 
     private final URI url = URI.create(Objects.requireNonNull(System.getenv("TIDEMARK_REDIS_URL"), "Run .ci/services"));
     private final Jedis admin = new Jedis(url, 60_000);
@@ -59,6 +63,8 @@ final class GeneratedRedis implements GeneratedStore {
         admin.rpush("queue", "a", "b", "c", "d");
         admin.setex("session", 70_000, "1");
         admin.setex("lease", 70_000, "1");
+        // Without the rights for an undo, nothing can give a key its time back.
+        admin.psetex(SHORT_LIVED, hasObstacle() ? 70_000_000 : 10 + random.nextInt(500), "1");
     }
 
     @Override
@@ -111,16 +117,27 @@ final class GeneratedRedis implements GeneratedStore {
     }
 
     @Override
-    public String writeAsOther() {
-        writesOfOther++;
-        String key = ofOther + THEIRS + writesOfOther;
-        admin.set(key, "1");
-        return key + " ";
+    public List<String> writeAsOther(String gone, String added) {
+        String key = admin.keys(ofOther + "other*").stream()
+                .filter(one -> admin.get(one).equals(gone))
+                .findFirst()
+                .orElse(ofOther + "other" + ++writesOfOther);
+        if (added.isEmpty()) {
+            admin.del(key);
+            return List.of();
+        }
+        admin.set(key, added);
+        return List.of(added);
     }
 
     @Override
-    public int rowsOfOther() {
-        return admin.keys(ofOther + THEIRS + "*").size();
+    public List<String> rowsOfOther() {
+        return admin.keys(ofOther + "other*").stream().map(admin::get).toList();
+    }
+
+    @Override
+    public Duration shortLife() {
+        return Duration.ofMillis(Math.max(0, admin.pttl(SHORT_LIVED)));
     }
 
     @Override
@@ -141,8 +158,8 @@ final class GeneratedRedis implements GeneratedStore {
     @Override
     public List<String> dump() {
         return admin.keys("*").stream()
-                .map(key -> key + " " + admin.pexpireTime(key) + " "
-                        + HexFormat.of().formatHex(admin.dump(key)))
+                .filter(key -> !key.equals(SHORT_LIVED))
+                .map(key -> key + " " + admin.pexpireTime(key) + " " + new String(admin.dump(key), ISO_8859_1))
                 .toList();
     }
 

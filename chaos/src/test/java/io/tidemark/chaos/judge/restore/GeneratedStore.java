@@ -1,6 +1,7 @@
 package io.tidemark.chaos.judge.restore;
 
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -23,11 +24,22 @@ interface GeneratedStore extends AutoCloseable {
      */
     int process(Route route, boolean avoidsTls, boolean isAfterFault, Runnable betweenRequests) throws Exception;
 
-    /** Lets the second writer write, and returns a text that only the line of its row has in a dump. */
-    String writeAsOther();
+    /**
+     * Lets the second writer replace one of its rows.
+     *
+     * @param gone the text of that row; empty for an insert
+     * @param added its new text; empty for a deletion
+     * @return the texts of the rows that the store gains, also through a trigger
+     */
+    List<String> writeAsOther(String gone, String added);
 
-    /** Returns the number of the second writer's rows that are there now. */
-    int rowsOfOther();
+    /** Returns the texts of the second writer's rows that are there now. */
+    List<String> rowsOfOther();
+
+    /** Returns the time that a key has left which the replays may outlast; zero if there is no such key. */
+    default Duration shortLife() {
+        return Duration.ZERO;
+    }
 
     /** Returns true if the application reaches the place of the second writer, or runs code that could. */
     boolean mayReachOther();

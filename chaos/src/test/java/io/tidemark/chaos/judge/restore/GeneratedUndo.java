@@ -8,6 +8,7 @@ import io.tidemark.chaos.gateway.Gateways;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
 import java.net.InetSocketAddress;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +16,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -27,6 +30,8 @@ import redis.clients.jedis.exceptions.JedisException;
 final class GeneratedUndo {
     private static final Pattern SEQUENCE = Pattern.compile(" AUTO_INCREMENT=\\d+| RESTART WITH \\d+|(?i)setval\\(.*");
 
+    private static final Pattern ROW_OF_OTHER = Pattern.compile(GeneratedStore.THEIRS + "\\d+\\.");
+
     private final GeneratedStore store;
     private final Random random;
     private final Cluster cluster;
@@ -34,9 +39,14 @@ final class GeneratedUndo {
     private final DatabaseLogins logins = new DatabaseLogins(Map.of());
     private final StoreGuard guard = new StoreGuard(stores, logins);
     private final List<String> rowsOfOther = new ArrayList<>();
+
+    /** Those that the second writer may replace. A row that it has written during the test may be missing during the replays. */
+    private final List<String> settledRows = new ArrayList<>();
+
     private final List<String> console = new ArrayList<>();
     private final AtomicInteger statementsUntilBreak = new AtomicInteger();
     private int chancesUntilOtherWrite;
+    private int writesOfOther;
     private int chances;
     private int chancesOfTest;
 
@@ -48,14 +58,31 @@ final class GeneratedUndo {
         ROWS_LEFT_BESIDE_SECOND_WRITER
     }
 
-    GeneratedUndo(GeneratedStore store, Random random, Cluster cluster) {
+    private GeneratedUndo(GeneratedStore store, Random random, Cluster cluster) {
         this.store = store;
         this.random = random;
         this.cluster = cluster;
     }
 
-    Result run() throws Exception {
+    /** @param kind REDIS, or a {@link DatabaseServer} */
+    static Result run(String kind, long seed, Cluster cluster) throws Exception {
+        Random random = new Random(new SplittableRandom(seed).nextLong());
+        try (GeneratedStore store = kind.equals("REDIS")
+                ? new GeneratedRedis(random)
+                : new GeneratedDatabase(DatabaseServer.valueOf(kind), random, cluster)) {
+            try {
+                return new GeneratedUndo(store, random, cluster).run();
+            } catch (AssertionError | SQLException | CannotRestore e) {
+                throw new AssertionError("seed " + seed + " (" + store + "): " + e, e);
+            }
+        }
+    }
+
+    private Result run() throws Exception {
         try (stores) {
+            for (int row = 0; row < 3; row++) {
+                writeAsOther("", true);
+            }
             store.addTo(stores, () -> statementsUntilBreak.decrementAndGet() == 0);
             Checkpoint before = stores.save();
             chancesUntilOtherWrite = random.nextInt(3) == 0 ? 1 + random.nextInt(3) : 0;
@@ -63,13 +90,24 @@ final class GeneratedUndo {
                     .isEqualTo(90);
             List<String> dump = store.dump();
             chancesOfTest = chances;
-            int earlierRows = rowsOfOther.size();
+            int earlierWrites = writesOfOther;
             chancesUntilOtherWrite = random.nextBoolean() ? 1 + random.nextInt(25) : 0;
             statementsUntilBreak.set(chancesUntilOtherWrite == 0 ? random.nextInt(600) : 0);
             stores.beginReplays(List.of(before, stores.save()), new SavedStores.Terms(Set.of(), console::add));
+            Duration life = store.shortLife();
             Optional<CannotRestore> stop = attempt(() -> replayAll(before));
+            long startNanos = System.nanoTime();
             Optional<CannotRestore> difference = attempt(stores::finish);
-            return judge(dump, rowsOfOther.size() > earlierRows, stop, difference);
+            boolean hasSecondWriter = writesOfOther > earlierWrites;
+            if (!hasSecondWriter && stop.isEmpty()) {
+                // The server counts in whole milliseconds.
+                assertThat(store.shortLife()
+                                .plusNanos(System.nanoTime() - startNanos)
+                                .plusMillis(5))
+                        .as("the time to live after the replays")
+                        .isGreaterThanOrEqualTo(life.multipliedBy(9).dividedBy(10));
+            }
+            return judge(dump, hasSecondWriter, stop, difference);
         }
     }
 
@@ -90,13 +128,27 @@ final class GeneratedUndo {
         chances++;
         chancesUntilOtherWrite--;
         if (chancesUntilOtherWrite == 0) {
-            rowsOfOther.add(store.writeAsOther());
+            boolean replaces = !settledRows.isEmpty() && random.nextBoolean();
+            writeAsOther(
+                    replaces ? settledRows.remove(random.nextInt(settledRows.size())) : "",
+                    !replaces || random.nextBoolean());
             chancesUntilOtherWrite = random.nextInt(12);
         }
-        if (!rowsOfOther.isEmpty() && !store.mayReachOther()) {
+        if (!store.mayReachOther()) {
             assertThat(store.rowsOfOther())
                     .as("the rows outside the reach, at any moment")
-                    .isEqualTo(rowsOfOther.size());
+                    .containsExactlyInAnyOrderElementsOf(rowsOfOther);
+        }
+    }
+
+    private void writeAsOther(String gone, boolean adds) {
+        writesOfOther++;
+        String added = adds ? GeneratedStore.THEIRS + writesOfOther + "." : "";
+        rowsOfOther.remove(gone);
+        rowsOfOther.addAll(store.writeAsOther(gone, added));
+        boolean isInTest = chances > 0 && chancesOfTest == 0;
+        if (adds && !isInTest) {
+            settledRows.add(added);
         }
     }
 
@@ -165,12 +217,12 @@ final class GeneratedUndo {
             throws Exception {
         List<String> after = store.dump();
         String said = stop + " " + difference + " " + console;
-        assertThat(rowsOfOther).as("the second writer's rows. %s", said).allMatch(row -> after.stream()
-                .anyMatch(line -> line.contains(row)));
+        assertThat(ROW_OF_OTHER.matcher(after.toString()).results().map(MatchResult::group))
+                .as("the second writer's rows. %s", said)
+                .containsExactlyInAnyOrderElementsOf(rowsOfOther);
         boolean sparesSequences = hasSecondWriter || (!store.maySetSequences() && console.size() > 1);
         assertThat(without(before, after, sparesSequences)).as("gone. %s", said).isEmpty();
         List<String> added = without(after, before, sparesSequences);
-        added.removeIf(line -> line.contains(GeneratedStore.THEIRS));
         if (hasSecondWriter && store.mayReachOther() && difference.isPresent() && !added.isEmpty()) {
             return Result.ROWS_LEFT_BESIDE_SECOND_WRITER;
         }
@@ -190,6 +242,7 @@ final class GeneratedUndo {
                 line -> sparesSequences ? SEQUENCE.matcher(line).replaceAll("") : line;
         List<String> rest = new ArrayList<>(lines.stream().map(compared).toList());
         others.stream().map(compared).forEach(rest::remove);
+        rest.removeIf(ROW_OF_OTHER.asPredicate());
         return rest;
     }
 }

@@ -3,13 +3,10 @@ package io.tidemark.chaos.judge.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
-import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,15 +26,10 @@ class GeneratedUndoIT {
         List<String> failures = new ArrayList<>();
         try (Cluster cluster = Cluster.builder().start()) {
             for (long seed = first; seed < first + count && failures.size() < 5; seed++) {
-                Random random = new Random(new SplittableRandom(seed).nextLong());
-                try (GeneratedStore store = kind.equals("REDIS")
-                        ? new GeneratedRedis(random)
-                        : new GeneratedDatabase(DatabaseServer.valueOf(kind), random, cluster)) {
-                    try {
-                        results.merge(new GeneratedUndo(store, random, cluster).run(), 1, Integer::sum);
-                    } catch (AssertionError | SQLException | CannotRestore e) {
-                        failures.add("\nseed " + seed + " (" + store + "): " + e);
-                    }
+                try {
+                    results.merge(GeneratedUndo.run(kind, seed, cluster), 1, Integer::sum);
+                } catch (AssertionError e) {
+                    failures.add("\n" + e.getMessage());
                 }
             }
         }
