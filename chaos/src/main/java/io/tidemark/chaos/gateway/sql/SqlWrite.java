@@ -24,8 +24,12 @@ public record SqlWrite(
         Set<String> set,
         Set<String> compared,
         Set<String> counters) {
-    /** A table or a view, and whether the statement may insert, update or delete rows. */
-    public record Target(SqlName table, boolean inserts, boolean updates, boolean deletes) {}
+    /**
+     * A table or a view, and whether the statement may insert, update or delete rows.
+     *
+     * @param updated the columns that it sets in the rows that it updates; empty if they may be any
+     */
+    public record Target(SqlName table, boolean inserts, boolean updates, boolean deletes, Set<String> updated) {}
 
     /**
      * Reads statements whose values a {@link Dialect} has removed. Returns nothing if they only control a transaction or a

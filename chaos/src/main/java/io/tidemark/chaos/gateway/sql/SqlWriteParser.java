@@ -162,7 +162,13 @@ final class SqlWriteParser {
 
     private void readChange(SqlTokens sql) {
         switch (sql.word(0)) {
-            case "insert" -> add(sql, 1, sql.word(sql.find(1, Set.of("update"))).equals("update"), false);
+            case "insert" -> {
+                int update = sql.find(1, Set.of("update"));
+                // MySQL's upsert has no SET.
+                int start = sql.skip(update + 1, Set.of("set"));
+                boolean isUpsert = sql.word(update).equals("update");
+                add(sql, 1, isUpsert, false, isUpsert ? columnsOf(assignments(sql, start)) : Set.of());
+            }
             case "update" -> readUpdate(sql);
             case "delete" -> readDelete(sql);
             default -> add(sql, 1, true, true);
@@ -170,9 +176,13 @@ final class SqlWriteParser {
     }
 
     private void add(SqlTokens sql, int from, boolean updates, boolean deletes) {
+        add(sql, from, updates, deletes, Set.of());
+    }
+
+    private void add(SqlTokens sql, int from, boolean updates, boolean deletes, Set<String> updated) {
         int index = sql.skip(from, MODIFIERS);
         if (sql.isName(index)) {
-            targets.add(new Target(sql.qualified(index), updates || !deletes, updates, deletes));
+            targets.add(new Target(sql.qualified(index), updates || !deletes, updates, deletes, updated));
         } else {
             isOpaque = true;
         }
@@ -190,12 +200,29 @@ final class SqlWriteParser {
             tables.keySet().retainAll(aliases);
         }
         isOpaque |= tables.isEmpty();
-        tables.values().stream().distinct().forEach(table -> targets.add(new Target(table, false, true, false)));
+        tables.values().stream()
+                .distinct()
+                .forEach(table -> targets.add(new Target(table, false, true, false, columnsOf(assignments(sql)))));
     }
 
     private static List<SqlTokens> assignments(SqlTokens update) {
-        int start = update.find(1, Set.of("set")) + 1;
-        return update.part(start, update.find(start, AFTER_ASSIGNMENTS)).split(Set.of(","));
+        return assignments(update, update.find(1, Set.of("set")) + 1);
+    }
+
+    private static List<SqlTokens> assignments(SqlTokens sql, int start) {
+        return sql.part(start, sql.find(start, AFTER_ASSIGNMENTS)).split(Set.of(","));
+    }
+
+    /** Returns none unless each assignment begins with one column, and the FROM that ends them is not that of IS DISTINCT FROM. */
+    private static Set<String> columnsOf(List<SqlTokens> assignments) {
+        Set<String> columns = new HashSet<>();
+        for (SqlTokens one : assignments) {
+            if (!one.isName(0) || one.word(one.size() - 1).equals("distinct")) {
+                return Set.of();
+            }
+            columns.add(one.qualified(0).inLowerCase());
+        }
+        return columns;
     }
 
     /** MySQL names the tables to delete from by their aliases, before FROM or before USING. */
@@ -207,7 +234,8 @@ final class SqlWriteParser {
         Map<String, SqlName> joined = tablesByAlias(sql.part(middle + 1, end));
         Map<String, SqlName> named = tablesByAlias(sql.part(beginsWithFrom ? start + 1 : start, middle));
         isOpaque |= named.isEmpty();
-        named.forEach((alias, table) -> targets.add(new Target(joined.getOrDefault(alias, table), false, false, true)));
+        named.forEach((alias, table) ->
+                targets.add(new Target(joined.getOrDefault(alias, table), false, false, true, Set.of())));
     }
 
     private static Map<String, SqlName> tablesByAlias(SqlTokens list) {

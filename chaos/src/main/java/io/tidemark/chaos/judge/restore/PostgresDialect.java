@@ -160,6 +160,9 @@ final class PostgresDialect implements SqlDialect {
                     concat(pg_get_expr(polqual, polrelid), ';', pg_get_expr(polwithcheck, polrelid)) FROM pg_policy
                   UNION ALL SELECT 'VIEW', inhparent, '', 'TABLE ' || inhrelid::regclass FROM pg_inherits
                   UNION ALL SELECT 'VIEW', oid, '', 'TABLE ' || pg_partition_root(oid) FROM pg_class WHERE relispartition
+                  UNION ALL SELECT 'PROTECTED', oid, '', '' FROM pg_class WHERE oid >= 16384 AND relkind IN ('r', 'p')
+                    AND NOT has_table_privilege(oid, 'DELETE, TRUNCATE') AND NOT has_any_column_privilege(oid, 'INSERT, UPDATE')
+                    AND NOT EXISTS (SELECT FROM pg_proc WHERE prosecdef AND oid >= 16384)
                   UNION ALL SELECT 'REMOTE', ftrelid, '', '' FROM pg_foreign_table) links
                 JOIN pg_class c ON c.oid = relation JOIN pg_namespace n ON n.oid = relnamespace""", """
                 SELECT CASE WHEN proname = 'dblink_exec' THEN 'REMOTE' ELSE 'ROUTINE' END, nspname, proname, '',

@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,6 +82,18 @@ record RowChange(
 
     static Set<String> tablesOf(List<RowChange> changes) {
         return changes.stream().map(RowChange::table).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns the columns whose values differ, in lower case; none if the row is new or gone. */
+    Set<String> updatedColumns() {
+        if (before == null || after == null) {
+            return Set.of();
+        }
+        return Stream.concat(before.keySet().stream(), after.keySet().stream())
+                .filter(column -> !Objects.equals(
+                        row().get(column), Objects.requireNonNull(before).get(column)))
+                .map(column -> column.toLowerCase(Locale.ROOT))
+                .collect(Collectors.toSet());
     }
 
     /** Returns the row as it was last. */

@@ -10,8 +10,10 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +27,8 @@ final class SqlLinks {
     private static final Pattern MOVES_ROWS = Pattern.compile(
             "(?i)(^|; ?)(create (\\w+ )*?table\\b[^;]*\\bselect\\b|(drop|rename) table\\b|alter table\\b[^;]*\\b(rename to|partition|drop column)\\b)");
     private static final Pattern TRUNCATES_CHILDREN = Pattern.compile("(?i)\\btruncate\\b[^;]*\\bcascade\\b");
+
+    private static final Pattern SETS_COLUMN = Pattern.compile("(?i)\\bnew\\.[\"`]?(\\w+)[\"`]? ?:? ?=");
 
     final List<ForeignKey> foreignKeys;
     /** The current database of MySQL; empty for a product with search paths. */
@@ -45,7 +49,9 @@ final class SqlLinks {
         REMOTE,
         /** A table that keeps each former version of its rows. */
         VERSIONED,
-        SEQUENCE
+        SEQUENCE,
+        /** A table that neither the test's user nor any routine has the right to write. */
+        PROTECTED
     }
 
     /** @param code empty if it cannot be read */
@@ -68,6 +74,10 @@ final class SqlLinks {
         return links.getOrDefault(kind, List.of()).stream().map(Link::name).toList();
     }
 
+    boolean mayBeWritten(ObjectName table) {
+        return !namesOf(Kind.PROTECTED).contains(table);
+    }
+
     private Stream<Link> find(Kind kind, ObjectName name) {
         return links.getOrDefault(kind, List.of()).stream()
                 .filter(link -> link.name().mayBe(name));
@@ -88,6 +98,13 @@ final class SqlLinks {
         return search.result();
     }
 
+    /** @param columns those that an update sets, in lower case */
+    SqlReach ofWrite(ObjectName table, Verb verb, Set<String> columns) {
+        Search search = new Search();
+        search.add(new Access(table, verb, false), columns);
+        return search.result();
+    }
+
     /** Returns the tables in other databases of a MySQL server that are written. */
     Set<ObjectName> elsewhere(SqlReach reach) {
         return reach.accesses().stream()
@@ -98,13 +115,17 @@ final class SqlLinks {
     }
 
     private final class Search {
-        private final Set<Access> found = new HashSet<>();
         private final Set<Link> followed = new HashSet<>();
+
+        /** Each access, with the columns that its updates set. */
+        private final Map<Access, Set<Set<String>>> found = new HashMap<>();
+
+        private final Set<String> setByTriggers = new HashSet<>();
         private boolean isOpaque;
         private boolean truncatesChildren;
 
         SqlReach result() {
-            return new SqlReach(found, isOpaque);
+            return new SqlReach(Set.copyOf(found.keySet()), isOpaque);
         }
 
         void add(String sql, SqlWrite write, String database) {
@@ -114,7 +135,9 @@ final class SqlLinks {
                 Map.of(Verb.INSERT, target.inserts(), Verb.UPDATE, target.updates(), Verb.DELETE, target.deletes())
                         .forEach((verb, isDone) -> {
                             if (isDone) {
-                                add(new Access(resolved(target.table(), database), verb, write.isCounted()));
+                                add(
+                                        new Access(resolved(target.table(), database), verb, write.isCounted()),
+                                        target.updated());
                             }
                         });
             }
@@ -130,7 +153,12 @@ final class SqlLinks {
         }
 
         void add(Access access) {
-            if (!found.add(access)) {
+            add(access, Set.of());
+        }
+
+        /** @param columns those that an update sets; empty if they may be any */
+        void add(Access access, Set<String> columns) {
+            if (!found.computeIfAbsent(access, first -> new HashSet<>()).add(columns)) {
                 return;
             }
             Verb verb = access.verb();
@@ -145,7 +173,7 @@ final class SqlLinks {
             });
             for (ForeignKey key : foreignKeys) {
                 Verb passedOn = verb == Verb.UPDATE
-                        ? key.onUpdate()
+                        ? maySet(columns, key.columns().values()) ? key.onUpdate() : Verb.READ
                         : verb != Verb.DELETE ? Verb.READ : truncatesChildren ? verb : key.onDelete();
                 // The database reads the other side of the key to check a write.
                 if (key.parent().mayBe(access.table()) && (passedOn != Verb.READ || verb == Verb.DELETE)) {
@@ -157,10 +185,21 @@ final class SqlLinks {
             }
         }
 
+        private boolean maySet(Set<String> columns, Collection<String> ofKey) {
+            return columns.isEmpty()
+                    || ofKey.stream()
+                            .map(column -> column.toLowerCase(Locale.ROOT))
+                            .anyMatch(column -> columns.contains(column) || setByTriggers.contains(column));
+        }
+
         private void run(Link link) {
             if (followed.add(link)) {
                 String code = language.withoutValues(link.code(), true);
                 isOpaque |= code.isEmpty();
+                SETS_COLUMN
+                        .matcher(code)
+                        .results()
+                        .forEach(set -> setByTriggers.add(set.group(1).toLowerCase(Locale.ROOT)));
                 add(code, SqlWrite.ofCode(code), link.name().owner());
             }
         }

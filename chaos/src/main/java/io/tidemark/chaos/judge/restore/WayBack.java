@@ -39,6 +39,8 @@ final class WayBack {
         this.waived = waived;
     }
 
+    private record Write(ObjectName table, Verb verb, Set<String> columns) {}
+
     /** A trigger that sets the time in whole seconds would pass a rehearsal in the same second as the test's write. */
     static void awaitNextSecond() {
         Duration second = Duration.ofSeconds(1);
@@ -54,9 +56,15 @@ final class WayBack {
             String whyUnread = end.get().unread().get(table);
             boolean isHarmless = waived.contains(table)
                     ? Set.of(Verb.INSERT).containsAll(writes)
-                    : writes.isEmpty() && !reach.isOpaque();
+                    : writes.isEmpty() && !(reach.isOpaque() && links.mayBeWritten(shape.name()));
             if (whyUnread != null && !isHarmless) {
-                throw refusal(table, whyUnread);
+                throw refusal(
+                        table,
+                        whyUnread
+                                + (Set.of(Verb.INSERT).containsAll(writes)
+                                        ? ". If the application at most inserts there, @Replay(notSeen = \"" + table
+                                                + "\") lets those rows stay"
+                                        : ""));
             } else if (!shape.isTransactional() && !writes.isEmpty()) {
                 throw refusal(table, NO_TRANSACTIONS);
             } else if (!writes.isEmpty()
@@ -104,10 +112,12 @@ final class WayBack {
     SqlState undo(SqlState now, SqlState target, Predicate<String> tables) throws SQLException {
         SqlState wanted = now.with(target, tables);
         now.changesTo(wanted).stream()
-                .collect(Collectors.groupingBy(
-                        edit -> edit.before() == null ? Verb.INSERT : edit.after() == null ? Verb.DELETE : Verb.UPDATE,
-                        Collectors.mapping(edit -> wanted.shapeOf(edit.table()).name(), Collectors.toSet())))
-                .forEach((verb, names) -> requireSaved(links.ofWrites(names, Set.of(verb))));
+                .map(edit -> new Write(
+                        wanted.shapeOf(edit.table()).name(),
+                        edit.before() == null ? Verb.INSERT : edit.after() == null ? Verb.DELETE : Verb.UPDATE,
+                        edit.updatedColumns()))
+                .distinct()
+                .forEach(write -> requireSaved(links.ofWrite(write.table(), write.verb(), write.columns())));
         try {
             return new SqlUndo(session, reader, now, wanted, Set.of()).run();
         } catch (SqlUndo.Stuck e) {
@@ -125,7 +135,7 @@ final class WayBack {
         Savepoint start = session.connection().setSavepoint();
         dialect.requireForeignKeys(session);
         if (verb == Verb.INSERT) {
-            requireSaved(links.ofWrites(Set.of(shape.name()), Set.of(Verb.DELETE)));
+            requireSaved(links.ofWrite(shape.name(), Verb.DELETE, Set.of()));
             String deletion = "DELETE FROM " + dialect.from(shape) + " WHERE 1 = 0";
             if (links.namesOf(SqlLinks.Kind.TRIGGER).contains(shape.name())) {
                 dialect.loosen(session, Set.of(shape), false);

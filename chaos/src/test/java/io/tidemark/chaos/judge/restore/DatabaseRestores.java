@@ -324,6 +324,19 @@ abstract class DatabaseRestores {
     }
 
     @Test
+    void updateOfAKeyReachesItsChildren() throws SQLException {
+        run(
+                "create table line(account varchar(20), foreign key (account) references account(id) on update cascade)",
+                "insert into line values ('c-8')");
+        ownRun(pay());
+
+        replay("update account set balance = 1, id = 'c-9' where id = 'c-8'");
+        stores.finish();
+
+        assertThat(rows("line")).containsExactly("c-8");
+    }
+
+    @Test
     void swappedUniqueValuesAreUndone() throws SQLException {
         run(
                 "create table seat(id int primary key, place int not null unique)",

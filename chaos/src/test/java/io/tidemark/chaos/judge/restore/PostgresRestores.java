@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Needs the server that {@code .ci/services} starts. Its name keeps the class out of all other builds. */
@@ -144,6 +145,34 @@ class PostgresRestores extends DatabaseRestores {
 
         assertThat(stores.unread()).containsOnlyKeys("account");
         assertThat(rows("account")).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "update account set balance = 1",
+                "insert into account values ('c-7', 0, 0) on conflict (id) do update set balance = 1"
+            })
+    void updateOfAnotherColumnThanTheKeyDoesNotReachAChild(String update) throws SQLException {
+        run(
+                "create table line(account varchar(20) references account on update cascade, touched timestamptz)",
+                "insert into line values ('c-8')");
+        createTrigger("touching", "before insert or update on line", "new.touched = clock_timestamp(); return new");
+        assertRoundTrip(List.of("account"), update);
+    }
+
+    @Test
+    void dynamicSqlIsNotRefusedForATableThatNobodyMayWrite() throws SQLException {
+        run("create table history(version int)", "revoke all on history from " + database);
+        createTrigger("copying", "after insert on payment", "execute 'insert into audit default values'; return null");
+
+        ownRun(pay());
+        List<String> ofTest = rows("payment", "audit");
+
+        replay(pay());
+        stores.finish();
+
+        assertThat(rows("payment", "audit")).isEqualTo(ofTest);
     }
 
     @Test
