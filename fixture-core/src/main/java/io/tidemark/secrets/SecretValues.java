@@ -24,6 +24,11 @@ final class SecretValues {
     private static final Pattern WORD_OR_NUMBER =
             Pattern.compile("\\p{Upper}?\\p{Lower}{0,11}|\\p{Upper}{0,11}|\\d{0,11}");
     private static final Pattern CUT = Pattern.compile(SecretForms.CUT);
+    private static final Pattern NUMBER = Pattern.compile("\\d+");
+
+    /** What is left of a shorter one may be an ordinary pattern, such as {@code session#}. */
+    private static final int SHORTEST_WITHOUT_NUMBERS = 12;
+
     private static final int FILTER_WORDS = 1 << 11;
     private static final int BASE64_BYTES = 3;
 
@@ -56,6 +61,7 @@ final class SecretValues {
     private static Stream<String> spellingsOf(String value) {
         byte[] bytes = value.getBytes(UTF_8);
         String json = inner(new JsonString(value).toString());
+        String withoutNumbers = NUMBER.matcher(value).replaceAll("#");
         String url = URLEncoder.encode(value, UTF_8);
         return Stream.concat(
                 Stream.of(
@@ -68,6 +74,8 @@ final class SecretValues {
                         // Kafka's clients print the value of a header like this.
                         inner(Arrays.toString(bytes)),
                         Base64.getEncoder().encodeToString(bytes),
+                        // The name of a place in Redis has a key without its numbers.
+                        withoutNumbers.length() < SHORTEST_WITHOUT_NUMBERS ? value : withoutNumbers,
                         // A text may have been hidden by form before, which ends a value at its first space or comma.
                         SecretForms.IN_TEXT.hide("pwd=" + value).substring("pwd=".length())),
                 // Inside of longer Base64, as in a login, the value begins at any of three positions.

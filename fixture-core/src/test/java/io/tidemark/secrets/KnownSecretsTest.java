@@ -53,6 +53,13 @@ class KnownSecretsTest {
     }
 
     @Test
+    void aValueIsHiddenInThePatternOfAKey() {
+        KnownSecrets.noteContent("Authorization", "Bearer Zq8SeCrEtT0k3nXy77aaBB91");
+
+        assertThat(Secrets.KNOWN.hide("table login/Zq#SeCrEtT#k#nXy#aaBB#")).isEqualTo("table login/hidden");
+    }
+
+    @Test
     void aValueIsHiddenInEachSpelling() {
         String odd = value + " /\"<&";
         KnownSecrets.noteSetting("SHOP_DB_PASSWORD", odd);
