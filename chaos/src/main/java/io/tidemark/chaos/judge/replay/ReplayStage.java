@@ -163,6 +163,9 @@ final class ReplayStage implements Stage {
         setting.guard().beforeInput();
         requirePrepared(false);
         tables.begin(burst.start().stores(), now.traffic.fetches() > 0);
+        if (isUndisturbed) {
+            setting.guard().onInputWithoutFault();
+        }
         now.beginOutcome();
         firstCall = now.traffic.services().callCount();
         trials.begin(now);

@@ -138,6 +138,12 @@ final class PostgresDialect implements SqlDialect {
         return afterwards;
     }
 
+    /** If a constraint does not hold yet, they stay deferred. */
+    @Override
+    public void runDeferredTriggers(SqlSession session) throws SQLException {
+        session.attempt("SET CONSTRAINTS ALL IMMEDIATE; SET CONSTRAINTS ALL DEFERRED");
+    }
+
     @Override
     public void requireForeignKeys(SqlSession session) throws SQLException {
         session.attempt("SET LOCAL session_replication_role = origin");

@@ -122,6 +122,9 @@ sealed interface SqlDialect permits H2Dialect, PostgresDialect, MySqlDialect {
         return List.of();
     }
 
+    /** Runs the triggers that would wait for the commit, so that a reading shows what they write. */
+    default void runDeferredTriggers(SqlSession session) throws SQLException {}
+
     /** Lets the database check foreign keys again after {@link #loosen}. */
     default void requireForeignKeys(SqlSession session) throws SQLException {}
 

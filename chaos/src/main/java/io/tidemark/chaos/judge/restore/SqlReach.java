@@ -31,6 +31,12 @@ record SqlReach(Set<Access> accesses, boolean isOpaque) {
         return new SqlReach(both, isOpaque || other.isOpaque);
     }
 
+    /** Returns the writes of the code that can be read. */
+    SqlReach writes() {
+        return new SqlReach(
+                accesses.stream().filter(access -> access.verb != Verb.READ).collect(Collectors.toSet()), false);
+    }
+
     /** Returns what the code that can be read does to a table. */
     Set<Verb> verbsOn(ObjectName table) {
         return accesses.stream()

@@ -51,6 +51,15 @@ final class SqlReplays implements StoreReplays<SqlState> {
     private SqlState left;
 
     private SqlReach proven = SqlReach.NONE;
+
+    /**
+     * The writes of the statements that the test's own run may not have had, such as those after a fault. The other statements are known
+     * to leave a table as it is if the test has, so its way back need not be rehearsed.
+     */
+    private SqlReach unlikeTheTest = SqlReach.NONE;
+
+    private SqlReach rehearsedOnAnyRow = SqlReach.NONE;
+    private boolean repeatsTheTest;
     private boolean hasApplicationEnded;
     private volatile boolean hasNewDefinitions;
     private volatile boolean keepsSnapshots;
@@ -134,7 +143,10 @@ final class SqlReplays implements StoreReplays<SqlState> {
             prepareWhileRunning(SqlReach.NONE);
         }
         SqlReach reach = reachOf(statement);
-        if (!proven.and(reach).equals(proven)) {
+        if (!repeatsTheTest) {
+            unlikeTheTest = unlikeTheTest.and(reach.writes());
+        }
+        if (!proven.and(reach).equals(proven) || !rehearsedOnAnyRow.equals(unlikeTheTest)) {
             prepareWhileRunning(reach);
         }
         if (admitted.size() < MOST_STATEMENTS) {
@@ -190,6 +202,7 @@ final class SqlReplays implements StoreReplays<SqlState> {
                     requireNoOtherWriter(found);
                     WayBack wayBack = new WayBack(session, store.reader, links, store::end, terms.waived());
                     SqlState now = proven.equals(scope.reach()) ? found : proveNewWrites(found, wayBack);
+                    rehearseOnAnyRow(now, wayBack);
                     Set<String> differing = RowChange.tablesOf(store.end().changesTo(target));
                     differing.removeIf(isDue.negate());
                     if (!rehearsed.containsAll(differing)) {
@@ -201,6 +214,7 @@ final class SqlReplays implements StoreReplays<SqlState> {
                 isDue);
 
         proven = scope.reach();
+        rehearsedOnAnyRow = unlikeTheTest;
     }
 
     /** Returns the state with the tables that it has had to save for that. */
@@ -212,16 +226,19 @@ final class SqlReplays implements StoreReplays<SqlState> {
         SqlState now = amendment.apply(found);
         wayBack.requireSaved(scope.reach());
         counters.saveReached(links, withUndo);
+        return now;
+    }
+
+    private void rehearseOnAnyRow(SqlState now, WayBack wayBack) throws SQLException {
         for (String table : now.tables().keySet()) {
             ObjectName name = store.nameOf(table);
-            for (Verb verb : scope.reach().writesOn(name)) {
+            for (Verb verb : unlikeTheTest.writesOn(name)) {
                 if (!scope.changedByTest().contains(name)
-                        && !proven.writesOn(name).contains(verb)) {
+                        && !rehearsedOnAnyRow.writesOn(name).contains(verb)) {
                     wayBack.rehearseOnAnyRow(now, table, verb);
                 }
             }
         }
-        return now;
     }
 
     /**
@@ -309,7 +326,13 @@ final class SqlReplays implements StoreReplays<SqlState> {
     }
 
     @Override
+    public void onInputWithoutFault() {
+        repeatsTheTest = true;
+    }
+
+    @Override
     public void onApplicationEnded() {
+        repeatsTheTest = false;
         others.onApplicationEnded();
         hasApplicationEnded = true;
     }
@@ -346,6 +369,7 @@ final class SqlReplays implements StoreReplays<SqlState> {
                 if (!old.and(reach).equals(old)) {
                     counts.onRequest(reach).accept(Witness.UNCOUNTED);
                     scope.add(reach, links.foreignKeys);
+                    unlikeTheTest = unlikeTheTest.and(reach.writes());
                 }
                 return old.and(reach);
             });
@@ -355,6 +379,11 @@ final class SqlReplays implements StoreReplays<SqlState> {
     private OtherWrites otherWrites(SqlState now) throws SQLException {
         followNewDefinitions();
         return OtherWrites.among(left.changesTo(now), store::nameOf, scope, others, counts, terms.waived());
+    }
+
+    private boolean wasWriteLetThrough(String table) {
+        ObjectName name = store.nameOf(table);
+        return !proven.writesOn(name).isEmpty() || (proven.isOpaque() && links.mayBeWritten(name));
     }
 
     @Override
@@ -388,7 +417,7 @@ final class SqlReplays implements StoreReplays<SqlState> {
                 store.reader.tables().values().stream().map(SqlShape::name).collect(Collectors.toSet());
         Set<ObjectName> differing = Stream.concat(
                         RowChange.tablesOf(differences).stream(),
-                        last.unread().keySet().stream().filter(scope::isWritten))
+                        last.unread().keySet().stream().filter(this::wasWriteLetThrough))
                 .map(store::nameOf)
                 .collect(Collectors.toSet());
         counters.setBack(

@@ -93,6 +93,7 @@ final class SqlUndo {
             // A cascade from a deleted row into a table that cannot be read would go unnoticed.
             int otherWays = state.unread().isEmpty() ? 2 : 1;
             apply(edits, mayTryOtherWay ? Way.values()[1 + way++ % otherWays] : Way.DIRECTLY, tried);
+            dialect.runDeferredTriggers(session);
             edits.forEach(edit -> tried.add(edit.address()));
             state = round == 0 && isDoneBy(edits)
                     ? target.withoutVersions()

@@ -54,6 +54,11 @@ public final class StoreGuard implements Witness {
         hasInput = true;
     }
 
+    /** Says that the application now does what it has done in the test, until it ends. */
+    public void onInputWithoutFault() {
+        stores.all().forEach(store -> store.inReplays(StoreReplays::onInputWithoutFault));
+    }
+
     @Override
     public LongConsumer before(Request request) throws IOException {
         LongConsumer done = rows -> {};

@@ -21,6 +21,9 @@ interface StoreReplays<S> {
     /** Fails if somebody else has written. */
     default void requireNoOtherWriter() {}
 
+    /** Says that the open replay now gets the input of the test, and no fault. */
+    default void onInputWithoutFault() {}
+
     /** Says that all instances of a replay have ended. */
     default void onApplicationEnded() {}
 

@@ -137,7 +137,8 @@ final class WayBack {
         if (verb == Verb.INSERT) {
             requireSaved(links.ofWrite(shape.name(), Verb.DELETE, Set.of()));
             String deletion = "DELETE FROM " + dialect.from(shape) + " WHERE 1 = 0";
-            if (links.namesOf(SqlLinks.Kind.TRIGGER).contains(shape.name())) {
+            boolean hasTrigger = links.namesOf(SqlLinks.Kind.TRIGGER).contains(shape.name());
+            if (hasTrigger) {
                 dialect.loosen(session, Set.of(shape), false);
                 if (row.isEmpty() && session.attempt(sql.insert(shape, madeUp(shape))) > 0) {
                     row = Optional.ofNullable(reader.read(now.withoutVersions(), new Budget())
@@ -148,7 +149,11 @@ final class WayBack {
                 deletion = row.map(one -> sql.delete(shape, one)).orElse(deletion);
             }
             // A foreign key may hold this row, but not one that a replay adds.
-            String state = session.attempt(deletion) < 0 ? session.takeRefusal() : "";
+            int deleted = session.attempt(deletion);
+            String state = deleted < 0 ? session.takeRefusal() : "";
+            if (deleted == 0 && hasTrigger && row.isPresent()) {
+                throw refusal(table, "a trigger or a rule keeps its rows from being deleted. Run the test without it");
+            }
             if (!state.isEmpty() && !state.startsWith("23")) {
                 throw refusal(table, SqlUndo.Stuck.refused(state));
             }

@@ -337,6 +337,20 @@ abstract class DatabaseRestores {
     }
 
     @Test
+    void writeThatHasChangedNothingInTheTestNeedsNoWayBack() throws SQLException {
+        run(pay()[0]);
+        forbidDeletion();
+        ownRun(pay()[1]);
+        guard.onInputWithoutFault();
+
+        replay("insert into payment(ord) select id from account where balance < 0", pay()[1]);
+        nextReplay();
+
+        assertThat(guard.preparation()).isEqualTo(Preparation.READY);
+        assertThatThrownBy(() -> replay(pay()[0])).hasMessageContaining("The table payment of db cannot be restored");
+    }
+
+    @Test
     void swappedUniqueValuesAreUndone() throws SQLException {
         run(
                 "create table seat(id int primary key, place int not null unique)",

@@ -170,7 +170,8 @@ final class GeneratedUndo {
     }
 
     private void replay(Gateways gateways, boolean isInterrupted) throws Exception {
-        AtomicInteger exchangesUntilFault = new AtomicInteger(random.nextInt(3) == 0 ? 1_000 : 1 + random.nextInt(40));
+        boolean isUndisturbed = random.nextInt(3) == 0;
+        AtomicInteger exchangesUntilFault = new AtomicInteger(isUndisturbed ? 1_000 : 1 + random.nextInt(40));
         boolean kills = random.nextBoolean();
         gateways.witness(guard);
         gateways.intercept(exchange -> {
@@ -183,6 +184,9 @@ final class GeneratedUndo {
             }
         });
         guard.beforeInput();
+        if (isUndisturbed) {
+            guard.onInputWithoutFault();
+        }
         int chancesAtStart = chances;
         OptionalInt balance = process(gateways.open(1), false);
         guard.check();
@@ -192,7 +196,7 @@ final class GeneratedUndo {
                     .as("its steps, which it skips if the test's rows are still there")
                     .isEqualTo(chancesOfTest);
         } else if (!isInterrupted) {
-            process(gateways.open(2), true);
+            process(gateways.open(2), !isUndisturbed);
         }
         gateways.requireAlive();
     }

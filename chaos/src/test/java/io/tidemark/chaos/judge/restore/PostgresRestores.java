@@ -176,6 +176,16 @@ class PostgresRestores extends DatabaseRestores {
     }
 
     @Test
+    void whatADeferredTriggerWritesIsUndone() throws SQLException {
+        run(
+                "create function raise() returns trigger language plpgsql as"
+                        + " $$ begin update account set version = version + 1; return null; end $$",
+                "create constraint trigger raising after insert on payment initially deferred for each row execute function raise()");
+
+        assertRoundTrip(List.of("payment", "account"), pay());
+    }
+
+    @Test
     void rowsInAPartitionThatAReplayCreatesAreUndone() throws SQLException {
         run("create table event(n int) partition by list (n)");
         ownRun();
