@@ -1,5 +1,7 @@
 package io.tidemark.chaos.judge.restore;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.Locale;
 
 /**
@@ -8,9 +10,17 @@ import java.util.Locale;
  * @param owner its schema; empty if it may be in any, because a session can have its own search path
  */
 record ObjectName(String owner, String name) {
+    /** PostgreSQL cuts a name to 63 bytes, and a character has at most four. */
+    private static final int BYTES_OF_A_CUT_NAME = 60;
+
     boolean mayBe(ObjectName other) {
-        return name.equalsIgnoreCase(other.name)
-                && (owner.isEmpty() || other.owner.isEmpty() || owner.equalsIgnoreCase(other.owner));
+        return mayBe(name, other.name) && (owner.isEmpty() || other.owner.isEmpty() || mayBe(owner, other.owner));
+    }
+
+    private static boolean mayBe(String one, String other) {
+        String shorter = one.length() < other.length() ? one : other;
+        return one.regionMatches(true, 0, other, 0, shorter.length())
+                && (one.length() == other.length() || shorter.getBytes(UTF_8).length >= BYTES_OF_A_CUT_NAME);
     }
 
     @Override

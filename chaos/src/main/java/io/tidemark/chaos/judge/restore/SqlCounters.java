@@ -9,11 +9,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** The sequences and counters of a database. They go on during the replays, so that generated ids differ, and are set back at the end. */
 final class SqlCounters {
+    private static final Pattern DRAWS = Pattern.compile("(?i)\\b(nextval|setval|next\\s+value\\s+for)\\b");
+
     private final SqlSession session;
     private final Map<ObjectName, Counter> saved = new LinkedHashMap<>();
+
+    /** PostgreSQL has the name of the sequence in a value, which the proxy does not show. */
+    private volatile boolean mayHaveDrawnFromAny;
 
     SqlCounters(SqlSession session) {
         this.session = session;
@@ -23,6 +29,13 @@ final class SqlCounters {
     private List<Counter> read() {
         return session.retrying(
                 "Reading the sequences of", () -> session.dialect().counters(session));
+    }
+
+    /** Sees a statement of the application, or code that it may run. Thread-safe. */
+    void onSql(String sql) {
+        if (DRAWS.matcher(sql).find()) {
+            mayHaveDrawnFromAny = true;
+        }
     }
 
     /** Saves the sequences of MariaDB that are about to be used. Reading one changes it, so the others are left alone. */
@@ -41,17 +54,20 @@ final class SqlCounters {
      * Sets back those that the replays have moved. Returns a sentence for each that stays ahead.
      *
      * @param isWritten accepts the tables that the replays may have written
+     * @param read the tables whose rows are known
      * @param differing the tables that are not as the test has left them. A counter must not give out their ids again.
      */
-    List<String> setBack(Predicate<ObjectName> isWritten, Set<ObjectName> differing) {
+    List<String> setBack(Predicate<ObjectName> isWritten, Set<ObjectName> read, Set<ObjectName> differing) {
         List<String> ahead = new ArrayList<>();
         List<Counter> now = read();
         for (Counter counter : saved.values()) {
-            if (!counter.tables().isEmpty() && counter.tables().stream().noneMatch(isWritten)) {
+            boolean isSequence = !counter.tables().contains(counter.name());
+            if (!counter.tables().isEmpty()
+                    && counter.tables().stream().noneMatch(isWritten)
+                    && !(isSequence && mayHaveDrawnFromAny && read.containsAll(counter.tables()))) {
                 continue;
             }
-            String subject = "The sequence " + (counter.tables().contains(counter.name()) ? "of " : "") + counter.name()
-                    + " in " + session.name();
+            String subject = "The sequence " + (isSequence ? "" : "of ") + counter.name() + " in " + session.name();
             if (counter.setBack().isEmpty()) {
                 ahead.add(subject + " is not set back, because the test's user may not read it");
             } else if (!now.contains(counter)) {

@@ -74,6 +74,12 @@ final class SqlLinks {
         return links.getOrDefault(kind, List.of()).stream().map(Link::name).toList();
     }
 
+    Stream<String> codeOfRoutinesAndTriggers() {
+        return Stream.of(Kind.ROUTINE, Kind.TRIGGER)
+                .flatMap(kind -> links.getOrDefault(kind, List.of()).stream())
+                .map(Link::code);
+    }
+
     boolean mayBeWritten(ObjectName table) {
         return !namesOf(Kind.PROTECTED).contains(table);
     }

@@ -301,6 +301,7 @@ final class SqlReplays implements StoreReplays<SqlState> {
 
     @Override
     public void onSql(String sql) {
+        counters.onSql(sql);
         Matcher use = USE.matcher(sql);
         if (use.matches() && usedDatabases.add(use.group(1))) {
             admitted.clear();
@@ -420,10 +421,12 @@ final class SqlReplays implements StoreReplays<SqlState> {
                         last.unread().keySet().stream().filter(this::wasWriteLetThrough))
                 .map(store::nameOf)
                 .collect(Collectors.toSet());
+        links.codeOfRoutinesAndTriggers().forEach(counters::onSql);
         counters.setBack(
                         table -> saved.contains(table)
                                 && (written.isOpaque()
                                         || !written.writesOn(table).isEmpty()),
+                        last.tables().keySet().stream().map(store::nameOf).collect(Collectors.toSet()),
                         differing)
                 .forEach(terms.console());
         differences.removeIf(change -> terms.waived().contains(change.table()) && !scope.has(change.table()));

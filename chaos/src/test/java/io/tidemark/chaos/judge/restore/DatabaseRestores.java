@@ -127,6 +127,7 @@ abstract class DatabaseRestores {
     /** Shows a statement to the guard, as the proxy does. An obstacle that makes a replay repeat is thrown by the next restore. */
     LongConsumer announce(String service, String sql) {
         String text = Dialect.STANDARD.withoutValues(sql, true);
+        assertThat(guard.skips(service, text)).isFalse();
         try {
             return guard.before(new Witness.Request(
                     service, new InetSocketAddress(0), ServiceRequest.ofSql(text), null, List.of()));

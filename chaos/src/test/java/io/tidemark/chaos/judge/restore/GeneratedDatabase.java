@@ -180,6 +180,10 @@ public final class GeneratedDatabase implements GeneratedStore {
         for (String table : List.of("outbox", "failure", "note", audit, second + ".memo")) {
             run("create table " + table + "(" + counted + ", ord varchar(20))");
         }
+        if (key == Key.SEQUENCE && has(Trait.OUTBOX)) {
+            // The sequence is also the default of a table that nobody writes.
+            run("create table voucher(id bigint default " + nextId() + ")");
+        }
         if (has(Trait.ROUTINE)) {
             String body = "begin if 1 = 1 then " + booking() + "; end if; end";
             run("create procedure book() " + (server == POSTGRES ? "language plpgsql as $$" + body + "$$" : body));
@@ -190,6 +194,10 @@ public final class GeneratedDatabase implements GeneratedStore {
                     "alter table " + table + " enable row level security",
                     "create policy own on " + table + " using (true)");
         }
+    }
+
+    private String nextId() {
+        return server == POSTGRES ? "nextval('ids')" : "next value for ids";
     }
 
     private String booking() {
@@ -229,6 +237,9 @@ public final class GeneratedDatabase implements GeneratedStore {
     }
 
     private void grant() throws SQLException {
+        if (key == Key.SEQUENCE && has(Trait.OUTBOX)) {
+            run("grant select on voucher to " + name);
+        }
         if (server == POSTGRES) {
             run(
                     "reset role",
@@ -314,10 +325,7 @@ public final class GeneratedDatabase implements GeneratedStore {
                 switch (key) {
                     case COUNTED -> "default";
                     case SEQUENCE ->
-                        DatabaseServer.column(
-                                        connection,
-                                        server == POSTGRES ? "select nextval('ids')" : "select next value for ids")
-                                .get(0);
+                        DatabaseServer.column(connection, "select " + nextId()).get(0);
                     case RANDOM -> String.valueOf(UUID.randomUUID().getMostSignificantBits() >>> 1);
                     case NATURAL -> String.valueOf(order);
                 };

@@ -186,6 +186,25 @@ class PostgresRestores extends DatabaseRestores {
     }
 
     @Test
+    void sequenceOfAnotherTableIsSetBack() throws SQLException {
+        String drawing = "insert into payment(amount) values (nextval('audit_id_seq'))";
+        ownRun(drawing);
+
+        replay(drawing);
+        stores.finish();
+
+        assertThat(rows("select nextval('audit_id_seq')")).containsExactly("2");
+    }
+
+    @Test
+    void tableWhoseNameTheServerHasCutIsUndone() throws SQLException {
+        String name = "order_line_".repeat(7);
+        run("create table " + name + "(n int)");
+
+        assertRoundTrip(List.of(name), "insert into " + name + " values (1)");
+    }
+
+    @Test
     void rowsInAPartitionThatAReplayCreatesAreUndone() throws SQLException {
         run("create table event(n int) partition by list (n)");
         ownRun();
