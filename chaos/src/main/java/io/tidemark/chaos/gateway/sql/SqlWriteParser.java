@@ -33,6 +33,7 @@ final class SqlWriteParser {
     private static final Set<String> AFTER_A_CLAUSE = words("set values when");
 
     private static final Set<String> JOINS = words(", join straight_join");
+    private static final Set<String> QUERIES = words("select with values table");
     private static final Set<String> AFTER_TABLES = words("where returning order limit");
     private static final Set<String> AFTER_ASSIGNMENTS = words("from where returning order limit");
 
@@ -240,7 +241,7 @@ final class SqlWriteParser {
 
     private static Map<String, SqlName> tablesByAlias(SqlTokens list) {
         Map<String, SqlName> tables = new LinkedHashMap<>();
-        for (SqlTokens one : list.split(JOINS)) {
+        for (SqlTokens one : operandsOf(list)) {
             int index = one.skip(0, MODIFIERS);
             if (one.isName(index)) {
                 int alias = one.skip(one.lastPart(index) + 1, Set.of("as"));
@@ -253,6 +254,20 @@ final class SqlWriteParser {
             }
         }
         return tables;
+    }
+
+    /** Splits a list of joined tables, also within its parentheses. A subquery cannot be written. */
+    private static List<SqlTokens> operandsOf(SqlTokens list) {
+        List<SqlTokens> operands = new ArrayList<>();
+        for (SqlTokens one : list.split(JOINS)) {
+            int index = one.skip(0, MODIFIERS);
+            if (!one.word(index).equals("(")) {
+                operands.add(one);
+            } else if (!QUERIES.contains(one.word(index + 1))) {
+                operands.addAll(operandsOf(one.part(index + 1, one.find(index + 1, Set.of()))));
+            }
+        }
+        return operands;
     }
 
     private void readColumns(SqlTokens update) {

@@ -26,6 +26,9 @@ class SqlWriteTest {
                     update a x join b y on x.id = y.id set y.n = x.n                          | b
                     update a, b set a.n = ?, b.n = ?                                          | a b
                     update a left join b on a.id = b.id set n = ?                             | a b
+                    update a left join (b x join c on x.id = c.id) on ? set a.n = ?, x.n = ?  | a b
+                    update a join (select id, n from b) x on a.id = x.id set n = ?            | a
+                    delete y from ((a x join b y on x.id = y.id), c)                          | b
                     delete from a where id in (select id from b for update skip locked)       | a
                     delete from a using b where a.id = b.id                                   | a
                     delete x from a x join b y on x.id = y.id                                 | a
