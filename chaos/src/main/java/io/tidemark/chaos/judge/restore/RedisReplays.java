@@ -5,6 +5,7 @@ import io.tidemark.chaos.gateway.redis.RedisCommand;
 import io.tidemark.chaos.gateway.redis.RedisDumps.Value;
 import io.tidemark.chaos.gateway.service.ServiceRequest.Language;
 import io.tidemark.chaos.gateway.service.Witness;
+import io.tidemark.chaos.judge.observe.Services;
 import io.tidemark.chaos.judge.restore.RedisDatabase.State;
 import java.io.IOException;
 import java.util.HashSet;
@@ -205,6 +206,12 @@ final class RedisReplays implements StoreReplays<State> {
         others.suspend();
         mayHaveWrittenAny = true;
         watch.onWrite(List.of(), true);
+    }
+
+    @Override
+    public void trustUnseenWrites(List<Services.Kind> writes) {
+        prepareAll();
+        trustUnseenWrites();
     }
 
     @Override

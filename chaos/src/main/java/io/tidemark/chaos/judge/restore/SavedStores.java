@@ -2,6 +2,7 @@ package io.tidemark.chaos.judge.restore;
 
 import io.tidemark.chaos.gateway.redis.RedisLogin;
 import io.tidemark.chaos.judge.effects.Place;
+import io.tidemark.chaos.judge.observe.Services;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -137,6 +138,34 @@ public final class SavedStores implements AutoCloseable {
         forEach(store -> store.beginReplays(this.ownRun, terms));
     }
 
+    /**
+     * Begins replays whose requests pass no {@link StoreGuard}. Each change of a key of Redis, or of a table that the test or a given
+     * statement writes, then counts as the application's.
+     *
+     * @param input has no effect
+     * @deprecated Use {@link #beginReplays(List, Terms)} and a {@link StoreGuard}, which tells other writers from the application.
+     */
+    @Deprecated
+    public synchronized void beginReplays(List<Checkpoint> ownRun, List<String> input) {
+        beginReplays(ownRun, new Terms(Set.of(), line -> {}));
+        trust(List.of());
+    }
+
+    /** @deprecated Has no effect: the values in a row do not tell who has written it. */
+    @Deprecated
+    public void onInput(List<String> texts) {}
+
+    /** @deprecated Has no effect: the statements of a start count like all others. */
+    @Deprecated
+    public void claim(Checkpoint from, Checkpoint to) {}
+
+    private void trust(List<Services.Sent> writes) {
+        forEach(store -> store.inReplays(replays -> replays.trustUnseenWrites(writes.stream()
+                .map(Services.Sent::kind)
+                .filter(kind -> store.belongsTo(kind.service()))
+                .toList())));
+    }
+
     /** Returns true if a store has the name of this service, or one that begins with it. */
     public boolean has(String service) {
         return stores.stream().anyMatch(store -> store.belongsTo(service));
@@ -177,6 +206,21 @@ public final class SavedStores implements AutoCloseable {
         }
     }
 
+    /**
+     * @param writes what the application has sent since the last restore
+     * @deprecated Use {@link #restore(Checkpoint)} and a {@link StoreGuard}.
+     */
+    @Deprecated
+    public synchronized void restore(Checkpoint target, List<Services.Sent> writes) {
+        if (ownRun.isEmpty()) {
+            throw new IllegalStateException("Call beginReplays before restore");
+        }
+        trust(writes);
+        onApplicationEnded();
+        restore(target);
+        trust(List.of());
+    }
+
     /** Fails if somebody else has written, because the outcome of the open replay may then not be the application's. */
     public synchronized void requireNoOtherWriter() {
         forEach(store -> store.inReplays(StoreReplays::requireNoOtherWriter));
@@ -199,6 +243,13 @@ public final class SavedStores implements AutoCloseable {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    /** @deprecated Use {@link #finish()} and a {@link StoreGuard}. */
+    @Deprecated
+    public synchronized void finish(List<Services.Sent> writes) {
+        trust(writes);
+        finish();
     }
 
     /** A failure of one store must not leave the others with the rows of a replay. */

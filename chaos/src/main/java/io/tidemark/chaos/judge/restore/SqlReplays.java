@@ -3,6 +3,7 @@ package io.tidemark.chaos.judge.restore;
 import io.tidemark.chaos.gateway.service.ServiceRequest;
 import io.tidemark.chaos.gateway.service.ServiceRequest.Language;
 import io.tidemark.chaos.gateway.service.Witness;
+import io.tidemark.chaos.judge.observe.Services;
 import io.tidemark.chaos.judge.restore.SqlReach.Verb;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -318,7 +319,17 @@ final class SqlReplays implements StoreReplays<SqlState> {
 
     @Override
     public void trustUnseenWrites() {
-        SqlReach reach = links.ofWrites(scope.changedByTest(), Verb.WRITES);
+        trustUnseenWrites(List.of());
+    }
+
+    @Override
+    public void trustUnseenWrites(List<Services.Kind> writes) {
+        SqlReach reach = writes.stream()
+                .map(write -> write.language() == Language.SQL
+                        ? ServiceRequest.ofSql(write.statement())
+                        : ServiceRequest.UNKNOWN)
+                .map(this::reachOf)
+                .reduce(links.ofWrites(scope.changedByTest(), Verb.WRITES), SqlReach::and);
         others.suspend();
         counts.onRequest(reach).accept(Witness.UNCOUNTED);
         if (scope.add(reach, links.foreignKeys)) {

@@ -203,6 +203,22 @@ class RedisRestores {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // The methods of aad5a36f.
+    void callerWithoutAGuardFindsAllKeysRestored() {
+        stores.addRedis("cache", address, login);
+        before = stores.save();
+        redis.incr("paid");
+        stores.beginReplays(List.of(before, stores.save()), List.of("o-1"));
+
+        stores.restore(before, List.of());
+        assertThat(redis.dbSize()).isZero();
+        redis.mset("paid", "2", "failed", "1");
+        stores.finish(List.of());
+
+        assertThat(redis.mget("paid", "failed")).containsExactly("1", null);
+    }
+
+    @Test
     void commandThatWritesToAnotherDatabaseIsHeldBack() {
         ownRun(address, () -> redis.set("a", "1"));
 
