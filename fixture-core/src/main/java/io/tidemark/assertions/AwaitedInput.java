@@ -17,7 +17,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,14 +83,12 @@ record AwaitedInput(List<String> topics, List<String> groups) {
                 seen -> null,
                 output.name());
         AtomicBoolean isProven = new AtomicBoolean();
-        AtomicReference<Optional<Runnable>> extraWait = new AtomicReference<>(Optional.empty());
+        List<Runnable> endOfExtraWait = new ArrayList<>();
         Expectation<Gaps> finished = new Expectation<Gaps>("the processing", "finished", gaps -> {
                     Verdict verdict = judge(gaps, awaited, isProven);
-                    if (isProven.get()
-                            && verdict instanceof MetSoFar
-                            && extraWait.get().isEmpty()) {
-                        extraWait.set(Optional.of(
-                                ClusterWork.beginExtraWait(output.cluster(), topics, output.name(), lookNanos.get())));
+                    if (isProven.get() && verdict instanceof MetSoFar && endOfExtraWait.isEmpty()) {
+                        endOfExtraWait.add(
+                                ClusterWork.beginExtraWait(output.cluster(), topics, output.name(), lookNanos.get()));
                     }
                     return verdict;
                 })
@@ -102,7 +99,7 @@ record AwaitedInput(List<String> topics, List<String> groups) {
             refusal.addSuppressed(new NotProcessed(weighing(last, Weight.BETWEEN)));
             throw refusal;
         } finally {
-            extraWait.get().ifPresent(Runnable::run);
+            endOfExtraWait.forEach(Runnable::run);
         }
         List<Obstacle> unfinished = weighing(last, awaited);
         if (!unfinished.isEmpty() && awaited == Weight.IN_PROGRESS) {

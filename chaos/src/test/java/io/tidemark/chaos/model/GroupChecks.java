@@ -36,7 +36,7 @@ final class GroupChecks {
                 deliveries(group, application, trial.pick(application.partitions()));
             }
         } else if (application.knowsOffsets && (!application.committed.isEmpty() || application.isSteady)) {
-            offsets(trial, group, application, trial.pick(application.partitions()));
+            offsets(group, application, trial.pick(application.partitions()));
             lag(trial, group, application);
         }
     }
@@ -87,8 +87,7 @@ final class GroupChecks {
         }
     }
 
-    private static void offsets(
-            Trial trial, Claims.About<GroupAssert> group, Application application, TopicPartition partition) {
+    private static void offsets(Claims.About<GroupAssert> group, Application application, TopicPartition partition) {
         String topic = partition.topic();
         int number = partition.partition();
         String where = arguments(List.of(topic, number));
