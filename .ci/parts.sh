@@ -14,7 +14,7 @@ part_files='
 gallery      5  .ci/verdicts chaos/gallery/src chaos/gallery/pom.xml chaos/src/main/*/judge/* chaos/src/main/*/exactlyonce/*
 java25       5  pom.xml .mvn
 java25_junit 4  fixture-junit5/src/main/*/nested/* fixture-junit5/drop-in/src/main/*/patch/*
-services     4  .ci/services chaos/src/*/gateway/* chaos/src/*Postgres* chaos/src/*MariaDb* chaos/src/*Redis* chaos/src/*/judge/restore/*
+services     7  .ci/services chaos/src/*/gateway/* chaos/src/*Postgres* chaos/src/*MariaDb* chaos/src/*Redis* chaos/src/*/judge/restore/*
 systems      4  .ci/systems .gitattributes broker/*/disk/* broker/src/main/*/network/* */PortReservation.java
 mutants      2  broker/src/main broker/src/test/*/simulation/*
 conformance  2  .ci/conformance broker/conformance broker/src/main
