@@ -31,7 +31,7 @@ public final class ChaosParameters implements ParameterProvider {
         Cluster cluster = scope.cluster();
         Chaos chaos = scope.shared(Chaos.class, () -> Chaos.on(cluster));
         chaos.lifetime().injectedIn(scope);
-        scope.keepEvidenceIf(() -> chaos.declared().stream().anyMatch(DeclaredFault::isInVain));
+        scope.keepEvidenceIf(() -> chaos.declared().stream().anyMatch(DeclaredFault::cannotComplete));
         return chaos;
     }
 }

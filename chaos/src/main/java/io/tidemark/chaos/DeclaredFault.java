@@ -87,7 +87,7 @@ public final class DeclaredFault {
     }
 
     /** Returns true if the fault had to be triggered, and was not. */
-    boolean isInVain() {
+    boolean cannotComplete() {
         return !isState.getAsBoolean() && !isMaybe() && triggerCount() == 0;
     }
 

@@ -33,7 +33,7 @@ final class DeclaredFaults {
         try {
             Wait.upTo(LAST_MOMENT_MS, "the faults to be triggered")
                     .every(Duration.ofMillis(5))
-                    .untilInterruptibly(() -> all().stream().noneMatch(DeclaredFault::isInVain));
+                    .untilInterruptibly(() -> all().stream().noneMatch(DeclaredFault::cannotComplete));
         } catch (InterruptedException e) {
             // The faults must still be healed.
             Thread.currentThread().interrupt();
@@ -51,7 +51,7 @@ final class DeclaredFaults {
             all.clear();
         }
         List<DeclaredFault> vain =
-                declared.stream().filter(DeclaredFault::isInVain).toList();
+                declared.stream().filter(DeclaredFault::cannotComplete).toList();
         if (!vain.isEmpty()) {
             throw new AssertionError((vain.size() == 1 ? "A fault" : vain.size() + " faults")
                     + (vain.size() == 1 ? " was" : " were")

@@ -40,10 +40,13 @@ class ChaosRulesTest {
     private static final ArchRule MODELS_GIVE_THE_TIME = noClasses()
             .that()
             .resideInAnyPackage(
-                    "..judge.loop",
-                    "..judge.trials",
-                    "..judge.record",
-                    "..judge.recover",
+                    "io.tidemark.chaos.engine",
+                    "..engine.waiting",
+                    "..replay.loop",
+                    "..numbered.trials",
+                    "..numbered.recording",
+                    "..numbered.twins",
+                    "..replay.comparison",
                     "..judge.effects",
                     "..judge.exact")
             .should()

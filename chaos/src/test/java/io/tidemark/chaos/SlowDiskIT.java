@@ -237,7 +237,7 @@ class SlowDiskIT {
         chaos.disk(1).slowColdReads(HUNG).evict("orders", 0);
         chaos.disk(2).slowColdReads(HUNG);
 
-        assertThat(chaos.declared()).extracting(DeclaredFault::isInVain).containsExactly(false, true);
+        assertThat(chaos.declared()).extracting(DeclaredFault::cannotComplete).containsExactly(false, true);
         chaos.maybe();
     }
 

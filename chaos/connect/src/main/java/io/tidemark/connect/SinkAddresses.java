@@ -1,8 +1,8 @@
 package io.tidemark.connect;
 
+import io.tidemark.chaos.engine.instances.LocalUrls;
+import io.tidemark.chaos.engine.instances.RoutedConfig;
 import io.tidemark.chaos.exactlyonce.Pipeline;
-import io.tidemark.chaos.judge.run.LocalUrls;
-import io.tidemark.chaos.judge.run.RoutedConfig;
 import io.tidemark.chaos.judge.run.RunScope;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,10 +2,10 @@ package io.tidemark.gallery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.chaos.engine.injection.StepFaults;
+import io.tidemark.chaos.engine.report.ReportLines;
+import io.tidemark.chaos.engine.traffic.Step;
 import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
-import io.tidemark.chaos.judge.inject.Faults;
-import io.tidemark.chaos.judge.observe.Step;
-import io.tidemark.chaos.judge.report.ReportLines;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.requests.ClientFault;
 import java.io.IOException;
@@ -48,7 +48,7 @@ record ReleasedTrials(List<String> names) {
                     ? ClientFault.LOSE_SERVICE_ANSWER
                     : ClientFault.LOSE_ANSWER;
         }
-        return Faults.all().stream()
+        return StepFaults.all().stream()
                 .filter(fault -> name.startsWith(fault.nameAt(NO_STEP)))
                 .max(Comparator.comparingInt(fault -> fault.nameAt(NO_STEP).length()))
                 .orElseThrow(() -> new AssertionError("No fault has the released trial [" + name + "]"))

@@ -2,25 +2,25 @@ package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.Cluster;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.chaos.judge.check.Observation;
-import io.tidemark.chaos.judge.check.Observation.Content;
-import io.tidemark.chaos.judge.check.OutputFormat;
-import io.tidemark.chaos.judge.check.Promise;
-import io.tidemark.chaos.judge.drive.Description;
-import io.tidemark.chaos.judge.drive.VerdictRun;
-import io.tidemark.chaos.judge.effects.Allowances;
-import io.tidemark.chaos.judge.effects.Rounds;
-import io.tidemark.chaos.judge.inject.Faults;
-import io.tidemark.chaos.judge.plan.Selection;
-import io.tidemark.chaos.judge.read.RecordDecoding;
+import io.tidemark.chaos.engine.content.RecordDecoding;
+import io.tidemark.chaos.engine.injection.StepFaults;
+import io.tidemark.chaos.engine.instances.Instances;
+import io.tidemark.chaos.engine.instances.SourceCalls;
+import io.tidemark.chaos.engine.plan.FaultSelection;
+import io.tidemark.chaos.engine.report.ReportFiles;
+import io.tidemark.chaos.engine.waiting.Timeouts;
 import io.tidemark.chaos.judge.report.Policy;
 import io.tidemark.chaos.judge.report.Policy.Option;
-import io.tidemark.chaos.judge.report.ReportFiles;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
-import io.tidemark.chaos.judge.run.Instances;
 import io.tidemark.chaos.judge.run.RunScope;
-import io.tidemark.chaos.judge.run.SourceCalls;
-import io.tidemark.chaos.judge.trials.RunState;
+import io.tidemark.chaos.numbered.Description;
+import io.tidemark.chaos.numbered.VerdictRun;
+import io.tidemark.chaos.numbered.described.Observation;
+import io.tidemark.chaos.numbered.described.Observation.Content;
+import io.tidemark.chaos.numbered.described.OutputFormat;
+import io.tidemark.chaos.numbered.described.Promise;
+import io.tidemark.chaos.numbered.twins.Allowances;
+import io.tidemark.chaos.numbered.twins.Rounds;
 import io.tidemark.names.RunProperties;
 import io.tidemark.requests.ClientFault;
 import io.tidemark.secrets.Secrets;
@@ -97,7 +97,7 @@ public final class ExactlyOnce {
     private boolean hasAbortedInput = true;
     private boolean isTransactional = true;
 
-    private Duration patience = RunState.PATIENCE;
+    private Duration patience = Timeouts.DEFAULT_PATIENCE;
 
     private Description.@Nullable InputRecords inputRecords;
 
@@ -105,7 +105,7 @@ public final class ExactlyOnce {
 
     private SourceCalls.@Nullable Source source;
 
-    private final Set<ClientFault> faults = Faults.byDefault();
+    private final Set<ClientFault> faults = StepFaults.byDefault();
     private boolean allowsCrashes = true;
     private String firstTrial = "";
     private String lastTrial = "";
@@ -890,7 +890,7 @@ public final class ExactlyOnce {
                         : inputRecords,
                 preparation,
                 source,
-                new Selection(Set.copyOf(faults), kills, firstTrial, lastTrial, stopsAtFinding),
+                new FaultSelection(Set.copyOf(faults), kills, firstTrial, lastTrial, stopsAtFinding),
                 new Instances.Setup(seed, patience, hasSink, source != null, allowsCrashes),
                 List.copyOf(stages),
                 policy);

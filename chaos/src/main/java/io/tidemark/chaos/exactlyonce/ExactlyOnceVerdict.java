@@ -2,13 +2,13 @@ package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.Conclusion;
+import io.tidemark.chaos.engine.report.Redaction;
+import io.tidemark.chaos.engine.report.ReportLines;
+import io.tidemark.chaos.engine.report.ReportText;
 import io.tidemark.chaos.exactlyonce.Finding.Kind;
 import io.tidemark.chaos.judge.report.Gap;
 import io.tidemark.chaos.judge.report.Mistake;
-import io.tidemark.chaos.judge.report.Redaction;
 import io.tidemark.chaos.judge.report.Report;
-import io.tidemark.chaos.judge.report.ReportLines;
-import io.tidemark.chaos.judge.report.ReportText;
 import io.tidemark.chaos.judge.report.Violation;
 import java.net.URI;
 import java.nio.file.Path;

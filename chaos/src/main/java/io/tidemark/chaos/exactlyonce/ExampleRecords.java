@@ -1,8 +1,8 @@
 package io.tidemark.chaos.exactlyonce;
 
-import io.tidemark.chaos.judge.drive.Description;
+import io.tidemark.chaos.engine.instances.Serializers;
 import io.tidemark.chaos.judge.run.Program;
-import io.tidemark.chaos.judge.run.Serializers;
+import io.tidemark.chaos.numbered.Description;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.chaos.judge.check.Observation;
-import io.tidemark.chaos.judge.check.Observation.Content;
-import io.tidemark.chaos.judge.check.OutputFormat;
-import io.tidemark.chaos.judge.check.Promise;
-import io.tidemark.chaos.judge.drive.Description;
+import io.tidemark.chaos.numbered.Description;
+import io.tidemark.chaos.numbered.described.Observation;
+import io.tidemark.chaos.numbered.described.Observation.Content;
+import io.tidemark.chaos.numbered.described.OutputFormat;
+import io.tidemark.chaos.numbered.described.Promise;
 import io.tidemark.state.RecordText;
 import java.util.Collection;
 import java.util.List;

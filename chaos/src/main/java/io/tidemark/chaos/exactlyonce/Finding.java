@@ -1,7 +1,7 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.chaos.judge.report.Redaction;
+import io.tidemark.chaos.engine.report.Redaction;
 import io.tidemark.chaos.judge.report.Violation;
 import java.util.List;
 

@@ -2,9 +2,9 @@ package io.tidemark.chaos.exactlyonce;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tidemark.chaos.judge.drive.Description;
+import io.tidemark.chaos.engine.instances.Serializers;
 import io.tidemark.chaos.judge.run.Program;
-import io.tidemark.chaos.judge.run.Serializers;
+import io.tidemark.chaos.numbered.Description;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;

@@ -2,10 +2,10 @@ package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.Conclusion;
+import io.tidemark.chaos.engine.report.Redaction;
+import io.tidemark.chaos.engine.report.ReportLines;
 import io.tidemark.chaos.judge.report.Gap;
-import io.tidemark.chaos.judge.report.Redaction;
 import io.tidemark.chaos.judge.report.Report;
-import io.tidemark.chaos.judge.report.ReportLines;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.requests.ClientFault;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.chaos.engine.instances.H2Server;
+import io.tidemark.chaos.engine.instances.RoutedConfig;
 import io.tidemark.chaos.gateway.sql.JdbcUrl;
-import io.tidemark.chaos.judge.run.H2Server;
-import io.tidemark.chaos.judge.run.RoutedConfig;
 import io.tidemark.chaos.judge.run.RunScope;
 import java.io.File;
 import java.net.InetSocketAddress;

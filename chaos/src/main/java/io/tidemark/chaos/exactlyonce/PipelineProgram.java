@@ -1,13 +1,13 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.Cluster;
+import io.tidemark.chaos.engine.instances.Bypasses;
+import io.tidemark.chaos.engine.instances.RoutedConfig;
 import io.tidemark.chaos.gateway.BackOffClock;
 import io.tidemark.chaos.gateway.Gateway;
 import io.tidemark.chaos.judge.report.Coverage;
-import io.tidemark.chaos.judge.run.Bypasses;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
 import io.tidemark.chaos.judge.run.Program;
-import io.tidemark.chaos.judge.run.RoutedConfig;
 import io.tidemark.chaos.judge.run.RunScope;
 import java.net.InetSocketAddress;
 import java.util.Map;

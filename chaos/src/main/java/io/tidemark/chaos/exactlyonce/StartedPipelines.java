@@ -1,17 +1,17 @@
 package io.tidemark.chaos.exactlyonce;
 
+import io.tidemark.chaos.engine.instances.RoutedConfig;
 import io.tidemark.chaos.gateway.Exchange;
 import io.tidemark.chaos.gateway.Gateway;
 import io.tidemark.chaos.gateway.Gateways;
 import io.tidemark.chaos.gateway.redis.RedisLogin;
-import io.tidemark.chaos.judge.drive.Deployment;
 import io.tidemark.chaos.judge.replay.ReplayedApplication;
-import io.tidemark.chaos.judge.replay.StartedApplications;
 import io.tidemark.chaos.judge.restore.SavedStores;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
 import io.tidemark.chaos.judge.run.Program;
-import io.tidemark.chaos.judge.run.RoutedConfig;
 import io.tidemark.chaos.judge.run.RunScope;
+import io.tidemark.chaos.killtests.Deployment;
+import io.tidemark.chaos.replay.StartedApplications;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Locale;

@@ -1,12 +1,12 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.chaos.judge.replay.ReplayRun;
 import io.tidemark.chaos.judge.replay.ReplayedApplication;
 import io.tidemark.chaos.judge.replay.TestRecording;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
 import io.tidemark.chaos.judge.run.Program;
 import io.tidemark.chaos.judge.run.RunScope;
+import io.tidemark.chaos.replay.SuiteReplays;
 import io.tidemark.spi.TestReplayer;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -26,7 +26,7 @@ import java.util.ServiceLoader;
 @ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class TestReplays implements TestReplayer {
-    private final ReplayRun run = new ReplayRun();
+    private final SuiteReplays run = new SuiteReplays();
 
     /** A service that finds the application which a framework runs for a test. */
     public interface Framework {

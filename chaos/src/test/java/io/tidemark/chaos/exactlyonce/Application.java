@@ -33,7 +33,7 @@ final class Application implements Pipeline {
     /** The code of the application, which runs until {@link Life#isOver()} or an error. */
     @FunctionalInterface
     interface Body {
-        void live(Life life) throws Exception;
+        void live(Life started) throws Exception;
     }
 
     /** A place in the code at which the application crashes, but only the first time. */
@@ -81,9 +81,9 @@ final class Application implements Pipeline {
     @Override
     public void start() {
         isOver = false;
-        Thread lives = new Thread(this::run, "application-" + instance.number());
-        thread.set(lives);
-        lives.start();
+        Thread startedInstances = new Thread(this::run, "application-" + instance.number());
+        thread.set(startedInstances);
+        startedInstances.start();
     }
 
     @Override
@@ -106,15 +106,15 @@ final class Application implements Pipeline {
 
     private void end(boolean isHard) {
         isOver = true;
-        Thread lives = thread.getAndSet(null);
-        if (lives == null) {
+        Thread startedInstances = thread.getAndSet(null);
+        if (startedInstances == null) {
             return;
         }
         if (isHard) {
-            lives.interrupt();
+            startedInstances.interrupt();
         }
         try {
-            lives.join();
+            startedInstances.join();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -122,15 +122,15 @@ final class Application implements Pipeline {
 
     private void run() {
         while (!isOver) {
-            Life life = new Life();
+            Life started = new Life();
             try {
-                body.live(life);
+                body.live(started);
             } catch (InterruptedException | InterruptException e) {
                 LOG.debug("Killed: {}", e.toString());
             } catch (Exception e) {
                 LOG.debug("{} restarts after {}", instance, e.toString());
             }
-            life.end();
+            started.end();
         }
     }
 

@@ -3,10 +3,10 @@ package io.tidemark.chaos.exactlyonce;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
-import io.tidemark.chaos.judge.check.Observation;
-import io.tidemark.chaos.judge.check.OutputFormat;
-import io.tidemark.chaos.judge.drive.KillSequence;
-import io.tidemark.chaos.judge.exact.SameRecords;
+import io.tidemark.chaos.killtests.KillSequence;
+import io.tidemark.chaos.killtests.SameRecords;
+import io.tidemark.chaos.numbered.described.Observation;
+import io.tidemark.chaos.numbered.described.OutputFormat;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;

@@ -66,15 +66,15 @@ abstract class Bookshop {
         return instance -> new Application(
                         new Pipeline.Instance(
                                 0, instance.bootstrapServers(), "orders", "bills", "billing", instance.clientConfig()),
-                        life -> {
+                        started -> {
                             // An address that is rerouted already stays as it is.
                             try (Connection database = DriverManager.getConnection(
                                     instance.jdbcUrl("again", instance.jdbcUrl("db", url)))) {
                                 var consumer =
-                                        life.consumer(Map.of("client.id", "billing", "session.timeout.ms", "60000"));
-                                Producer<String, String> producer = life.producer(Map.of());
-                                while (!life.isOver()) {
-                                    ConsumerRecords<String, String> orders = life.poll(consumer);
+                                        started.consumer(Map.of("client.id", "billing", "session.timeout.ms", "60000"));
+                                Producer<String, String> producer = started.producer(Map.of());
+                                while (!started.isOver()) {
+                                    ConsumerRecords<String, String> orders = started.poll(consumer);
                                     for (ConsumerRecord<String, String> order : orders) {
                                         handler.handle(order, database, producer);
                                     }

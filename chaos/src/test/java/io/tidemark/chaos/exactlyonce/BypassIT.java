@@ -115,13 +115,13 @@ class BypassIT {
     }
 
     private static Pipeline billing(Pipeline.Instance instance, Runnable forEachOrder) {
-        return new Application(instance, life -> {
-            var consumer = life.consumer(Map.of());
-            var producer = life.producer(Map.of());
-            while (!life.isOver()) {
-                for (var order : life.poll(consumer)) {
+        return new Application(instance, started -> {
+            var consumer = started.consumer(Map.of());
+            var producer = started.producer(Map.of());
+            while (!started.isOver()) {
+                for (var order : started.poll(consumer)) {
                     forEachOrder.run();
-                    producer.send(life.processed(order)).get();
+                    producer.send(started.processed(order)).get();
                 }
                 consumer.commitSync();
             }

@@ -30,7 +30,7 @@ final class Copier implements AutoCloseable {
     private final Job job;
     private final String transactionalId;
     private final Thread thread;
-    private final AtomicInteger lives = new AtomicInteger();
+    private final AtomicInteger startedInstances = new AtomicInteger();
     private final AtomicInteger commits = new AtomicInteger();
     private volatile boolean isStopped;
     private volatile boolean isAssigned;
@@ -75,8 +75,8 @@ final class Copier implements AutoCloseable {
         return isAssigned;
     }
 
-    int lives() {
-        return lives.get();
+    int startedInstances() {
+        return startedInstances.get();
     }
 
     /** Returns the number of transactions whose commit succeeded. */
@@ -86,7 +86,7 @@ final class Copier implements AutoCloseable {
 
     private void run() {
         while (!isStopped) {
-            lives.incrementAndGet();
+            startedInstances.incrementAndGet();
             KafkaProducer<String, String> producer = newProducer();
             KafkaConsumer<String, String> consumer = newConsumer();
             boolean isHard = false;

@@ -7,13 +7,13 @@ import static org.awaitility.Awaitility.await;
 import com.zaxxer.hikari.HikariDataSource;
 import io.tidemark.Cluster;
 import io.tidemark.chaos.Conclusion;
+import io.tidemark.chaos.engine.instances.StartedInstance;
+import io.tidemark.chaos.engine.traffic.Traffic;
+import io.tidemark.chaos.engine.traffic.Trigger;
+import io.tidemark.chaos.engine.traffic.WorkFilter;
 import io.tidemark.chaos.gateway.Gateways;
-import io.tidemark.chaos.judge.observe.Focus;
-import io.tidemark.chaos.judge.observe.Traffic;
-import io.tidemark.chaos.judge.observe.Trigger;
-import io.tidemark.chaos.judge.plan.RequestPlan;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
-import io.tidemark.chaos.judge.run.Life;
+import io.tidemark.chaos.killtests.RequestPlan;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -84,7 +84,7 @@ abstract class DatabaseKills {
         RequestPlan log = new RequestPlan();
         try (Gateways gateways = new Gateways(cluster);
                 HikariDataSource pool = new HikariDataSource()) {
-            Traffic traffic = new Traffic(gateways, Focus.ALL);
+            Traffic traffic = new Traffic(gateways, WorkFilter.ALL);
             gateways.intercept(traffic);
             traffic.arm(new Trigger(log, false, Trigger.Needs.NOTHING, never -> {}));
             lifeOf(pool, traffic);
@@ -114,16 +114,16 @@ abstract class DatabaseKills {
     void killRollsBackAndEndsTheWaitForAPool() throws Exception {
         try (Gateways gateways = new Gateways(cluster);
                 HikariDataSource pool = new HikariDataSource()) {
-            Life life = lifeOf(pool, new Traffic(gateways, Focus.ALL));
+            StartedInstance started = lifeOf(pool, new Traffic(gateways, WorkFilter.ALL));
             pool.setMaximumPoolSize(1);
             pool.setConnectionTimeout(Duration.ofHours(1).toMillis());
             Connection only = pool.getConnection();
             only.setAutoCommit(false);
             run(only, MARK, "order-0");
             FutureTask<Connection> second = new FutureTask<>(pool::getConnection);
-            life.gateway().threads().call(() -> new Thread(second)).start();
+            started.gateway().threads().call(() -> new Thread(second)).start();
 
-            life.cut();
+            started.cut();
 
             assertThatThrownBy(second::get).hasCauseInstanceOf(SQLException.class);
             assertThatThrownBy(only::commit).isInstanceOf(SQLException.class);
@@ -176,8 +176,8 @@ abstract class DatabaseKills {
         }
     }
 
-    private Life lifeOf(HikariDataSource pool, Traffic traffic) {
-        return Life.open(
+    private StartedInstance lifeOf(HikariDataSource pool, Traffic traffic) {
+        return StartedInstance.open(
                 traffic,
                 0,
                 0,
@@ -204,13 +204,13 @@ abstract class DatabaseKills {
     private static Pipeline ledger(String servers, String url, boolean isAtomic) {
         return new Application(
                 new Pipeline.Instance(0, servers, "orders", "", "ledger", Map.of("bootstrap.servers", servers)),
-                life -> {
+                started -> {
                     try (Connection database = DriverManager.getConnection(url)) {
                         database.setAutoCommit(!isAtomic);
                         Consumer<String, String> consumer =
-                                life.consumer(Map.of("session.timeout.ms", "60000", "fetch.max.wait.ms", "50"));
-                        while (!life.isOver()) {
-                            ConsumerRecords<String, String> orders = life.poll(consumer);
+                                started.consumer(Map.of("session.timeout.ms", "60000", "fetch.max.wait.ms", "50"));
+                        while (!started.isOver()) {
+                            ConsumerRecords<String, String> orders = started.poll(consumer);
                             for (ConsumerRecord<String, String> order : orders) {
                                 if (run(database, "select id from seen where id = ?", order.value())
                                         .isEmpty()) {

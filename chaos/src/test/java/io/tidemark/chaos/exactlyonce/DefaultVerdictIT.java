@@ -75,11 +75,11 @@ class DefaultVerdictIT {
     void applicationThatEndsAtAnErrorIsRestarted() throws Exception {
         test.kills(1).pipeline(1, instance -> {
             Trap start = new Trap();
-            return new Application(instance, life -> {
+            return new Application(instance, started -> {
                 if (start.isFirst()) {
-                    RightPipelines.plainTransactionalLoop().live(life);
+                    RightPipelines.plainTransactionalLoop().live(started);
                 }
-                WrongPipelines.awaitTrue(life::isOver);
+                WrongPipelines.awaitTrue(started::isOver);
             });
         });
 
@@ -97,14 +97,14 @@ class DefaultVerdictIT {
         AtomicInteger consumers = new AtomicInteger();
         test.kills(1);
 
-        ExactlyOnceVerdict verdict = verdict(1, life -> {
+        ExactlyOnceVerdict verdict = verdict(1, started -> {
             // A static member does not leave its group when it is closed.
             String name = "billing-" + consumers.incrementAndGet();
-            Consumer<String, String> consumer =
-                    life.consumer(Map.of("client.id", name, "group.instance.id", name, "session.timeout.ms", "600000"));
-            Producer<String, String> producer = life.transactional();
-            while (!life.isOver()) {
-                WrongPipelines.copy(life, consumer, producer, records -> {});
+            Consumer<String, String> consumer = started.consumer(
+                    Map.of("client.id", name, "group.instance.id", name, "session.timeout.ms", "600000"));
+            Producer<String, String> producer = started.transactional();
+            while (!started.isOver()) {
+                WrongPipelines.copy(started, consumer, producer, records -> {});
             }
         });
 
@@ -115,12 +115,12 @@ class DefaultVerdictIT {
     void applicationThatIsSlowToCreateItsNextConsumerIsNotRestarted() throws Exception {
         test.only(ClientFault.ABORTED_TRANSACTION);
 
-        ExactlyOnceVerdict verdict = verdict(1, life -> {
+        ExactlyOnceVerdict verdict = verdict(1, started -> {
             Consumer<String, String> consumer =
-                    life.consumer(Map.of("partition.assignment.strategy", SlowToCreate.class.getName()));
-            Producer<String, String> producer = life.transactional();
-            while (!life.isOver()) {
-                WrongPipelines.copy(life, consumer, producer, records -> {});
+                    started.consumer(Map.of("partition.assignment.strategy", SlowToCreate.class.getName()));
+            Producer<String, String> producer = started.transactional();
+            while (!started.isOver()) {
+                WrongPipelines.copy(started, consumer, producer, records -> {});
             }
         });
 
@@ -139,11 +139,11 @@ class DefaultVerdictIT {
         // The first instance leaves for the rebalance, and only it does the work.
         test.kills(1).patience(Duration.ofSeconds(30));
 
-        ExactlyOnceVerdict verdict = verdict(2, life -> {
-            if (life.instance().number() == 0) {
-                RightPipelines.plainTransactionalLoop().live(life);
+        ExactlyOnceVerdict verdict = verdict(2, started -> {
+            if (started.instance().number() == 0) {
+                RightPipelines.plainTransactionalLoop().live(started);
             }
-            WrongPipelines.awaitTrue(life::isOver);
+            WrongPipelines.awaitTrue(started::isOver);
         });
 
         assertThat(verdict.assertHolds().report())
@@ -174,12 +174,12 @@ class DefaultVerdictIT {
         // Longer than the test's timeout: later records of the same keys show the loss.
         test.patience(Duration.ofHours(1));
 
-        ExactlyOnceVerdict verdict = verdict(1, life -> {
-            Consumer<String, String> consumer = life.consumer(Map.of());
-            Producer<String, String> producer = life.transactional();
-            while (!life.isOver()) {
+        ExactlyOnceVerdict verdict = verdict(1, started -> {
+            Consumer<String, String> consumer = started.consumer(Map.of());
+            Producer<String, String> producer = started.transactional();
+            while (!started.isOver()) {
                 try {
-                    WrongPipelines.copy(life, consumer, producer, records -> {});
+                    WrongPipelines.copy(started, consumer, producer, records -> {});
                 } catch (KafkaException e) {
                     producer.abortTransaction();
                 }
@@ -209,12 +209,12 @@ class DefaultVerdictIT {
         // It also ignores the results of its sends, which another fault may reveal first.
         test.atLeastOnce().only(ClientFault.KILL);
 
-        assertFinds(Kind.LOST, "killed", verdict(1, life -> {
+        assertFinds(Kind.LOST, "killed", verdict(1, started -> {
             Consumer<String, String> consumer =
-                    life.consumer(Map.of("enable.auto.commit", "true", "auto.commit.interval.ms", "2000"));
-            Producer<String, String> producer = life.producer(Map.of());
-            while (!life.isOver()) {
-                life.poll(consumer).forEach(order -> producer.send(life.processed(order)));
+                    started.consumer(Map.of("enable.auto.commit", "true", "auto.commit.interval.ms", "2000"));
+            Producer<String, String> producer = started.producer(Map.of());
+            while (!started.isOver()) {
+                started.poll(consumer).forEach(order -> producer.send(started.processed(order)));
             }
         }));
     }

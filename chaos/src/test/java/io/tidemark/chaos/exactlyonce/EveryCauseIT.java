@@ -3,12 +3,12 @@ package io.tidemark.chaos.exactlyonce;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.chaos.judge.inject.Cure;
+import io.tidemark.chaos.engine.injection.Cure;
+import io.tidemark.chaos.engine.report.ReportLines;
 import io.tidemark.chaos.judge.report.Cause;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Mistake;
 import io.tidemark.chaos.judge.report.Report;
-import io.tidemark.chaos.judge.report.ReportLines;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.Violation;
 import io.tidemark.requests.ClientFault;

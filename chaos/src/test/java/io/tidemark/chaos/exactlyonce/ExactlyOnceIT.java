@@ -79,12 +79,12 @@ class ExactlyOnceIT {
                             ROUNDS,
                             ROUNDS,
                             first.commits() + second.commits(),
-                            first.lives() + second.lives(),
+                            first.startedInstances() + second.startedInstances(),
                             all.count() - committed.count(),
                             faults.size());
                 }
                 assertThat(faults).as("faults with seed %d", SEED).isEmpty();
-                assertThat(first.lives() + second.lives())
+                assertThat(first.startedInstances() + second.startedInstances())
                         .as("starts of the applications")
                         .isGreaterThanOrEqualTo(2 + ROUNDS);
                 Map<String, List<Long>> everything = all.end();

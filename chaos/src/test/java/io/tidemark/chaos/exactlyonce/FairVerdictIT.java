@@ -143,11 +143,11 @@ class FairVerdictIT extends Bookshop {
     }
 
     private static Pipeline withLongTransactions(Pipeline.Instance instance, String id) {
-        return new Application(instance, life -> {
+        return new Application(instance, started -> {
             Producer<String, String> producer =
-                    life.producer(Map.of("transactional.id", id, "transaction.timeout.ms", "900000"));
+                    started.producer(Map.of("transactional.id", id, "transaction.timeout.ms", "900000"));
             producer.initTransactions();
-            WrongPipelines.copy(life, life.consumer(Map.of()), producer, records -> {});
+            WrongPipelines.copy(started, started.consumer(Map.of()), producer, records -> {});
         });
     }
 }

@@ -149,12 +149,12 @@ class FirstRecordsIT extends Bookshop {
                 .onlyTrial("a failed PRODUCE to bills")
                 .pipeline(
                         1,
-                        instance -> new Application(instance, life -> {
+                        instance -> new Application(instance, started -> {
                             var consumer =
-                                    life.consumer(Map.of("max.poll.records", "1", "session.timeout.ms", "60000"));
-                            var producer = life.producer(Map.of());
-                            while (!life.isOver()) {
-                                for (var order : life.poll(consumer)) {
+                                    started.consumer(Map.of("max.poll.records", "1", "session.timeout.ms", "60000"));
+                            var producer = started.producer(Map.of());
+                            while (!started.isOver()) {
+                                for (var order : started.poll(consumer)) {
                                     if (stalls && order.value().endsWith("9")) {
                                         Wait.upTo(Duration.ofMillis(200), "a busy machine")
                                                 .until(() -> false);

@@ -56,11 +56,11 @@ class GuideVerdictIT {
         private final Application application;
 
         Billing(Pipeline.Instance instance) {
-            application = new Application(instance, life -> {
-                var consumer = life.consumer(Map.of("session.timeout.ms", "60000"));
-                Producer<String, String> producer = life.producer(Map.of());
-                while (!life.isOver()) {
-                    WrongPipelines.sendAll(life, producer, life.poll(consumer));
+            application = new Application(instance, started -> {
+                var consumer = started.consumer(Map.of("session.timeout.ms", "60000"));
+                Producer<String, String> producer = started.producer(Map.of());
+                while (!started.isOver()) {
+                    WrongPipelines.sendAll(started, producer, started.poll(consumer));
                     consumer.commitSync();
                 }
             });

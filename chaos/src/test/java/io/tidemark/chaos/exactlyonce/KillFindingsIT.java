@@ -108,11 +108,11 @@ class KillFindingsIT {
         KillVerdict verdict = KillTest.on(cluster).sameRecordsIn("bills").verdict(application -> {
             AtomicInteger starts = new AtomicInteger();
             cluster.clients().producer(String.class, String.class).send(new ProducerRecord<>("orders", "order-0"));
-            KillTestIT.start(application, life -> {
+            KillTestIT.start(application, started -> {
                 if (starts.incrementAndGet() == 1) {
-                    KillTestIT.copyInTransactions(life);
+                    KillTestIT.copyInTransactions(started);
                 }
-                await("the end").forever().until(life::isOver);
+                await("the end").forever().until(started::isOver);
             });
             await("the bill or a restart")
                     .forever()

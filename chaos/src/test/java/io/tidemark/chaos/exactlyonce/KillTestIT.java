@@ -48,15 +48,15 @@ class KillTestIT {
 
     @Test
     void findsEachKillThatLosesRecords() throws Exception {
-        KillVerdict verdict = bills(life -> {
-            Consumer<String, String> consumer = life.consumer(LONG_SESSION);
-            Producer<String, String> producer = life.producer(Map.of());
-            while (!life.isOver()) {
-                ConsumerRecords<String, String> orders = life.poll(consumer);
+        KillVerdict verdict = bills(started -> {
+            Consumer<String, String> consumer = started.consumer(LONG_SESSION);
+            Producer<String, String> producer = started.producer(Map.of());
+            while (!started.isOver()) {
+                ConsumerRecords<String, String> orders = started.poll(consumer);
                 if (!orders.isEmpty()) {
-                    consumer.commitSync(life.after(orders));
+                    consumer.commitSync(started.after(orders));
                     for (ConsumerRecord<String, String> order : orders) {
-                        producer.send(life.processed(order)).get();
+                        producer.send(started.processed(order)).get();
                     }
                 }
             }
@@ -81,16 +81,16 @@ class KillTestIT {
                 .timeLimit(Duration.ofMinutes(10))
                 .verdict(application -> {
                     AtomicBoolean isIdle = new AtomicBoolean(runs.incrementAndGet() > 1);
-                    bill(cluster, application, life -> {
-                        Consumer<String, String> consumer = life.consumer(LONG_SESSION);
-                        Producer<String, String> producer = life.producer(Map.of());
+                    bill(cluster, application, started -> {
+                        Consumer<String, String> consumer = started.consumer(LONG_SESSION);
+                        Producer<String, String> producer = started.producer(Map.of());
                         Producer<String, String> transactions =
-                                inTransactions ? life.producer(Map.of("transactional.id", "billing")) : null;
+                                inTransactions ? started.producer(Map.of("transactional.id", "billing")) : null;
                         if (inTransactions) {
                             transactions.initTransactions();
                         }
-                        while (!life.isOver()) {
-                            ConsumerRecords<String, String> orders = life.poll(consumer);
+                        while (!started.isOver()) {
+                            ConsumerRecords<String, String> orders = started.poll(consumer);
                             if (!orders.isEmpty()) {
                                 if (isIdle.getAndSet(false)) {
                                     commit(
@@ -98,9 +98,9 @@ class KillTestIT {
                                             transactions,
                                             Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0)));
                                 }
-                                commit(consumer, transactions, life.after(orders));
+                                commit(consumer, transactions, started.after(orders));
                                 for (ConsumerRecord<String, String> order : orders) {
-                                    producer.send(life.processed(order)).get();
+                                    producer.send(started.processed(order)).get();
                                 }
                             }
                         }
@@ -141,17 +141,17 @@ class KillTestIT {
                 .hasMessageContaining("has not started the application");
     }
 
-    static void copyInTransactions(Application.Life life) {
-        Consumer<String, String> consumer = life.consumer(LONG_SESSION);
+    static void copyInTransactions(Application.Life started) {
+        Consumer<String, String> consumer = started.consumer(LONG_SESSION);
         Producer<String, String> producer =
-                life.producer(Map.of("client.id", "billing", "transactional.id", "billing"));
+                started.producer(Map.of("client.id", "billing", "transactional.id", "billing"));
         producer.initTransactions();
-        while (!life.isOver()) {
-            ConsumerRecords<String, String> orders = life.poll(consumer);
+        while (!started.isOver()) {
+            ConsumerRecords<String, String> orders = started.poll(consumer);
             if (!orders.isEmpty()) {
                 producer.beginTransaction();
-                orders.forEach(order -> producer.send(life.processed(order)));
-                producer.sendOffsetsToTransaction(life.after(orders), consumer.groupMetadata());
+                orders.forEach(order -> producer.send(started.processed(order)));
+                producer.sendOffsetsToTransaction(started.after(orders), consumer.groupMetadata());
                 producer.commitTransaction();
             }
         }

@@ -76,11 +76,11 @@ class MongoVerdicts {
     }
 
     private Pipeline billing(Pipeline.Instance instance, String url) {
-        return new Application(instance, life -> {
+        return new Application(instance, started -> {
             try (MongoClient client = MongoClients.create(url)) {
-                var consumer = life.consumer(Map.of("group.id", "billing", "session.timeout.ms", "45000"));
-                while (!life.isOver()) {
-                    var orders = life.poll(consumer);
+                var consumer = started.consumer(Map.of("group.id", "billing", "session.timeout.ms", "45000"));
+                while (!started.isOver()) {
+                    var orders = started.poll(consumer);
                     orders.forEach(order ->
                             pay(client.getDatabase(shop).getCollection("payment"), Document.parse(order.value())));
                     if (!orders.isEmpty()) {

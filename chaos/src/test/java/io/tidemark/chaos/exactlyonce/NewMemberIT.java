@@ -80,11 +80,11 @@ class NewMemberIT {
         };
     }
 
-    private void writeToEachBroker(Life life) {
-        Consumer<String, String> consumer = life.consumer(Map.of());
-        Producer<String, String> producer = life.producer(Map.of("request.timeout.ms", "30000"));
-        while (!life.isOver()) {
-            for (ConsumerRecord<String, String> order : life.poll(consumer)) {
+    private void writeToEachBroker(Life started) {
+        Consumer<String, String> consumer = started.consumer(Map.of());
+        Producer<String, String> producer = started.producer(Map.of("request.timeout.ms", "30000"));
+        while (!started.isOver()) {
+            for (ConsumerRecord<String, String> order : started.poll(consumer)) {
                 AtomicInteger writes = new AtomicInteger(BROKERS);
                 unanswered = writes;
                 for (int partition = 0; partition < BROKERS; partition++) {

@@ -98,15 +98,16 @@ class OwnRecordFormatIT {
 
     /** Fails on a value that is not an order, and on a record without the expected header. */
     private static Body bills() {
-        return life -> {
-            Consumer<String, String> consumer = life.consumer(Map.of());
-            Producer<String, String> producer = life.transactional();
-            while (!life.isOver()) {
-                ConsumerRecords<String, String> records = life.poll(consumer);
+        return started -> {
+            Consumer<String, String> consumer = started.consumer(Map.of());
+            Producer<String, String> producer = started.transactional();
+            while (!started.isOver()) {
+                ConsumerRecords<String, String> records = started.poll(consumer);
                 if (!records.isEmpty()) {
                     producer.beginTransaction();
-                    records.forEach(record -> producer.send(bill(life.instance().output(), record)));
-                    producer.sendOffsetsToTransaction(life.after(records), consumer.groupMetadata());
+                    records.forEach(
+                            record -> producer.send(bill(started.instance().output(), record)));
+                    producer.sendOffsetsToTransaction(started.after(records), consumer.groupMetadata());
                     producer.commitTransaction();
                 }
             }

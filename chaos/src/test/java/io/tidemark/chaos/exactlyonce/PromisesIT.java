@@ -130,7 +130,7 @@ class PromisesIT {
 
     @Test
     void outputsForAnotherTopicAreRefused() {
-        test.outputs("letters", number -> List.of()).pipeline(1, running(life -> {}));
+        test.outputs("letters", number -> List.of()).pipeline(1, running(started -> {}));
 
         assertThatThrownBy(test::verdict).hasMessageContainingAll("[letters]", "[bills]");
     }
@@ -140,16 +140,16 @@ class PromisesIT {
     }
 
     private static Body transforming(BiConsumer<ConsumerRecord<String, String>, Producer<String, String>> process) {
-        return life -> {
-            Producer<String, String> producer = life.transactional();
-            Consumer<String, String> consumer = life.consumer(Map.of());
+        return started -> {
+            Producer<String, String> producer = started.transactional();
+            Consumer<String, String> consumer = started.consumer(Map.of());
             consumer.subscribe(List.of("orders", "returns"));
-            while (!life.isOver()) {
-                ConsumerRecords<String, String> records = life.poll(consumer);
+            while (!started.isOver()) {
+                ConsumerRecords<String, String> records = started.poll(consumer);
                 if (!records.isEmpty()) {
                     producer.beginTransaction();
                     records.forEach(record -> process.accept(record, producer));
-                    producer.sendOffsetsToTransaction(life.after(records), consumer.groupMetadata());
+                    producer.sendOffsetsToTransaction(started.after(records), consumer.groupMetadata());
                     producer.commitTransaction();
                 }
             }

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
+import io.tidemark.chaos.engine.instances.StartedInstance;
+import io.tidemark.chaos.engine.traffic.Traffic;
+import io.tidemark.chaos.engine.traffic.WorkFilter;
 import io.tidemark.chaos.gateway.Gateways;
-import io.tidemark.chaos.judge.observe.Focus;
-import io.tidemark.chaos.judge.observe.Traffic;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
-import io.tidemark.chaos.judge.run.Life;
 import io.tidemark.chaos.judge.run.Program;
 import java.util.List;
 import java.util.Map;
@@ -69,10 +69,10 @@ class ReleasedStartIT {
     @Test
     void killEndsAStartThatWaitsForAPoolAndLeavesNoInterrupt() {
         try (Gateways gateways = new Gateways(cluster)) {
-            Life life = lifeOf(gateways, () -> {});
+            StartedInstance started = lifeOf(gateways, () -> {});
 
-            assertThatThrownBy(() -> life.gateway().threads().call(() -> {
-                        life.cut();
+            assertThatThrownBy(() -> started.gateway().threads().call(() -> {
+                        started.cut();
                         getConnection();
                         throw new IllegalStateException("no connection");
                     }))
@@ -91,7 +91,7 @@ class ReleasedStartIT {
             thread.start();
         };
         try (Gateways gateways = new Gateways(cluster)) {
-            Life killed = lifeOf(gateways, () -> {});
+            StartedInstance killed = lifeOf(gateways, () -> {});
             start(gateways, worker);
             Thread parent = killed.gateway().threads().call(() -> new Thread(worker));
             parent.start();
@@ -110,8 +110,8 @@ class ReleasedStartIT {
         lifeOf(gateways, start).start(factoryOf(start));
     }
 
-    private Life lifeOf(Gateways gateways, Runnable start) {
-        return Life.open(new Traffic(gateways, Focus.ALL), 0, 0, factoryOf(start));
+    private StartedInstance lifeOf(Gateways gateways, Runnable start) {
+        return StartedInstance.open(new Traffic(gateways, WorkFilter.ALL), 0, 0, factoryOf(start));
     }
 
     private Program.Factory factoryOf(Runnable start) {

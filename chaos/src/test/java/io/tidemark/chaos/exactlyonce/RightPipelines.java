@@ -22,15 +22,16 @@ final class RightPipelines {
 
     /** Reads, writes and commits its offsets in one transaction. */
     static Body plainTransactionalLoop() {
-        return life -> {
-            Producer<String, String> producer = life.transactional();
-            WrongPipelines.copy(life, life.consumer(Map.of()), producer, records -> {});
+        return started -> {
+            Producer<String, String> producer = started.transactional();
+            WrongPipelines.copy(started, started.consumer(Map.of()), producer, records -> {});
         };
     }
 
     /** The same loop, but one instance pauses until its group has removed it, and is then fenced by the others. */
     static Body fencedZombie() {
-        return WrongPipelines.zombie(life -> life.transactional(), (life, consumer) -> consumer.groupMetadata());
+        return WrongPipelines.zombie(
+                started -> started.transactional(), (started, consumer) -> consumer.groupMetadata());
     }
 
     /** A database that keeps rows in the order of their insertion and can detect duplicates. */
@@ -66,15 +67,15 @@ final class RightPipelines {
 
     /** Processes records at least once and commits afterwards; the sink ignores duplicates. */
     static Body atLeastOnceInto(Sink sink) {
-        return life -> {
-            Consumer<String, String> consumer = life.consumer(Map.of());
-            while (!life.isOver()) {
-                ConsumerRecords<String, String> records = life.poll(consumer);
+        return started -> {
+            Consumer<String, String> consumer = started.consumer(Map.of());
+            while (!started.isOver()) {
+                ConsumerRecords<String, String> records = started.poll(consumer);
                 for (ConsumerRecord<String, String> record : records) {
                     sink.upsert(record.topic() + record.partition() + '@' + record.offset(), record.value());
                 }
                 if (!records.isEmpty()) {
-                    consumer.commitSync(life.after(records));
+                    consumer.commitSync(started.after(records));
                 }
             }
         };
@@ -82,9 +83,9 @@ final class RightPipelines {
 
     /** Stores its offsets in the sink together with the results, and continues from there. */
     static Body offsetsWithResultsIn(Sink sink) {
-        return life -> {
-            Consumer<String, String> consumer = life.consumer(Map.of());
-            consumer.subscribe(List.of(life.instance().input()), new ConsumerRebalanceListener() {
+        return started -> {
+            Consumer<String, String> consumer = started.consumer(Map.of());
+            consumer.subscribe(List.of(started.instance().input()), new ConsumerRebalanceListener() {
                 @Override
                 public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
                     partitions.forEach(partition -> consumer.seek(partition, sink.next(partition)));
@@ -93,27 +94,27 @@ final class RightPipelines {
                 @Override
                 public void onPartitionsRevoked(Collection<TopicPartition> partitions) {}
             });
-            while (!life.isOver()) {
-                life.poll(consumer).forEach(sink::write);
+            while (!started.isOver()) {
+                started.poll(consumer).forEach(sink::write);
             }
         };
     }
 
     /** Processes and commits one record at a time with an idempotent producer, which is correct if nothing crashes. */
     static Body carefulLoopThatNobodyKills() {
-        return life -> {
+        return started -> {
             // Long timeouts, because the producer must not give up even on a slow machine.
             Consumer<String, String> consumer =
-                    life.consumer(Map.of("session.timeout.ms", "60000", "default.api.timeout.ms", "60000"));
+                    started.consumer(Map.of("session.timeout.ms", "60000", "default.api.timeout.ms", "60000"));
             Producer<String, String> producer =
-                    life.producer(Map.of("enable.idempotence", "true", "max.block.ms", "60000"));
-            while (!life.isOver()) {
+                    started.producer(Map.of("enable.idempotence", "true", "max.block.ms", "60000"));
+            while (!started.isOver()) {
                 ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(50));
                 for (ConsumerRecord<String, String> record : records) {
-                    producer.send(life.processed(record)).get();
+                    producer.send(started.processed(record)).get();
                 }
                 if (!records.isEmpty()) {
-                    consumer.commitSync(life.after(records));
+                    consumer.commitSync(started.after(records));
                 }
             }
         };

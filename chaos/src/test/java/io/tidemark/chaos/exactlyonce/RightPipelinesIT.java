@@ -70,7 +70,7 @@ class RightPipelinesIT {
         acquit(
                 2,
                 name -> check(name).to(name + "-out"),
-                life -> loop.live(life.onConsumerProtocol()),
+                started -> loop.live(started.onConsumerProtocol()),
                 this::injectAllFaults);
     }
 

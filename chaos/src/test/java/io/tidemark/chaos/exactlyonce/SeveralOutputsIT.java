@@ -100,10 +100,10 @@ class SeveralOutputsIT extends Bookshop {
                         "bills",
                         "relay",
                         cluster.clientConfig()),
-                life -> {
-                    var consumer = life.consumer(Map.of());
-                    while (!life.isOver()) {
-                        for (var order : life.poll(consumer)) {
+                started -> {
+                    var consumer = started.consumer(Map.of());
+                    while (!started.isOver()) {
+                        for (var order : started.poll(consumer)) {
                             send(beside, "bills", order);
                         }
                     }
@@ -128,13 +128,13 @@ class SeveralOutputsIT extends Bookshop {
                             .producer(String.class, String.class)
                             .send(new ProducerRecord<>("orders", "1"))
                             .get();
-                    KillTestIT.start(application, life -> {
-                        var consumer = life.consumer(Map.of("session.timeout.ms", "60000"));
+                    KillTestIT.start(application, started -> {
+                        var consumer = started.consumer(Map.of("session.timeout.ms", "60000"));
                         consumer.unsubscribe();
                         consumer.assign(List.of(new TopicPartition("orders", 0)));
                         consumer.seekToBeginning(consumer.assignment());
-                        while (!life.isOver()) {
-                            if (!life.poll(consumer).isEmpty()) {
+                        while (!started.isOver()) {
+                            if (!started.poll(consumer).isEmpty()) {
                                 consumer.commitSync();
                             }
                         }
@@ -155,17 +155,17 @@ class SeveralOutputsIT extends Bookshop {
                 .patience(SHORT_PATIENCE);
         test.pipeline(
                 1,
-                instance -> new Application(instance, life -> {
-                    var consumer = life.consumer(Map.of("session.timeout.ms", "60000"));
-                    Producer<String, String> producer = life.producer(Map.of());
-                    while (!life.isOver()) {
-                        for (var order : life.poll(consumer)) {
+                instance -> new Application(instance, started -> {
+                    var consumer = started.consumer(Map.of("session.timeout.ms", "60000"));
+                    Producer<String, String> producer = started.producer(Map.of());
+                    while (!started.isOver()) {
+                        for (var order : started.poll(consumer)) {
                             // It drops the record. The first time, it also commits nothing more, so a restart brings
                             // the record back. Meanwhile it polls, or repeats a request as a client does that retries.
                             if (catchThrowable(() -> send(producer, "bills", order)) != null && pause.isFirst()) {
-                                while (!life.isOver()) {
+                                while (!started.isOver()) {
                                     if (polls) {
-                                        life.poll(consumer);
+                                        started.poll(consumer);
                                     } else {
                                         consumer.committed(consumer.assignment());
                                         Thread.sleep(RETRY_BACKOFF_MS);

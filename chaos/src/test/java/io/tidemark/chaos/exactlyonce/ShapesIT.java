@@ -166,7 +166,8 @@ class ShapesIT extends Bookshop {
                             1,
                             instance -> new Application(
                                     instance,
-                                    life -> index(life, search.getAddress().getPort())));
+                                    started ->
+                                            index(started, search.getAddress().getPort())));
 
             assertThat(StrictRun.of(test).questions())
                     .extracting(OpenQuestion::difference)
@@ -178,15 +179,15 @@ class ShapesIT extends Bookshop {
         }
     }
 
-    private static void index(Application.Life life, int port) throws Exception {
+    private static void index(Application.Life started, int port) throws Exception {
         URI bulk = URI.create("http://127.0.0.1:"
-                + life.instance().addressOf("search", "127.0.0.1", port).getPort() + "/_bulk");
+                + started.instance().addressOf("search", "127.0.0.1", port).getPort() + "/_bulk");
         HttpClient client =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-        var consumer = life.consumer(Map.of("session.timeout.ms", "60000"));
-        while (!life.isOver()) {
+        var consumer = started.consumer(Map.of("session.timeout.ms", "60000"));
+        while (!started.isOver()) {
             StringBuilder lines = new StringBuilder();
-            life.poll(consumer)
+            started.poll(consumer)
                     .forEach(order -> lines.append("{\"index\":{\"_id\":" + order.value() + "}}\n{\"amount\":30}\n"));
             if (!lines.isEmpty()) {
                 client.send(

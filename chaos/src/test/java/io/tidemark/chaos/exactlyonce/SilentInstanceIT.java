@@ -31,12 +31,13 @@ class SilentInstanceIT extends Bookshop {
 
     /** What a loop does when a send has failed. Afterwards it goes on with the next order. */
     private interface OnError {
-        void run(Life life, Consumer<String, String> consumer, ConsumerRecord<String, String> order) throws Exception;
+        void run(Life started, Consumer<String, String> consumer, ConsumerRecord<String, String> order)
+                throws Exception;
     }
 
     @Test
     void pauseAfterAnErrorHidesNoLoss() throws Exception {
-        ExactlyOnceVerdict verdict = judge((life, consumer, order) -> pause(life, Duration.ofSeconds(10)));
+        ExactlyOnceVerdict verdict = judge((started, consumer, order) -> pause(started, Duration.ofSeconds(10)));
 
         assertThat(verdict.kinds()).as(verdict.report()).containsExactly(Finding.Kind.LOST);
         assertThat(verdict.report()).doesNotContain("then restarted");
@@ -47,7 +48,7 @@ class SilentInstanceIT extends Bookshop {
         // A released test has a timeout that leaves no room for its patience.
         test.patience(Duration.ofHours(1));
 
-        ExactlyOnceVerdict verdict = failingSend((life, consumer, order) -> pause(life, Duration.ofHours(1)))
+        ExactlyOnceVerdict verdict = failingSend((started, consumer, order) -> pause(started, Duration.ofHours(1)))
                 .verdict();
 
         assertThat(verdict.assertHolds().questions())
@@ -57,12 +58,12 @@ class SilentInstanceIT extends Bookshop {
 
     @Test
     void instanceThatKeepsSeekingBackIsRestartedWithoutAQuestion() throws Exception {
-        ExactlyOnceVerdict verdict = judge((life, consumer, order) -> {
+        ExactlyOnceVerdict verdict = judge((started, consumer, order) -> {
             TopicPartition partition = new TopicPartition(order.topic(), order.partition());
             consumer.seek(partition, order.offset());
             consumer.commitSync();
-            while (!life.isOver()) {
-                if (!life.poll(consumer).isEmpty()) {
+            while (!started.isOver()) {
+                if (!started.poll(consumer).isEmpty()) {
                     consumer.seek(partition, order.offset());
                 }
             }
@@ -75,9 +76,9 @@ class SilentInstanceIT extends Bookshop {
 
     @Test
     void instanceThatHasLeftItsGroupIsRestartedWithoutAQuestion() throws Exception {
-        ExactlyOnceVerdict verdict = judge((life, consumer, order) -> {
+        ExactlyOnceVerdict verdict = judge((started, consumer, order) -> {
             consumer.unsubscribe();
-            pause(life, Duration.ofHours(1));
+            pause(started, Duration.ofHours(1));
         });
 
         assertThat(verdict.assertHolds().report()).contains("then restarted");
@@ -94,9 +95,9 @@ class SilentInstanceIT extends Bookshop {
 
         ExactlyOnceVerdict verdict = test.pipeline(
                         1,
-                        instance -> new Application(instance, life -> {
-                            pause(life, starts.getAndIncrement() == 0 ? Duration.ZERO : Duration.ofHours(1));
-                            copy(life, (same, consumer, order) -> {});
+                        instance -> new Application(instance, started -> {
+                            pause(started, starts.getAndIncrement() == 0 ? Duration.ZERO : Duration.ofHours(1));
+                            copy(started, (same, consumer, order) -> {});
                         }))
                 .verdict();
 
@@ -125,17 +126,17 @@ class SilentInstanceIT extends Bookshop {
         }
     }
 
-    private static void abortWithoutSeeking(Life life) throws Exception {
-        var consumer = life.consumer(Map.of("session.timeout.ms", "60000"));
-        var producer = life.producer(Map.of("transactional.id", "billing", "max.block.ms", "3000"));
+    private static void abortWithoutSeeking(Life started) throws Exception {
+        var consumer = started.consumer(Map.of("session.timeout.ms", "60000"));
+        var producer = started.producer(Map.of("transactional.id", "billing", "max.block.ms", "3000"));
         producer.initTransactions();
         Thread loop = Thread.currentThread();
-        while (!life.isOver()) {
-            for (var order : life.poll(consumer)) {
-                var offsets = life.after(List.of(order));
+        while (!started.isOver()) {
+            for (var order : started.poll(consumer)) {
+                var offsets = started.after(List.of(order));
                 CompletableFuture<Boolean> hasFailed = new CompletableFuture<>();
                 producer.beginTransaction();
-                producer.send(life.processed(order), (written, error) -> {
+                producer.send(started.processed(order), (written, error) -> {
                     hasFailed.complete(error != null);
                     if (error != null) {
                         // The producer notes the error only after this callback, so the offsets come first.
@@ -163,16 +164,16 @@ class SilentInstanceIT extends Bookshop {
         return test.to("bills")
                 .atLeastOnce()
                 .onlyTrial(TRIAL)
-                .pipeline(1, instance -> new Application(instance, life -> copy(life, onError)));
+                .pipeline(1, instance -> new Application(instance, started -> copy(started, onError)));
     }
 
-    private static void copy(Life life, OnError onError) throws Exception {
-        var consumer = life.consumer(Map.of("session.timeout.ms", "60000"));
-        var producer = life.producer(Map.of());
-        while (!life.isOver()) {
-            for (var order : life.poll(consumer)) {
+    private static void copy(Life started, OnError onError) throws Exception {
+        var consumer = started.consumer(Map.of("session.timeout.ms", "60000"));
+        var producer = started.producer(Map.of());
+        while (!started.isOver()) {
+            for (var order : started.poll(consumer)) {
                 if (catchThrowable(() -> send(producer, "bills", order)) != null) {
-                    onError.run(life, consumer, order);
+                    onError.run(started, consumer, order);
                 }
             }
             consumer.commitSync();
@@ -180,9 +181,9 @@ class SilentInstanceIT extends Bookshop {
     }
 
     /** Ends the application if it is stopped meanwhile. */
-    private static void pause(Life life, Duration time) throws InterruptedException {
+    private static void pause(Life started, Duration time) throws InterruptedException {
         for (long leftMs = time.toMillis(); leftMs > 0; leftMs -= 50) {
-            if (life.isOver()) {
+            if (started.isOver()) {
                 throw new Application.Death();
             }
             Thread.sleep(50);

@@ -133,14 +133,14 @@ class UndescribedIT extends Bookshop {
     @Test
     @Timeout(240)
     void outputThatWaitsForACommitAsInKafkaStreamsIsNoRace() throws Exception {
-        test.kills(0).records(72).pipeline(1, instance -> new Application(instance, life -> {
+        test.kills(0).records(72).pipeline(1, instance -> new Application(instance, started -> {
                     try (Connection database = DriverManager.getConnection(instance.jdbcUrl("db", url))) {
-                        var consumer = life.consumer(Map.of());
+                        var consumer = started.consumer(Map.of());
                         List<String> cache = new ArrayList<>();
                         long firstNanos = 0;
-                        while (!life.isOver()) {
+                        while (!started.isOver()) {
                             boolean wasEmpty = cache.isEmpty();
-                            life.poll(consumer).forEach(order -> cache.add(order.value()));
+                            started.poll(consumer).forEach(order -> cache.add(order.value()));
                             firstNanos = wasEmpty ? System.nanoTime() : firstNanos;
                             if (System.nanoTime() - firstNanos > TimeUnit.SECONDS.toNanos(16)) {
                                 for (String order : cache) {
@@ -163,13 +163,13 @@ class UndescribedIT extends Bookshop {
 
     @Test
     void topicOfHeartbeatsIsAQuestion() throws Exception {
-        test.onlyTrial(KILL).pipeline(1, instance -> new Application(instance, life -> {
+        test.onlyTrial(KILL).pipeline(1, instance -> new Application(instance, started -> {
                     try (Connection database = DriverManager.getConnection(instance.jdbcUrl("db", url))) {
-                        var consumer = life.consumer(Map.of());
-                        var producer = life.producer(Map.of());
+                        var consumer = started.consumer(Map.of());
+                        var producer = started.producer(Map.of());
                         long beatNanos = System.nanoTime();
-                        while (!life.isOver()) {
-                            var orders = life.poll(consumer);
+                        while (!started.isOver()) {
+                            var orders = started.poll(consumer);
                             for (var order : orders) {
                                 run(database, BOOK, order.value());
                             }

@@ -123,10 +123,10 @@ class UnfinishedSessionsIT {
      * Uses a new transactional id after each start, so that a restart does not fence the killed instance's transaction.
      */
     private static Body newTransactionalIdInEachLife() {
-        return life -> {
-            Consumer<String, String> consumer = life.consumer(Map.of("session.timeout.ms", LONG_SESSION_MS));
-            Producer<String, String> producer = life.transactional("billing-" + UUID.randomUUID());
-            WrongPipelines.copy(life, consumer, producer, records -> {});
+        return started -> {
+            Consumer<String, String> consumer = started.consumer(Map.of("session.timeout.ms", LONG_SESSION_MS));
+            Producer<String, String> producer = started.transactional("billing-" + UUID.randomUUID());
+            WrongPipelines.copy(started, consumer, producer, records -> {});
         };
     }
 }

@@ -98,11 +98,11 @@ class VerdictPagesIT extends Bookshop {
                     Consumer<String, String> neverClosed =
                             cluster.clients().consumer(String.class, String.class, config);
                     consumers.add(neverClosed);
-                    return new Application(instance, life -> {
-                        Producer<String, String> producer = life.producer(Map.of());
+                    return new Application(instance, started -> {
+                        Producer<String, String> producer = started.producer(Map.of());
                         neverClosed.subscribe(List.of("orders"));
-                        while (!life.isOver()) {
-                            for (var order : life.poll(neverClosed)) {
+                        while (!started.isOver()) {
+                            for (var order : started.poll(neverClosed)) {
                                 send(producer, "bills", order);
                             }
                             neverClosed.commitSync();

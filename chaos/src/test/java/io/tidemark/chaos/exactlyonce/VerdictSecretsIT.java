@@ -54,7 +54,8 @@ class VerdictSecretsIT extends Bookshop {
                             1,
                             instance -> new Application(
                                     instance,
-                                    life -> announce(life, chat.getAddress().getPort())))
+                                    started ->
+                                            announce(started, chat.getAddress().getPort())))
                     .run(true)
                     .page()
                     .orElseThrow();
@@ -76,15 +77,15 @@ class VerdictSecretsIT extends Bookshop {
         assertThat(logs.resolve("00-before-the-trials.log")).content().contains("Using hidden, hidden and hidden");
     }
 
-    private void announce(Application.Life life, int port) throws Exception {
+    private void announce(Application.Life started, int port) throws Exception {
         LoggerFactory.getLogger(VerdictSecretsIT.class).warn("Using {}, {} and {}", ofInput, ofHeader, ofPath);
         URI hook = URI.create("http://127.0.0.1:"
-                + life.instance().addressOf("chat", "127.0.0.1", port).getPort() + "/hooks/" + ofPath);
+                + started.instance().addressOf("chat", "127.0.0.1", port).getPort() + "/hooks/" + ofPath);
         HttpClient client =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-        var consumer = life.consumer(Map.of("session.timeout.ms", "60000"));
-        while (!life.isOver()) {
-            ConsumerRecords<String, String> orders = life.poll(consumer);
+        var consumer = started.consumer(Map.of("session.timeout.ms", "60000"));
+        while (!started.isOver()) {
+            ConsumerRecords<String, String> orders = started.poll(consumer);
             for (ConsumerRecord<String, String> order : orders) {
                 client.send(
                         HttpRequest.newBuilder(hook)

@@ -25,15 +25,15 @@ final class WrongLoops {
     /** Crashes after the offsets are committed and before the records are written. */
     static Body commitsBeforeProcessing() {
         Trap trap = new Trap();
-        return life -> {
-            Consumer<String, String> consumer = life.consumer(Map.of());
-            Producer<String, String> producer = life.producer(Map.of());
-            while (!life.isOver()) {
-                ConsumerRecords<String, String> records = life.poll(consumer);
+        return started -> {
+            Consumer<String, String> consumer = started.consumer(Map.of());
+            Producer<String, String> producer = started.producer(Map.of());
+            while (!started.isOver()) {
+                ConsumerRecords<String, String> records = started.poll(consumer);
                 if (!records.isEmpty()) {
-                    consumer.commitSync(life.after(records));
+                    consumer.commitSync(started.after(records));
                     trap.spring();
-                    WrongPipelines.sendAll(life, producer, records);
+                    WrongPipelines.sendAll(started, producer, records);
                 }
             }
         };
@@ -41,15 +41,15 @@ final class WrongLoops {
 
     /** The same loop without a crash. A clean shutdown lets it finish its batch, so only a kill reveals the fault. */
     static Body commitsBeforeProcessingAndLives() {
-        return life -> {
-            Consumer<String, String> consumer = life.consumer(Map.of());
-            Producer<String, String> producer = life.producer(Map.of());
-            while (!life.isOver()) {
-                ConsumerRecords<String, String> records = life.poll(consumer);
+        return started -> {
+            Consumer<String, String> consumer = started.consumer(Map.of());
+            Producer<String, String> producer = started.producer(Map.of());
+            while (!started.isOver()) {
+                ConsumerRecords<String, String> records = started.poll(consumer);
                 if (!records.isEmpty()) {
-                    consumer.commitSync(life.after(records));
+                    consumer.commitSync(started.after(records));
                     for (ConsumerRecord<String, String> record : records) {
-                        producer.send(life.processed(record)).get();
+                        producer.send(started.processed(record)).get();
                     }
                 }
             }
@@ -60,15 +60,15 @@ final class WrongLoops {
     static Body commitsAnOldOffsetAgain() {
         Trap trap = new Trap();
         Map<TopicPartition, OffsetAndMetadata> committed = new ConcurrentHashMap<>();
-        return life -> {
-            Consumer<String, String> consumer = life.consumer(Map.of());
-            Producer<String, String> producer = life.producer(Map.of());
-            while (!life.isOver()) {
-                ConsumerRecords<String, String> records = life.poll(consumer);
+        return started -> {
+            Consumer<String, String> consumer = started.consumer(Map.of());
+            Producer<String, String> producer = started.producer(Map.of());
+            while (!started.isOver()) {
+                ConsumerRecords<String, String> records = started.poll(consumer);
                 if (!records.isEmpty()) {
-                    WrongPipelines.sendAll(life, producer, records);
+                    WrongPipelines.sendAll(started, producer, records);
                     producer.flush();
-                    Map<TopicPartition, OffsetAndMetadata> next = life.after(records);
+                    Map<TopicPartition, OffsetAndMetadata> next = started.after(records);
                     Map<TopicPartition, OffsetAndMetadata> old = new HashMap<>(committed);
                     old.keySet().retainAll(next.keySet());
                     consumer.commitSync(next);
@@ -86,10 +86,10 @@ final class WrongLoops {
     /** Sends without idempotence while the leader is paused, until the client has retried. */
     static Body retriesWithoutIdempotence(Runnable leaderStandsStill, Runnable leaderGoesOn) {
         Trap trap = new Trap();
-        return life -> {
-            Consumer<String, String> consumer = life.consumer(Map.of("session.timeout.ms", "10000"));
+        return started -> {
+            Consumer<String, String> consumer = started.consumer(Map.of("session.timeout.ms", "10000"));
             // One request at a time: with several, retries could also reorder records.
-            Producer<String, String> producer = life.producer(Map.of(
+            Producer<String, String> producer = started.producer(Map.of(
                     "enable.idempotence",
                     "false",
                     "max.in.flight.requests.per.connection",
@@ -98,8 +98,8 @@ final class WrongLoops {
                     "500",
                     "delivery.timeout.ms",
                     "60000"));
-            while (!life.isOver()) {
-                ConsumerRecords<String, String> records = life.poll(consumer);
+            while (!started.isOver()) {
+                ConsumerRecords<String, String> records = started.poll(consumer);
                 if (records.isEmpty()) {
                     continue;
                 }
@@ -108,13 +108,13 @@ final class WrongLoops {
                 if (isMoment) {
                     leaderStandsStill.run();
                 }
-                records.forEach(record -> producer.send(life.processed(record)));
+                records.forEach(record -> producer.send(started.processed(record)));
                 if (isMoment) {
                     WrongPipelines.awaitTrue(() -> metric(producer, "record-retry-total") > 0);
                     leaderGoesOn.run();
                 }
                 producer.flush();
-                consumer.commitSync(life.after(records));
+                consumer.commitSync(started.after(records));
             }
         };
     }
@@ -122,12 +122,12 @@ final class WrongLoops {
     /** Sends a failed record again after later ones. The leader is killed while one record is under way. */
     static Body retriesOutOfOrder(Runnable leaderStandsStill, Runnable leaderDies) {
         Trap trap = new Trap();
-        return life -> {
-            Consumer<String, String> consumer = life.consumer(Map.of("session.timeout.ms", "10000"));
-            Producer<String, String> producer =
-                    life.producer(Map.of("enable.idempotence", "false", "retries", "0", "request.timeout.ms", "500"));
-            while (!life.isOver()) {
-                ConsumerRecords<String, String> records = life.poll(consumer);
+        return started -> {
+            Consumer<String, String> consumer = started.consumer(Map.of("session.timeout.ms", "10000"));
+            Producer<String, String> producer = started.producer(
+                    Map.of("enable.idempotence", "false", "retries", "0", "request.timeout.ms", "500"));
+            while (!started.isOver()) {
+                ConsumerRecords<String, String> records = started.poll(consumer);
                 Deque<ConsumerRecord<String, String>> left = new ArrayDeque<>();
                 records.forEach(left::addLast);
                 boolean isMoment = left.size() > 2 && metric(producer, "record-send-total") > 0 && trap.isFirst();
@@ -137,7 +137,7 @@ final class WrongLoops {
                 while (!left.isEmpty()) {
                     ConsumerRecord<String, String> next = left.removeFirst();
                     try {
-                        producer.send(life.processed(next)).get();
+                        producer.send(started.processed(next)).get();
                     } catch (ExecutionException e) {
                         left.addLast(next);
                         if (isMoment) {
@@ -146,7 +146,7 @@ final class WrongLoops {
                         }
                     }
                 }
-                consumer.commitSync(life.after(records));
+                consumer.commitSync(started.after(records));
             }
         };
     }

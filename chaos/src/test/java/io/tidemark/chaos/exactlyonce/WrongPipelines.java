@@ -38,31 +38,32 @@ final class WrongPipelines {
     @SuppressWarnings("removal")
     static Body isNeverFenced() {
         return zombie(
-                life -> life.transactional("zombie-" + UUID.randomUUID()),
-                (life, consumer) -> new ConsumerGroupMetadata(life.instance().group()));
+                started -> started.transactional("zombie-" + UUID.randomUUID()),
+                (started, consumer) ->
+                        new ConsumerGroupMetadata(started.instance().group()));
     }
 
     /** Creates the producer of an instance. */
     interface ProducerOf {
-        Producer<String, String> make(Life life);
+        Producer<String, String> make(Life started);
     }
 
     /** Returns the group metadata with which an instance commits its offsets. */
     interface MetadataOf {
-        ConsumerGroupMetadata of(Life life, Consumer<String, String> consumer);
+        ConsumerGroupMetadata of(Life started, Consumer<String, String> consumer);
     }
 
     static Body zombie(ProducerOf producers, MetadataOf metadata) {
         AtomicInteger zombie = new AtomicInteger(NO_INSTANCE);
         // The offsets before which all records are processed and committed.
         Map<TopicPartition, Long> done = new ConcurrentHashMap<>();
-        return life -> {
+        return started -> {
             // Longer than a transaction takes on a slow machine.
-            Consumer<String, String> consumer = life.consumer(Map.of("max.poll.interval.ms", "2000"));
-            Producer<String, String> producer = producers.make(life);
-            while (!life.isOver()) {
-                ConsumerRecords<String, String> records = life.poll(consumer);
-                int instance = life.instance().number();
+            Consumer<String, String> consumer = started.consumer(Map.of("max.poll.interval.ms", "2000"));
+            Producer<String, String> producer = producers.make(started);
+            while (!started.isOver()) {
+                ConsumerRecords<String, String> records = started.poll(consumer);
+                int instance = started.instance().number();
                 if (records.isEmpty()) {
                     // The answer to a commit can be lost, so only the next position shows what is committed.
                     if (instance != zombie.get()) {
@@ -71,16 +72,16 @@ final class WrongPipelines {
                     continue;
                 }
                 producer.beginTransaction();
-                sendAll(life, producer, records);
+                sendAll(started, producer, records);
                 if (zombie.compareAndSet(NO_INSTANCE, instance)) {
                     ConsumerRecord<String, String> first = records.iterator().next();
                     TopicPartition partition = new TopicPartition(first.topic(), first.partition());
-                    awaitTrue(() -> life.isOver() || done.getOrDefault(partition, 0L) > first.offset());
+                    awaitTrue(() -> started.isOver() || done.getOrDefault(partition, 0L) > first.offset());
                 }
-                producer.sendOffsetsToTransaction(life.after(records), metadata.of(life, consumer));
+                producer.sendOffsetsToTransaction(started.after(records), metadata.of(started, consumer));
                 producer.commitTransaction();
                 if (instance != zombie.get()) {
-                    life.after(records).forEach((partition, offset) -> done.put(partition, offset.offset()));
+                    started.after(records).forEach((partition, offset) -> done.put(partition, offset.offset()));
                 }
             }
         };
@@ -89,17 +90,17 @@ final class WrongPipelines {
     /** Crashes after the transaction is committed and before the offsets are. */
     static Body commitsOffsetsOutsideOfTheTransaction() {
         Trap trap = new Trap();
-        return life -> {
-            Consumer<String, String> consumer = life.consumer(Map.of());
-            Producer<String, String> producer = life.transactional();
-            while (!life.isOver()) {
-                ConsumerRecords<String, String> records = life.poll(consumer);
+        return started -> {
+            Consumer<String, String> consumer = started.consumer(Map.of());
+            Producer<String, String> producer = started.transactional();
+            while (!started.isOver()) {
+                ConsumerRecords<String, String> records = started.poll(consumer);
                 if (!records.isEmpty()) {
                     producer.beginTransaction();
-                    sendAll(life, producer, records);
+                    sendAll(started, producer, records);
                     producer.commitTransaction();
                     trap.spring();
-                    consumer.commitSync(life.after(records));
+                    consumer.commitSync(started.after(records));
                 }
             }
         };
@@ -107,25 +108,25 @@ final class WrongPipelines {
 
     /** Processes aborted input records, because it reads uncommitted ones. */
     static Body readsUncommitted() {
-        return life -> copy(
-                life,
-                life.consumer(Map.of("isolation.level", "read_uncommitted")),
-                life.transactional(),
+        return started -> copy(
+                started,
+                started.consumer(Map.of("isolation.level", "read_uncommitted")),
+                started.transactional(),
                 records -> {});
     }
 
     /** Commits its offsets in transactions, but writes its output with another producer. */
     static Body writesOutsideOfTheTransaction() {
-        return life -> {
-            Consumer<String, String> consumer = life.consumer(Map.of());
-            Producer<String, String> producer = life.transactional();
-            Producer<String, String> other = life.producer(Map.of());
-            while (!life.isOver()) {
-                ConsumerRecords<String, String> records = life.poll(consumer);
+        return started -> {
+            Consumer<String, String> consumer = started.consumer(Map.of());
+            Producer<String, String> producer = started.transactional();
+            Producer<String, String> other = started.producer(Map.of());
+            while (!started.isOver()) {
+                ConsumerRecords<String, String> records = started.poll(consumer);
                 if (!records.isEmpty()) {
                     producer.beginTransaction();
-                    sendAll(life, other, records);
-                    producer.sendOffsetsToTransaction(life.after(records), consumer.groupMetadata());
+                    sendAll(started, other, records);
+                    producer.sendOffsetsToTransaction(started.after(records), consumer.groupMetadata());
                     producer.commitTransaction();
                 }
             }
@@ -135,37 +136,37 @@ final class WrongPipelines {
     /** Determines from its own output what is already processed, but also counts aborted output. */
     static Body readsItsOwnOutputUncommitted() {
         Trap trap = new Trap();
-        return life -> {
-            Producer<String, String> producer = life.transactional();
-            Set<String> done = ownOutput(life);
-            Consumer<String, String> consumer = life.consumer(Map.of());
-            while (!life.isOver()) {
-                ConsumerRecords<String, String> records = life.poll(consumer);
+        return started -> {
+            Producer<String, String> producer = started.transactional();
+            Set<String> done = ownOutput(started);
+            Consumer<String, String> consumer = started.consumer(Map.of());
+            while (!started.isOver()) {
+                ConsumerRecords<String, String> records = started.poll(consumer);
                 if (records.isEmpty()) {
                     continue;
                 }
                 producer.beginTransaction();
                 for (ConsumerRecord<String, String> record : records) {
                     if (!done.contains(record.value())) {
-                        producer.send(life.processed(record));
+                        producer.send(started.processed(record));
                     }
                 }
                 producer.flush();
                 trap.spring();
-                producer.sendOffsetsToTransaction(life.after(records), consumer.groupMetadata());
+                producer.sendOffsetsToTransaction(started.after(records), consumer.groupMetadata());
                 producer.commitTransaction();
             }
         };
     }
 
-    private static Set<String> ownOutput(Life life) {
+    private static Set<String> ownOutput(Life started) {
         Set<String> values = new HashSet<>();
         Map<String, Object> settings =
-                Map.of("bootstrap.servers", life.instance().bootstrapServers());
+                Map.of("bootstrap.servers", started.instance().bootstrapServers());
         try (Consumer<String, String> reader =
                 new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             List<TopicPartition> partitions = reader
-                    .partitionsFor(life.instance().output())
+                    .partitionsFor(started.instance().output())
                     .stream()
                     .map(partition -> new TopicPartition(partition.topic(), partition.partition()))
                     .toList();
@@ -187,22 +188,23 @@ final class WrongPipelines {
     }
 
     /** The correct loop. */
-    static void copy(Life life, Consumer<String, String> consumer, Producer<String, String> producer, Middle middle) {
-        while (!life.isOver()) {
-            ConsumerRecords<String, String> records = life.poll(consumer);
+    static void copy(
+            Life started, Consumer<String, String> consumer, Producer<String, String> producer, Middle middle) {
+        while (!started.isOver()) {
+            ConsumerRecords<String, String> records = started.poll(consumer);
             if (!records.isEmpty()) {
                 producer.beginTransaction();
-                sendAll(life, producer, records);
+                sendAll(started, producer, records);
                 middle.with(records);
-                producer.sendOffsetsToTransaction(life.after(records), consumer.groupMetadata());
+                producer.sendOffsetsToTransaction(started.after(records), consumer.groupMetadata());
                 producer.commitTransaction();
             }
         }
     }
 
     /** Sends the results of the records and waits until they are acknowledged. */
-    static void sendAll(Life life, Producer<String, String> producer, ConsumerRecords<String, String> records) {
-        records.forEach(record -> producer.send(life.processed(record)));
+    static void sendAll(Life started, Producer<String, String> producer, ConsumerRecords<String, String> records) {
+        records.forEach(record -> producer.send(started.processed(record)));
         producer.flush();
     }
 

@@ -136,7 +136,7 @@ class WrongPipelinesIT {
     // ---- helpers
 
     private static Body onConsumerProtocol(Body body) {
-        return life -> body.live(life.onConsumerProtocol());
+        return started -> body.live(started.onConsumerProtocol());
     }
 
     /**

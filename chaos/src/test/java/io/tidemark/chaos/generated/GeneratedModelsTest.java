@@ -2,14 +2,14 @@ package io.tidemark.chaos.generated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.chaos.judge.effects.Allowances;
-import io.tidemark.chaos.judge.effects.Deviation;
-import io.tidemark.chaos.judge.effects.Rounds;
-import io.tidemark.chaos.judge.record.Confirmation;
-import io.tidemark.chaos.judge.record.Recorder;
+import io.tidemark.chaos.engine.waiting.Timeouts;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Policy;
-import io.tidemark.chaos.judge.trials.RunState;
+import io.tidemark.chaos.numbered.recording.Confirmation;
+import io.tidemark.chaos.numbered.recording.Recorder;
+import io.tidemark.chaos.numbered.twins.Allowances;
+import io.tidemark.chaos.numbered.twins.Deviation;
+import io.tidemark.chaos.numbered.twins.Rounds;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -48,7 +48,10 @@ class GeneratedModelsTest {
         Design design = Generator.design(898_208_109);
         ModelSubject subject = new ModelSubject(design.variant(), design.seed());
         Recorder recorder = new Recorder(
-                subject, new Allowances(Set.of(), Set.of(), false), new Policy(true, Set.of()), RunState.PATIENCE);
+                subject,
+                new Allowances(Set.of(), Set.of(), false),
+                new Policy(true, Set.of()),
+                Timeouts.DEFAULT_PATIENCE);
         recorder.warmUp(() -> {});
         recorder.learn();
         IntStream.range(1, Rounds.SIZE).forEach(input -> subject.send(1));

@@ -1,19 +1,19 @@
 package io.tidemark.chaos.generated;
 
+import io.tidemark.chaos.engine.injection.ApplicationProfile;
+import io.tidemark.chaos.engine.injection.StepFault;
+import io.tidemark.chaos.engine.injection.Trial;
+import io.tidemark.chaos.engine.traffic.Step;
+import io.tidemark.chaos.engine.traffic.Step.Role;
+import io.tidemark.chaos.engine.traffic.Timing;
 import io.tidemark.chaos.generated.Application.Flush;
 import io.tidemark.chaos.generated.Application.Work;
-import io.tidemark.chaos.judge.effects.Rounds;
-import io.tidemark.chaos.judge.inject.Profile;
-import io.tidemark.chaos.judge.inject.StepFault;
-import io.tidemark.chaos.judge.inject.Trial;
-import io.tidemark.chaos.judge.observe.Step;
-import io.tidemark.chaos.judge.observe.Step.Role;
-import io.tidemark.chaos.judge.observe.Timing;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.TrialResult.Outcome;
-import io.tidemark.chaos.judge.trials.Backlog;
-import io.tidemark.chaos.judge.trials.Injector;
-import io.tidemark.chaos.judge.trials.OutputCheck;
+import io.tidemark.chaos.numbered.trials.Backlog;
+import io.tidemark.chaos.numbered.trials.Injector;
+import io.tidemark.chaos.numbered.trials.OutputCheck;
+import io.tidemark.chaos.numbered.twins.Rounds;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -41,8 +41,8 @@ final class ModelInjector implements Injector {
     }
 
     @Override
-    public List<Profile> profiles() {
-        return List.of(new Profile(subject.cycles().get(0), List.of(0), false, Set.of(), true));
+    public List<ApplicationProfile> profiles() {
+        return List.of(new ApplicationProfile(subject.cycles().get(0), List.of(0), false, Set.of(), true));
     }
 
     @Override

@@ -1,23 +1,24 @@
 package io.tidemark.chaos.generated;
 
+import io.tidemark.chaos.engine.plan.FaultSelection;
+import io.tidemark.chaos.engine.report.Progress;
+import io.tidemark.chaos.engine.report.RunOutput;
+import io.tidemark.chaos.engine.waiting.Timeouts;
 import io.tidemark.chaos.generated.Application.Flush;
-import io.tidemark.chaos.judge.check.Observation.Background;
-import io.tidemark.chaos.judge.effects.Allowances;
-import io.tidemark.chaos.judge.effects.Checker;
-import io.tidemark.chaos.judge.effects.History;
-import io.tidemark.chaos.judge.plan.Selection;
 import io.tidemark.chaos.judge.report.Policy;
-import io.tidemark.chaos.judge.report.Progress;
 import io.tidemark.chaos.judge.report.Report;
-import io.tidemark.chaos.judge.report.RunOutput;
 import io.tidemark.chaos.judge.report.Violation;
-import io.tidemark.chaos.judge.trials.Backlog;
-import io.tidemark.chaos.judge.trials.Causes;
-import io.tidemark.chaos.judge.trials.OutputCheck;
-import io.tidemark.chaos.judge.trials.Resumption;
-import io.tidemark.chaos.judge.trials.RunState;
-import io.tidemark.chaos.judge.trials.Trials;
-import io.tidemark.chaos.judge.trials.TwinCheck;
+import io.tidemark.chaos.numbered.described.Observation.Background;
+import io.tidemark.chaos.numbered.trials.Backlog;
+import io.tidemark.chaos.numbered.trials.Causes;
+import io.tidemark.chaos.numbered.trials.OutputCheck;
+import io.tidemark.chaos.numbered.trials.Resumption;
+import io.tidemark.chaos.numbered.trials.RunState;
+import io.tidemark.chaos.numbered.trials.Trials;
+import io.tidemark.chaos.numbered.trials.TwinCheck;
+import io.tidemark.chaos.numbered.twins.Allowances;
+import io.tidemark.chaos.numbered.twins.Checker;
+import io.tidemark.chaos.numbered.twins.History;
 import io.tidemark.secrets.Secrets;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,13 +43,14 @@ final class ModelRun {
     private final Resumption resumption;
 
     private ModelRun(Design design, Application form, Policy policy, Progress progress) {
-        Selection selection = new Selection(design.faults(), OptionalInt.empty(), "", "", design.seed() % ONE_IN != 1);
+        FaultSelection selection =
+                new FaultSelection(design.faults(), OptionalInt.empty(), "", "", design.seed() % ONE_IN != 1);
         List<OutputCheck> checks = new ArrayList<>();
         this.design = design;
         this.subject = new ModelSubject(form, design.seed());
         this.allowances = new Allowances(Set.of(), form.repeatableTopics(), false, form.flush() == Flush.WINDOW);
         this.run = new RunState(
-                new RunState.Terms(policy, selection, RunState.PATIENCE, design.seed(), false, false, false),
+                new RunState.Terms(policy, selection, Timeouts.DEFAULT_PATIENCE, design.seed(), false, false, false),
                 progress,
                 new RunOutput(Policy.LENIENT, () -> Secrets.UNKNOWN));
         this.backlog = new Backlog(run, subject, checks);

@@ -1,13 +1,12 @@
 package io.tidemark.chaos.generated;
 
+import io.tidemark.chaos.engine.TrialLoop;
 import io.tidemark.chaos.judge.exact.Guarantees;
 import io.tidemark.chaos.judge.exact.Outcome;
 import io.tidemark.chaos.judge.exact.ReplayHistory.Fault;
 import io.tidemark.chaos.judge.exact.Target;
-import io.tidemark.chaos.judge.loop.Replays;
-import io.tidemark.chaos.judge.loop.Stage;
-import io.tidemark.chaos.judge.loop.TrialLoop;
-import io.tidemark.chaos.judge.recover.Look;
+import io.tidemark.chaos.replay.loop.ReplayDriver;
+import io.tidemark.chaos.replay.loop.ReplaySequence;
 import io.tidemark.chaos.time.Time;
 import io.tidemark.requests.ClientFault;
 import java.time.Duration;
@@ -28,7 +27,7 @@ import java.util.stream.Collectors;
  * Lets the real loop replay a shop in virtual time. After the loop has closed a run, the shop goes on for a while, and only then does
  * the oracle look. So a loop that ends a run too early does not report the truth.
  */
-final class ModelStage implements Stage, Time {
+final class ModelStage implements ReplayDriver, Time {
     private static final long PATIENCE_MS = 60_000;
     private static final long LOOK_MS = 50;
     private static final long START_MS = 400;
@@ -92,7 +91,7 @@ final class ModelStage implements Stage, Time {
 
     static ShopOracle.Result replay(long seed) {
         ModelStage stage = new ModelStage(ShopGenerator.shop(seed, 4), seed);
-        Replays loop = new Replays(stage, stage, PATIENCE_MS, Set.of());
+        ReplaySequence loop = new ReplaySequence(stage, stage, PATIENCE_MS, Set.of());
         TrialLoop.run(loop);
         stage.trials.forEach(Runnable::run);
         return new ShopOracle.Result(Guarantees.of(loop.history().orElseThrow(), Set.of()), stage.oracle);
@@ -203,8 +202,8 @@ final class ModelStage implements Stage, Time {
     }
 
     @Override
-    public Look look() {
-        return new Look(backend.nowMs >= readyMs, wasInjected, backend.backlog(), backend.work, backend.requests);
+    public Status look() {
+        return new Status(backend.nowMs >= readyMs, wasInjected, backend.backlog(), backend.work, backend.requests);
     }
 
     @Override

@@ -1,23 +1,23 @@
 package io.tidemark.chaos.generated;
 
+import io.tidemark.chaos.engine.traffic.Step;
+import io.tidemark.chaos.engine.traffic.Step.Role;
+import io.tidemark.chaos.engine.traffic.Timing;
+import io.tidemark.chaos.engine.traffic.WorkCycle;
+import io.tidemark.chaos.engine.waiting.RecoveryDecision;
+import io.tidemark.chaos.engine.waiting.StallDiagnosis.Fact;
+import io.tidemark.chaos.engine.waiting.Uncommitted;
 import io.tidemark.chaos.generated.Application.Flush;
-import io.tidemark.chaos.judge.check.Observation.Input;
-import io.tidemark.chaos.judge.check.Observation.InputFate;
-import io.tidemark.chaos.judge.effects.Model;
-import io.tidemark.chaos.judge.effects.PreparedRows;
-import io.tidemark.chaos.judge.effects.Rounds;
-import io.tidemark.chaos.judge.effects.Sample;
-import io.tidemark.chaos.judge.effects.Snapshot;
-import io.tidemark.chaos.judge.effects.Write;
-import io.tidemark.chaos.judge.observe.Cycle;
-import io.tidemark.chaos.judge.observe.Step;
-import io.tidemark.chaos.judge.observe.Step.Role;
-import io.tidemark.chaos.judge.observe.Timing;
-import io.tidemark.chaos.judge.record.ApplicationUnderTest;
-import io.tidemark.chaos.judge.record.Subject;
-import io.tidemark.chaos.judge.recover.Decision;
-import io.tidemark.chaos.judge.recover.Diagnosis.Fact;
-import io.tidemark.chaos.judge.recover.Uncommitted;
+import io.tidemark.chaos.numbered.described.Observation.Input;
+import io.tidemark.chaos.numbered.described.Observation.InputFate;
+import io.tidemark.chaos.numbered.recording.ApplicationUnderTest;
+import io.tidemark.chaos.numbered.recording.Subject;
+import io.tidemark.chaos.numbered.twins.Model;
+import io.tidemark.chaos.numbered.twins.PreparedRows;
+import io.tidemark.chaos.numbered.twins.Rounds;
+import io.tidemark.chaos.numbered.twins.Sample;
+import io.tidemark.chaos.numbered.twins.Snapshot;
+import io.tidemark.chaos.numbered.twins.Write;
 import io.tidemark.chaos.time.Time;
 import io.tidemark.effects.Times;
 import java.time.Duration;
@@ -352,10 +352,11 @@ class ModelSubject implements Subject, ApplicationUnderTest, Time {
     }
 
     @Override
-    public List<Cycle> cycles() {
-        Set<Cycle.Trait> traits =
-                form.flush().periodMs < Timing.MOMENT.toMillis() ? Set.of(Cycle.Trait.COMMITS_PROMPTLY) : Set.of();
-        return List.of(new Cycle(List.copyOf(steps.keySet()), Set.of(), Set.of(), Cycle.Membership.NONE, traits));
+    public List<WorkCycle> cycles() {
+        Set<WorkCycle.Trait> traits =
+                form.flush().periodMs < Timing.MOMENT.toMillis() ? Set.of(WorkCycle.Trait.COMMITS_PROMPTLY) : Set.of();
+        return List.of(
+                new WorkCycle(List.copyOf(steps.keySet()), Set.of(), Set.of(), WorkCycle.Membership.NONE, traits));
     }
 
     @Override
@@ -395,7 +396,7 @@ class ModelSubject implements Subject, ApplicationUnderTest, Time {
     }
 
     @Override
-    public void restart(Decision how) {
+    public void restart(RecoveryDecision how) {
         restartCleanly();
     }
 

@@ -52,7 +52,7 @@ enum Mutant {
             53),
     LOOP_GIVES_UP_AT_THE_FIRST_SILENCE(
             "loop/Course",
-            "return !isInVain(open);",
+            "return !cannotComplete(open);",
             "return false;",
             JudgeProperties.Property.NO_HARM_IS_NEVER_BROKEN,
             221),
@@ -81,7 +81,7 @@ enum Mutant {
             JudgeProperties.Property.HARM_NEVER_PASSES,
             12);
 
-    /** The file, below the package {@code judge} and without its extension. */
+    /** The file, below the package {@code io.tidemark.chaos} and without its extension. */
     final String source;
 
     /** Occurs exactly once in the file. */

@@ -3,7 +3,7 @@ package io.tidemark.chaos.generated;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.chaos.judge.effects.Checker;
+import io.tidemark.chaos.numbered.twins.Checker;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URL;
@@ -41,7 +41,7 @@ public final class MutantLoader extends URLClassLoader {
     }
 
     /**
-     * @param file below the package {@code judge}, and without its extension
+     * @param file below the package {@code io.tidemark.chaos}, and without its extension
      * @param folder an empty one, for the changed source and its classes
      */
     public MutantLoader(String file, String snippet, String replacement, Path folder) throws IOException {
@@ -53,7 +53,7 @@ public final class MutantLoader extends URLClassLoader {
     }
 
     private static URL compile(String file, String snippet, String replacement, Path folder) throws IOException {
-        Path source = Path.of("src/main/java/io/tidemark/chaos/judge", file + ".java");
+        Path source = Path.of("src/main/java/io/tidemark/chaos", file + ".java");
         String text = Files.readString(source);
         assertThat(text).as("the source of %s", file).containsOnlyOnce(snippet);
         Path changed = Files.writeString(folder.resolve(source.getFileName()), text.replace(snippet, replacement));

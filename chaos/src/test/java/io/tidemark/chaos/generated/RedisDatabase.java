@@ -32,7 +32,7 @@ final class RedisDatabase implements RealDatabase {
         SET
     }
 
-    RedisDatabase(URI address) {
+    public RedisDatabase(URI address) {
         this.address = address;
     }
 

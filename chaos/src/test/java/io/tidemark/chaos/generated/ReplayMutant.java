@@ -28,7 +28,8 @@ enum ReplayMutant {
     GET_WRITES("exact/HttpRules", "SAFE.contains(request.method())", "false", 24),
     REFUSED_REQUEST_WRITES("exact/HttpRules", "request.status() / 100 != 2", "false", 8),
     IDEMPOTENCY_KEY_COUNTS_TWICE("exact/HttpRules", "!repeatsKey(request) &&", "", 31),
-    DEAD_LETTER_IS_A_LOSS("exact/Expectation", "ofOtherInput.map(this::compare).ifPresent(found::excuseBy);", "", 6),
+    DEAD_LETTER_IS_A_LOSS(
+            "exact/Expectation", "ofOtherInput.map(this::compare).ifPresent(found::explainDeadLettersBy);", "", 6),
     DEAD_LETTER_EXPLAINS_OTHER_RECORDS(
             "exact/Differences", "ofOtherInput.lacking()", "templates", "deadLetterExplainsOnlyItsOwnRecord"),
     LOSS_GETS_NO_LONG_WAIT("loop/Replays", "one.mayHeal() &&", "false &&", 4),
@@ -40,7 +41,7 @@ enum ReplayMutant {
             "exact/Guarantees", "outcome.unseen().forEach((target, why) -> all.addUnseen(target, why, \"\"));", "", 29),
     UNDISTURBED_PLACE_IS_EXACTLY_ONCE("exact/Guarantees", "met.equals(target.name())", "true", 49);
 
-    /** The file, below the package {@code judge} and without its extension. */
+    /** The file, below the package {@code io.tidemark.chaos} and without its extension. */
     final String source;
 
     /** Occurs exactly once in the file. */

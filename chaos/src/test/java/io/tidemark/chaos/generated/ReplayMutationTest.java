@@ -26,7 +26,8 @@ class ReplayMutationTest {
             if (mutant.example.isEmpty()) {
                 assertSeedFails(mutant, loader.check(MutantLoader.ReplayCheck.class));
             } else {
-                assertExampleFails(loader.loadClass("io.tidemark.chaos.judge.exact.ExpectationTest"), mutant.example);
+                assertExampleFails(
+                        loader.loadClass("io.tidemark.chaos.replay.comparison.ExpectationTest"), mutant.example);
             }
         }
     }

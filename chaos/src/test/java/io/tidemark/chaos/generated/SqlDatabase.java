@@ -34,7 +34,7 @@ final class SqlDatabase implements RealDatabase {
     }
 
     /** @param suffix keeps the tables apart from those of other runs on the server */
-    SqlDatabase(DatabaseServer.Product product, String url, String suffix) {
+    public SqlDatabase(DatabaseServer.Product product, String url, String suffix) {
         this.product = product;
         this.url = url;
         this.suffix = suffix;

@@ -1,6 +1,6 @@
 package io.tidemark.spring;
 
-import io.tidemark.chaos.judge.run.Waits;
+import io.tidemark.chaos.engine.instances.SupervisedWaits;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -96,7 +96,7 @@ final class PausedContext implements AutoCloseable {
         if (worker instanceof SmartLifecycle smart) {
             CompletableFuture<Boolean> stopped = new CompletableFuture<>();
             smart.stop(() -> stopped.complete(true));
-            if (!new Waits(() -> {}).until(PATIENCE, stopped::isDone)) {
+            if (!new SupervisedWaits(() -> {}).until(PATIENCE, stopped::isDone)) {
                 throw new IllegalStateException(
                         "The bean [" + name + "] of the test's context has not stopped within " + PATIENCE.toSeconds()
                                 + " s, so it would work beside the instances. Let its work end before the verdict");

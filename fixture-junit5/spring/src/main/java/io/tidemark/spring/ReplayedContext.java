@@ -5,12 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.chaos.exactlyonce.TestReplays;
 import io.tidemark.chaos.gateway.redis.RedisLogin;
-import io.tidemark.chaos.judge.loop.CannotReplay;
 import io.tidemark.chaos.judge.replay.ReplayedApplication;
 import io.tidemark.chaos.judge.restore.SavedStores;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
 import io.tidemark.chaos.judge.run.Program;
 import io.tidemark.chaos.judge.run.RunScope;
+import io.tidemark.chaos.replay.loop.CannotReplay;
 import java.net.InetSocketAddress;
 import java.sql.Driver;
 import java.sql.DriverManager;

@@ -1,6 +1,6 @@
 package io.tidemark.spring;
 
-import io.tidemark.chaos.judge.run.LocalUrls;
+import io.tidemark.chaos.engine.instances.LocalUrls;
 import java.net.URL;
 import java.util.AbstractMap;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.tidemark.spring;
 
-import io.tidemark.chaos.judge.run.RoutedConfig;
+import io.tidemark.chaos.engine.instances.RoutedConfig;
 import java.net.InetSocketAddress;
 import java.sql.Connection;
 import java.sql.DriverManager;

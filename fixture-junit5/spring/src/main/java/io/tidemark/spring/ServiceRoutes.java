@@ -1,7 +1,7 @@
 package io.tidemark.spring;
 
+import io.tidemark.chaos.engine.instances.H2Server;
 import io.tidemark.chaos.gateway.sql.JdbcUrl;
-import io.tidemark.chaos.judge.run.H2Server;
 import java.net.InetSocketAddress;
 import java.net.URL;
 import java.util.ArrayList;

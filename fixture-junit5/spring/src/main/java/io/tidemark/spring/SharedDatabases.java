@@ -1,6 +1,6 @@
 package io.tidemark.spring;
 
-import io.tidemark.chaos.judge.run.H2Server;
+import io.tidemark.chaos.engine.instances.H2Server;
 import io.tidemark.chaos.judge.run.RunScope;
 import io.tidemark.errors.Closing;
 import java.sql.Connection;

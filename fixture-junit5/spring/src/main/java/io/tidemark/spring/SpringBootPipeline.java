@@ -1,12 +1,12 @@
 package io.tidemark.spring;
 
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.chaos.engine.instances.Bypasses;
+import io.tidemark.chaos.engine.instances.RoutedConfig;
+import io.tidemark.chaos.engine.instances.Serializers;
 import io.tidemark.chaos.exactlyonce.Pipeline;
 import io.tidemark.chaos.exactlyonce.RunningApplication;
-import io.tidemark.chaos.judge.run.Bypasses;
-import io.tidemark.chaos.judge.run.RoutedConfig;
 import io.tidemark.chaos.judge.run.RunScope;
-import io.tidemark.chaos.judge.run.Serializers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.tidemark.spring;
 
+import io.tidemark.chaos.engine.instances.RoutedConfig;
 import io.tidemark.chaos.exactlyonce.Pipeline;
-import io.tidemark.chaos.judge.run.RoutedConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

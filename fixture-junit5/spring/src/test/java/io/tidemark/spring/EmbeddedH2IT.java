@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
+import io.tidemark.chaos.engine.instances.RoutedConfig;
 import io.tidemark.chaos.exactlyonce.Pipeline;
-import io.tidemark.chaos.judge.run.RoutedConfig;
 import io.tidemark.chaos.judge.run.RunScope;
 import io.tidemark.junit5.KafkaCluster;
 import java.net.InetSocketAddress;

@@ -2,8 +2,8 @@ package io.tidemark.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.chaos.engine.instances.RoutedConfig;
 import io.tidemark.chaos.gateway.BackOffClock;
-import io.tidemark.chaos.judge.run.RoutedConfig;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -10,7 +10,7 @@ import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
 import io.tidemark.chaos.exactlyonce.KillVerdict;
 import io.tidemark.chaos.judge.report.Coverage;
 import io.tidemark.chaos.judge.report.Damage;
-import io.tidemark.chaos.judge.report.ReportFiles;
+import io.tidemark.chaos.engine.report.ReportFiles;
 import io.tidemark.chaos.judge.report.Violation;
 import io.tidemark.evidence.Evidence;
 import io.tidemark.secrets.Secrets;

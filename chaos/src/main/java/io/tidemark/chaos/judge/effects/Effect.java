@@ -20,12 +20,12 @@ public record Effect(String key, Map<String, List<String>> fields, String where,
     }
 
     /** Returns true if its key is the name of a secret, as the field {@code password} of a hash in Redis is. */
-    boolean isSecret() {
+    public boolean isSecret() {
         return SecretRule.hidesUnder(key);
     }
 
     /** Returns true if a value at a path is that of a pair with the name of a secret. */
-    boolean hasSecretPairAt(String path) {
+    public boolean hasSecretPairAt(String path) {
         return IntStream.range(0, valuesAt(path).size()).anyMatch(index -> SecretRule.hidesInPair(fields, path, index));
     }
 
@@ -35,10 +35,16 @@ public record Effect(String key, Map<String, List<String>> fields, String where,
                 || (key.equals(other.key)
                         && fields.keySet().equals(other.fields.keySet())
                         && fields.keySet().stream()
-                                .allMatch(path -> Contents.areSame(valuesAt(path), other.valuesAt(path), times)));
+                                .allMatch(path -> areSame(valuesAt(path), other.valuesAt(path), times)));
     }
 
-    List<String> valuesAt(String path) {
+    /** Returns true if two lists of values differ only in times that have followed the clock. */
+    public static boolean areSame(List<String> one, List<String> other, Times times) {
+        return one.size() == other.size()
+                && IntStream.range(0, one.size()).allMatch(i -> times.areSame(one.get(i), other.get(i)));
+    }
+
+    public List<String> valuesAt(String path) {
         return fields.getOrDefault(path, List.of());
     }
 }

@@ -104,12 +104,12 @@ public record Place(
         return new Place(other, service, kind, effects, generated, traits, old, floats);
     }
 
-    Place emptied() {
+    public Place emptied() {
         return new Place(name, service, kind, List.of(), generated, traits, OldRows.NONE, floats);
     }
 
     /** Returns the number of its effects and its old rows. */
-    long size() {
+    public long size() {
         return effects.size() + old.count();
     }
 
@@ -135,23 +135,23 @@ public record Place(
         return with(List.copyOf(last.values()));
     }
 
-    Set<String> paths() {
+    public Set<String> paths() {
         return effects.stream()
                 .flatMap(effect -> effect.fields().keySet().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns for example {@code 2 rows in payment}. */
-    String count(long count) {
+    public String count(long count) {
         return amount(count) + " " + where();
     }
 
-    String where() {
+    public String where() {
         return (kind == Kind.REQUESTS ? "at " : "in ") + name;
     }
 
     /** Returns for example {@code 2 rows}. */
-    String amount(long count) {
+    public String amount(long count) {
         String noun = has(Trait.ITEMS) ? "item" : has(Trait.PREPARED) ? "changed row" : kind.noun;
         return (count == 0 ? "no" : Long.toString(count)) + " " + noun + (count > 1 ? "s" : "");
     }

@@ -1,14 +1,7 @@
 /**
- * Internal: concludes from the {@link io.tidemark.chaos.judge.effects.History} of a run whether faults have changed the effects of an
- * application. Pure, and used by one thread.
+ * Internal: what an application has written to one topic, table or service.
  *
- * <p>The input comes in {@link io.tidemark.chaos.judge.effects.Rounds} of twelve numbers, and inputs at the same position of two
- * rounds are <i>twins</i>: they differ only in their ids. A {@link io.tidemark.chaos.judge.effects.Model} is what twins have in
- * common in four undisturbed rounds, in each topic, table and kind of request. The {@link io.tidemark.chaos.judge.effects.Checker}
- * compares each input with its twin and with itself, and the totals of each trial with those of its input.
- *
- * <p>A deviation is a finding unless it has a {@link io.tidemark.chaos.judge.effects.Doubt}. The policy then decides between a finding
- * and an open question. {@link io.tidemark.chaos.judge.effects.Accounting} asks about each write that was not compared.
+ * <p>These types belong to {@link io.tidemark.chaos.engine}. They keep this package because released signatures reach them, so add no type here.
  */
 @NullMarked
 package io.tidemark.chaos.judge.effects;

@@ -1,6 +1,12 @@
 package io.tidemark.chaos.judge.exact;
 
 import io.tidemark.chaos.judge.effects.Place;
+import io.tidemark.chaos.replay.comparison.Entries;
+import io.tidemark.chaos.replay.comparison.Entry;
+import io.tidemark.chaos.replay.comparison.EntryDifferences;
+import io.tidemark.chaos.replay.comparison.GeneratedValues;
+import io.tidemark.chaos.replay.comparison.Template;
+import io.tidemark.chaos.replay.comparison.TemplateMatching;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,7 +37,7 @@ public final class Expectation {
         List<Template> all = new GeneratedValues(runs, keyColumns).templates();
         for (int run = runs.size() - 1; run > 0; run--) {
             boolean isOriginal = run == replays.size();
-            new Differences(isOriginal ? withoutRequests(all) : all, runs.get(run))
+            new EntryDifferences(isOriginal ? withoutRequests(all) : all, runs.get(run))
                     .inContent()
                     .forEach(difference -> unrepeatable.putIfAbsent(
                             difference.target(),
@@ -81,8 +87,8 @@ public final class Expectation {
     }
 
     private void findOrders(List<List<Entry>> runs) {
-        List<Matching> matchings =
-                runs.stream().map(run -> new Matching(templates, run)).toList();
+        List<TemplateMatching> matchings =
+                runs.stream().map(run -> new TemplateMatching(templates, run)).toList();
         for (int later = 0; later < templates.size(); later++) {
             String sequence = templates.get(later).entry().sequence();
             for (int earlier = 0; earlier < later && !sequence.isEmpty(); earlier++) {
@@ -130,8 +136,8 @@ public final class Expectation {
      *     explains nothing
      */
     public List<Difference> differences(Outcome outcome, boolean mayOvertake, Optional<Outcome> ofOtherInput) {
-        Differences found = compare(outcome);
-        ofOtherInput.map(this::compare).ifPresent(found::excuseBy);
+        EntryDifferences found = compare(outcome);
+        ofOtherInput.map(this::compare).ifPresent(found::explainDeadLettersBy);
         List<Difference> all = new ArrayList<>(found.inContent());
         all.addAll(found.inOrder(orders, mayOvertake));
         return all.stream()
@@ -143,7 +149,7 @@ public final class Expectation {
                 .toList();
     }
 
-    private Differences compare(Outcome outcome) {
+    private EntryDifferences compare(Outcome outcome) {
         Set<Target> usual = targets();
         Set<Target> skipped = new HashSet<>(unrepeatable.keySet());
         // Such a topic holds records for a later attempt, whose effects are compared.
@@ -152,7 +158,7 @@ public final class Expectation {
                 .map(Target::of)
                 .filter(target -> !usual.contains(target) && !isDeadLetter(target, outcome))
                 .forEach(skipped::add);
-        return new Differences(
+        return new EntryDifferences(
                 templates,
                 entries.of(outcome).stream()
                         .filter(entry -> !skipped.contains(entry.target()))

@@ -2,6 +2,7 @@ package io.tidemark.chaos.judge.exact;
 
 import io.tidemark.chaos.judge.exact.ReplayHistory.Disturbed;
 import io.tidemark.chaos.judge.exact.ReplayHistory.Ending;
+import io.tidemark.chaos.replay.comparison.HttpRules;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -30,7 +30,7 @@ public record Outcome(List<Place> places, List<Request> requests, DeadLetters de
             String idempotencyKey,
             int status,
             Map<String, List<String>> fields) {
-        Target target() {
+        public Target target() {
             return new Target(Target.Kind.REQUESTS, name);
         }
     }

@@ -21,11 +21,16 @@ public record Target(Kind kind, String name) implements Comparable<Target> {
         OTHER("", "write");
 
         private final String prefix;
-        final String noun;
+        private final String noun;
 
         Kind(String prefix, String noun) {
             this.prefix = prefix;
             this.noun = noun;
+        }
+
+        /** Returns what one entry is called, such as {@code row}. */
+        public String noun() {
+            return noun;
         }
     }
 

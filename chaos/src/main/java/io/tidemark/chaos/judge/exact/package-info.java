@@ -1,16 +1,7 @@
 /**
- * Internal: compares what an application has written in runs with the same input from the same state. The package is pure.
+ * Internal: the outcomes of replays, and the guarantees that follow from them.
  *
- * <ol>
- *   <li>{@link io.tidemark.chaos.judge.exact.Expectation} is made of the undisturbed runs. The ids and times that differ
- *       between them become variables. A place that differs in anything else gets no guarantee.
- *   <li>A disturbed run must have the same rows, records and requests, with one value for each variable in all places.
- *   <li>{@link io.tidemark.chaos.judge.exact.Guarantees} gives each place the worst of its results.
- * </ol>
- *
- * <p>{@link io.tidemark.chaos.judge.exact.SameRecords} compares the runs of a repeated test, which has no variables.
- *
- * <p>No name of a table or a field plays a part. Immutable, or used by one thread.
+ * <p>These types belong to {@link io.tidemark.chaos.replay}. They keep this package because released signatures reach them, so add no type here.
  */
 @NullMarked
 package io.tidemark.chaos.judge.exact;

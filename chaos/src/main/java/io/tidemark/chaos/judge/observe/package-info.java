@@ -1,6 +1,7 @@
 /**
- * Internal: learns the steps of an application from the requests that pass its gateways, and acts when it comes to one.
- * {@link io.tidemark.chaos.judge.observe.Traffic} runs on the loop of the gateways, and any thread may ask it.
+ * Internal: the kinds of requests to services.
+ *
+ * <p>These types belong to {@link io.tidemark.chaos.engine}. They keep this package because released signatures reach them, so add no type here.
  */
 @NullMarked
 package io.tidemark.chaos.judge.observe;

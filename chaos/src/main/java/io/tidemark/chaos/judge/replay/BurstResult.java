@@ -1,24 +1,12 @@
 package io.tidemark.chaos.judge.replay;
 
-import io.tidemark.chaos.judge.exact.Difference;
-import io.tidemark.chaos.judge.exact.Guarantee;
 import io.tidemark.chaos.judge.exact.Guarantees;
 import io.tidemark.chaos.judge.exact.Guarantees.Finding;
-import io.tidemark.chaos.judge.exact.ReplayHistory;
-import io.tidemark.chaos.judge.exact.Target;
-import io.tidemark.chaos.judge.inject.Symptoms;
-import io.tidemark.chaos.judge.report.Cause;
-import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Report;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.Violation;
-import java.util.ArrayList;
-import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 
 /**
  * What the replays of one burst of input have shown. The console, the page and the failure of a test are views of it.
@@ -36,79 +24,6 @@ public record BurstResult(
         Map<Finding, Violation> explained,
         List<String> needsMoreInput,
         String sameStepsAs) {
-    static BurstResult of(
-            Burst burst, ReplayHistory history, Guarantees guarantees, Trials trials, String sameStepsAs) {
-        Map<Finding, Violation> explained = new HashMap<>();
-        guarantees.findings().values().stream()
-                .flatMap(List::stream)
-                .filter(finding -> finding.guarantee() != Guarantee.NOT_SEEN)
-                .forEach(finding -> explained.put(finding, explain(finding, trials.named(finding.trial()))));
-        List<String> needs = new ArrayList<>();
-        history.trials().stream()
-                .filter(trial -> trial.ending() == ReplayHistory.Ending.RESTARTED)
-                .findFirst()
-                .ifPresent(trial -> needs.add("a loss after " + trial.fault().name()
-                        + ", where the application neither tried again nor committed until it was restarted"));
-        needs.addAll(MoreInput.of(burst.input()));
-        int size = burst.input().size();
-        return new BurstResult(
-                size + (size == 1 ? " record to " : " records to ") + String.join(" and ", burst.topics()),
-                guarantees,
-                trials.report(),
-                explained,
-                needs,
-                sameStepsAs);
-    }
-
-    private static Violation explain(Finding finding, Optional<Trials.Injected> trial) {
-        Difference difference = finding.difference();
-        Target target = difference.target();
-        Damage damage =
-                switch (difference.form()) {
-                    case MISSING -> Damage.LOST;
-                    case REPEATED -> Damage.DUPLICATED;
-                    case OTHER_VALUE -> target.kind() == Target.Kind.REQUESTS ? Damage.UNEXPECTED : Damage.WRONG_VALUE;
-                    case OTHER_ORDER -> Damage.REORDERED;
-                    case UNEXPECTED -> Damage.UNEXPECTED;
-                };
-        Set<Violation.Trait> traits = EnumSet.noneOf(Violation.Trait.class);
-        if (target.kind() == Target.Kind.REQUESTS) {
-            traits.add(Violation.Trait.OF_REQUEST);
-        }
-        Violation violation = new Violation(
-                        damage,
-                        Violation.OF_A_TOTAL,
-                        target + ":",
-                        target.kind() == Target.Kind.TOPIC ? target.name() : "",
-                        difference.text(),
-                        List.of(),
-                        List.of())
-                .with(traits);
-        return trial.map(one -> violation.explained(
-                        new Cause(
-                                "appeared after: " + finding.trial(),
-                                finding.trial(),
-                                one.code(),
-                                finding.guarantee() == Guarantee.DEAD_LETTER ? "" : cureOf(violation, one, difference),
-                                "",
-                                ""),
-                        one.way()))
-                .orElse(violation);
-    }
-
-    /** The cures name the methods of {@code ExactlyOnce}. */
-    private static String cureOf(Violation violation, Trials.Injected trial, Difference difference) {
-        String allowance = "@Replay(atLeastOnce = \"" + difference.target().name() + "\")";
-        if (difference.guarantee() == Guarantee.CHANGED) {
-            allowance += ", which allows only equal repeats, so take their ids and times from the input record";
-        }
-        return trial.trial()
-                .fault()
-                .cure(Symptoms.of(violation, trial.cycle()))
-                .replace("atLeastOnce()", allowance)
-                .replace("; or declare inAnyOrder()", "");
-    }
-
     /** Returns the number of faults that were injected. */
     public long faults() {
         return trials.trials().stream().filter(TrialResult::wasInjected).count();

@@ -14,7 +14,7 @@ public interface ReplayedApplication {
     /**
      * Adds the stores that it is known to have.
      *
-     * @throws io.tidemark.chaos.judge.loop.CannotReplay if it has one that could be neither read nor undone
+     * @throws io.tidemark.chaos.replay.loop.CannotReplay if it has one that could be neither read nor undone
      */
     void addStoresTo(SavedStores stores);
 

@@ -6,6 +6,7 @@ import io.tidemark.chaos.judge.report.Gap;
 import io.tidemark.chaos.judge.report.Report;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.Violation;
+import io.tidemark.chaos.replay.ResultText;
 import io.tidemark.spi.TestReplayer.Demands;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  */
 public record TestResult(String name, List<BurstResult> bursts, String obstacle, String page) {
     /** Returns the findings that an annotation does not allow. */
-    List<Finding> unmet(Demands demands) {
+    public List<Finding> unmet(Demands demands) {
         return bursts.stream()
                 .filter(burst -> burst.sameStepsAs().isEmpty())
                 .flatMap(burst -> burst.guarantees().findings().values().stream())
@@ -42,7 +43,7 @@ public record TestResult(String name, List<BurstResult> bursts, String obstacle,
     }
 
     /** Returns the report from which the page is made. */
-    Report report(Demands demands) {
+    public Report report(Demands demands) {
         List<Finding> unmet = unmet(demands);
         List<Violation> violations = new ArrayList<>();
         List<TrialResult> trials = new ArrayList<>();

@@ -71,7 +71,7 @@ public record Cause(
     }
 
     /** Returns the lines that say what to do. */
-    List<String> advice() {
+    public List<String> advice() {
         return new Cause(
                         trial.isEmpty() ? when : "",
                         trial,

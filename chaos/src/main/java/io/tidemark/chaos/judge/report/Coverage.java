@@ -1,5 +1,6 @@
 package io.tidemark.chaos.judge.report;
 
+import io.tidemark.chaos.engine.report.ReportText;
 import io.tidemark.chaos.judge.report.Policy.Option;
 import java.util.ArrayList;
 import java.util.HashMap;

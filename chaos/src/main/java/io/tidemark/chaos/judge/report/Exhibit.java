@@ -26,7 +26,7 @@ public record Exhibit(List<String> input, String basis, List<String> expected, L
     }
 
     /** Returns the lines that all expected and actual effects share. A few of them are easier to read in their place. */
-    List<String> equalFields() {
+    public List<String> equalFields() {
         List<List<String>> all = Stream.concat(expected.stream(), actual.stream())
                 .map(text -> text.lines().toList())
                 .toList();
@@ -38,7 +38,7 @@ public record Exhibit(List<String> input, String basis, List<String> expected, L
         return equal.size() < LEAST_FOLDED ? List.of() : equal;
     }
 
-    static List<String> without(List<String> lines, List<String> effects) {
+    public static List<String> without(List<String> lines, List<String> effects) {
         return effects.stream()
                 .map(text -> text.lines().filter(line -> !lines.contains(line)).collect(Collectors.joining("\n")))
                 .map(rest -> rest.isEmpty() && !lines.isEmpty() ? "only the equal fields" : rest)

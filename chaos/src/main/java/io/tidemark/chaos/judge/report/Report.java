@@ -69,7 +69,7 @@ public record Report(
         return conclusion() == Conclusion.HOLDS || conclusion() == Conclusion.INDETERMINATE;
     }
 
-    boolean hasDisturbingTrial() {
+    public boolean hasDisturbingTrial() {
         return trials.stream()
                 .anyMatch(trial -> trial.wasInjected() && trial.label().weight() != TrialResult.Weight.INPUT);
     }

@@ -1,6 +1,7 @@
 /**
- * Internal: the typed result of a run ({@link io.tidemark.chaos.judge.report.Report}), the one function that concludes from it,
- * and its views as text, page and Markdown. It needs no cluster. Used by one thread.
+ * Internal: the typed result of a run, and the one function that concludes from it.
+ *
+ * <p>These types belong to {@link io.tidemark.chaos.engine}. They keep this package because released signatures reach them, so add no type here.
  */
 @NullMarked
 package io.tidemark.chaos.judge.report;

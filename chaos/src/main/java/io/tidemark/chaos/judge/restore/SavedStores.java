@@ -4,6 +4,16 @@ import io.tidemark.chaos.gateway.redis.RedisLogin;
 import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.judge.observe.Services;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
+import io.tidemark.chaos.stores.Budget;
+import io.tidemark.chaos.stores.CannotRestore;
+import io.tidemark.chaos.stores.LocalHosts;
+import io.tidemark.chaos.stores.OwnStore;
+import io.tidemark.chaos.stores.RedisDatabase;
+import io.tidemark.chaos.stores.SavedStore;
+import io.tidemark.chaos.stores.SqlDatabase;
+import io.tidemark.chaos.stores.SqlSession;
+import io.tidemark.chaos.stores.StoreGuard;
+import io.tidemark.chaos.stores.StoreReplays;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,7 +57,7 @@ public final class SavedStores implements AutoCloseable {
      * @param console gets lines for the user
      */
     public record Terms(Set<String> waived, Consumer<String> console) {
-        void announce(String store, String description) {
+        public void announce(String store, String description) {
             console.accept("The replays change [" + store + "] and restore it: " + description);
         }
     }
@@ -171,7 +181,6 @@ public final class SavedStores implements AutoCloseable {
         return stores.stream().anyMatch(store -> store.belongsTo(service));
     }
 
-    /** Takes no lock, because the proxy must not wait for a reading. */
     List<SavedStore<?>> all() {
         return stores;
     }

@@ -1,4 +1,8 @@
-/** Internal: starts, stops, kills and supervises the instances of an application. Each class names its thread. */
+/**
+ * Internal: an instance of an application, and what its starts share.
+ *
+ * <p>These types belong to {@link io.tidemark.chaos.engine}. They keep this package because released signatures reach them, so add no type here.
+ */
 @NullMarked
 package io.tidemark.chaos.judge.run;
 

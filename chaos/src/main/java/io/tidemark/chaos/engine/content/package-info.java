@@ -1,0 +1,7 @@
+/**
+ * Internal: reads the content of records and of the objects of a test as fields, and recognizes dead letters. It needs no cluster.
+ */
+@NullMarked
+package io.tidemark.chaos.engine.content;
+
+import org.jspecify.annotations.NullMarked;

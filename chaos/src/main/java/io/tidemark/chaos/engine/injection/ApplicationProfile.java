@@ -1,0 +1,29 @@
+package io.tidemark.chaos.engine.injection;
+
+import io.tidemark.chaos.engine.traffic.WorkCycle;
+import io.tidemark.chaos.engine.traffic.WorkCycle.Membership;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * One application under test, with all that decides which faults apply to it.
+ *
+ * @param instances the numbers of its instances
+ * @param hasHiddenWrites true if it writes to its sink without a gateway
+ * @param replicated the topics that have a partition with two replicas in sync
+ * @param hasFurtherTrials true if the run may have more trials than that of a released call
+ */
+public record ApplicationProfile(
+        WorkCycle cycle,
+        List<Integer> instances,
+        boolean hasHiddenWrites,
+        Set<String> replicated,
+        boolean hasFurtherTrials) {
+    boolean hasPeers() {
+        return instances.size() > 1;
+    }
+
+    boolean isInGroup() {
+        return cycle.membership() != Membership.NONE;
+    }
+}

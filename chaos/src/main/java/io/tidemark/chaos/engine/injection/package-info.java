@@ -1,0 +1,9 @@
+/**
+ * Internal: the faults for an application. {@link io.tidemark.chaos.engine.injection.StepFaults} lists them, and
+ * the {@link io.tidemark.chaos.engine.injection.FaultInjector} injects them. A fault begins on the loop of the gateways, and ends
+ * in the thread of the nemesis.
+ */
+@NullMarked
+package io.tidemark.chaos.engine.injection;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,59 @@
+package io.tidemark.chaos.engine.instances;
+
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Recognizes the services on this machine among the settings of an application. */
+public final class LocalUrls {
+    private static final Pattern LOCAL = Pattern.compile(
+            "(?:http|redis|mongodb|amqp)://(?:[^/?#@]*@)?(?<host>localhost|127\\.0\\.0\\.1|\\[::1]):(?<port>\\d{1,5})(?:[/?#][^,\\s]*)?");
+
+    private LocalUrls() {}
+
+    /**
+     * Returns true for an unencrypted URL on this machine whose port is in use. Any other local URL is data, such as a link
+     * in an event, and has to stay the same at each start.
+     */
+    public static boolean isService(String text) {
+        Matcher url = LOCAL.matcher(text);
+        if (!url.matches()) {
+            return false;
+        }
+        // Unlike a connection, this does not disturb whatever listens there.
+        try (ServerSocket probe = new ServerSocket()) {
+            probe.setReuseAddress(false);
+            probe.bind(new InetSocketAddress(url.group("host"), Integer.parseInt(url.group("port"))));
+            return false;
+        } catch (IOException | IllegalArgumentException e) {
+            return e instanceof BindException;
+        }
+    }
+
+    /** Returns the port of a URL on this machine. */
+    public static Optional<Integer> portOf(String text) {
+        Matcher url = LOCAL.matcher(text);
+        return url.matches() ? Optional.of(Integer.valueOf(url.group("port"))) : Optional.empty();
+    }
+
+    /** Returns the URL of a service with another host and port. */
+    public static String rerouted(String text, BiFunction<String, Integer, InetSocketAddress> route) {
+        Matcher url = LOCAL.matcher(text);
+        if (!url.matches()) {
+            return text;
+        }
+        InetSocketAddress other = route.apply(url.group("host"), Integer.valueOf(url.group("port")));
+        return text.substring(0, url.start("host")) + other.getHostString() + ":" + other.getPort()
+                + text.substring(url.end("port"));
+    }
+
+    /** Returns the name of the service whose address a setting has: {@code payments} for {@code payments.base-url}. */
+    public static String nameOf(String key) {
+        return key.replaceFirst("(?i)(?<=.)[._-]((jdbc|base)[._-]?)?ur[il]$", "");
+    }
+}

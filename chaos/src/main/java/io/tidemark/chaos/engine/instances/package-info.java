@@ -1,0 +1,5 @@
+/** Internal: starts, stops, kills and supervises the instances of an application. Each class names its thread. */
+@NullMarked
+package io.tidemark.chaos.engine.instances;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,8 @@
+/**
+ * Internal: the typed result of a run ({@link io.tidemark.chaos.judge.report.Report}), the one function that concludes from it,
+ * and its views as text, page and Markdown. It needs no cluster. Used by one thread.
+ */
+@NullMarked
+package io.tidemark.chaos.engine.report;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Internal: reads the output of an application, and compares it with what the application promises. Used by one thread. */
-@NullMarked
-package io.tidemark.chaos.judge.check;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,13 @@
+package io.tidemark.chaos.judge.restore;
+
+import io.tidemark.chaos.judge.run.DatabaseLogins;
+import io.tidemark.chaos.stores.StoreGuard;
+
+/** Creates the guard of saved stores. As a method of {@link SavedStores}, this would make the types of the guard API. */
+public final class StoreGuards {
+    private StoreGuards() {}
+
+    public static StoreGuard of(SavedStores stores, DatabaseLogins logins) {
+        return new StoreGuard(stores, stores.all(), logins);
+    }
+}

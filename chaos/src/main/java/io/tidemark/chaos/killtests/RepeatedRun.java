@@ -1,0 +1,251 @@
+package io.tidemark.chaos.killtests;
+
+import io.tidemark.Cluster;
+import io.tidemark.chaos.engine.TrialLoop;
+import io.tidemark.chaos.engine.injection.FaultInjector;
+import io.tidemark.chaos.engine.injection.Trial;
+import io.tidemark.chaos.engine.injection.Workload;
+import io.tidemark.chaos.engine.instances.Session;
+import io.tidemark.chaos.engine.instances.SupervisedWaits;
+import io.tidemark.chaos.engine.traffic.Timing;
+import io.tidemark.chaos.engine.traffic.Trigger;
+import io.tidemark.chaos.engine.traffic.TriggeredRequest;
+import io.tidemark.chaos.engine.waiting.ApplicationWait;
+import io.tidemark.chaos.judge.report.Moment;
+import io.tidemark.chaos.judge.report.TrialResult;
+import io.tidemark.chaos.judge.report.TrialResult.Outcome;
+import io.tidemark.spi.TestRun;
+import io.tidemark.waiting.Interruption;
+import io.tidemark.waiting.Wait;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A test with one fault, as the loop leads it. The test sends the input and waits for its result in one call. So another thread ends
+ * the fault, and starts the application again.
+ */
+final class RepeatedRun implements TrialLoop.Run, Workload {
+    /** The time for an application to close and to start again, also on a slow machine. */
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    TrialResult result;
+    List<Moment> way = List.of();
+
+    private final Trial trial;
+    private final RunWithoutKill expected;
+    private final Deployment application;
+    private final Session session;
+    private final TestRun.Body test;
+    private final boolean areRecordsCompared;
+    private final Interruption losses = new Interruption();
+    private final CompletableFuture<TrialResult> ended = new CompletableFuture<>();
+    private Optional<Trigger> trigger = Optional.empty();
+    private boolean isFaultOver;
+    private boolean isStopped;
+
+    /** A failure of the fault itself, which is no finding. */
+    static final class FaultFailure extends IllegalStateException {
+        private static final long serialVersionUID = 1;
+
+        FaultFailure(String message, Throwable cause) {
+            super(message, cause);
+        }
+    }
+
+    /** Carries what the test throws through the loop. */
+    private static final class TestFailure extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        TestFailure(Throwable cause) {
+            super(cause);
+        }
+    }
+
+    RepeatedRun(Trial trial, RunWithoutKill expected, Deployment application, TestRun.Body test) {
+        this.trial = trial;
+        this.expected = expected;
+        this.application = application;
+        this.test = test;
+        this.areRecordsCompared = !expected.settings.sameRecords().isEmpty();
+        this.result = trial.result(false, Outcome.SURVIVED, trial.name());
+        this.session = application.connect(expected.settings.clientId());
+    }
+
+    /** Returns when the application has stopped. */
+    void play() throws Throwable {
+        try (session;
+                application) {
+            try {
+                TrialLoop.lead(this);
+            } catch (TestFailure e) {
+                session.traffic.disarm();
+                Throwable failure = Objects.requireNonNull(e.getCause());
+                if (hit().isPresent() && (!trial.isKill() || ended.isCompletedExceptionally())) {
+                    awaitEnd(failure);
+                }
+                throw failure;
+            } finally {
+                way = session.traffic.journal().traceOf("", -1, trial.name());
+            }
+        }
+    }
+
+    Optional<TriggeredRequest> hit() {
+        return trigger.flatMap(Trigger::hit);
+    }
+
+    /** Returns true if it has ended a wait of the test for records that are lost. */
+    boolean hasFoundLoss() {
+        return losses.hasInterrupted();
+    }
+
+    @Override
+    public void begin() {
+        Cluster cluster = application.cluster;
+        FaultInjector injector = new FaultInjector(
+                cluster, session.instances, session.traffic, new SupervisedWaits(cluster::requireNoHalt), this);
+        trigger = Optional.of(injector.arm(trial, hit -> Deployment.inThread(() -> end(injector, hit))));
+    }
+
+    @Override
+    public void send() {
+        try {
+            test.run();
+        } catch (Throwable failure) {
+            throw new TestFailure(failure);
+        } finally {
+            losses.close();
+        }
+    }
+
+    @Override
+    public boolean hasMoreInput() {
+        return false;
+    }
+
+    @Override
+    public boolean hasEnded() {
+        return losses.isClosed();
+    }
+
+    /** A kill that the test has not met comes while the application stops. */
+    @Override
+    public ApplicationWait nextWait() {
+        return expected.untilDone(session, !isStopped && (isFaultOver || !trial.isKill()));
+    }
+
+    @Override
+    public boolean isFaultDue() {
+        return !isFaultOver && hit().isPresent();
+    }
+
+    @Override
+    public void endFault() {
+        session.traffic.disarm();
+        isFaultOver = true;
+        String request = Objects.requireNonNull(trial.request()).name();
+        result = hit().isPresent()
+                ? awaitEnd(null)
+                : trial.result(false, Outcome.NOT_REACHED, "The application did not send " + request + " in this run");
+        if (isStopped && trial.isKill() && areRecordsCompared && hit().isPresent()) {
+            application.startAgain(hit().orElseThrow().instance());
+            isStopped = false;
+        }
+    }
+
+    @Override
+    public void close(ApplicationWait.End end) {
+        if (!isFaultOver) {
+            // The test may end before the application has committed. The fault can come while it stops, too.
+            isStopped = hit().isEmpty();
+            if (isStopped) {
+                stop();
+            }
+            endFault();
+            nextWait().await();
+        }
+        hit().filter(any -> trial.isKill()
+                        && expected.mayBeView
+                        && session.traffic.journal().hasCommits())
+                .ifPresent(hit -> lookForView(hit.instance()));
+        if (result.wasInjected()) {
+            session.gateways.requireAlive();
+        }
+    }
+
+    private void stop() {
+        try {
+            application.close();
+        } catch (RuntimeException | Error e) {
+            throw new TestFailure(e);
+        }
+    }
+
+    /** An application that reads committed records again at each start builds its state anew, so no write has to survive. */
+    private void lookForView(int instance) {
+        application.startAgain(instance);
+        SupervisedWaits waits = new SupervisedWaits(application.cluster::requireNoHalt);
+        waits.until(Timing.REBALANCE, () -> session.traffic.of(instance).group().hasPolled());
+        if (waits.until(Timing.MOMENT.multipliedBy(3), session.traffic.journal()::hasRedeliveredCommitted)) {
+            expected.mayBeView = false;
+            expected.notShown = "";
+        }
+    }
+
+    private void end(FaultInjector injector, TriggeredRequest hit) {
+        try {
+            TrialResult end = injector.end(trial, hit, false);
+            session.instances.start(hit.instance());
+            String why = "Cannot cause [" + trial.name() + "]: " + end.story();
+            ended.complete(end.wasInjected() ? end : trial.result(false, end.outcome(), why));
+        } catch (RuntimeException | Error e) {
+            ended.completeExceptionally(e);
+            return;
+        }
+        if (trial.isKill() && areRecordsCompared && !expected.usesServices()) {
+            watchForLoss();
+        }
+    }
+
+    /**
+     * Ends the wait of the test for records that are lost for certain: the restarted application has committed everything, had
+     * time for its output, was closed cleanly, and the records are still not there. Each such test would wait until its timeout.
+     */
+    private void watchForLoss() {
+        expected.untilDone(session, true).awaitOr(losses::isClosed);
+        if (!losses.isClosed() && expected.isCommitted(session) && expected.isLacking(application.cluster)) {
+            application.close();
+            if (expected.isLacking(application.cluster)) {
+                losses.run();
+            }
+        }
+    }
+
+    /** @param failure the failure of the test that followed; null if it has not failed */
+    private TrialResult awaitEnd(@Nullable Throwable failure) {
+        try {
+            return Wait.get(ended, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException | InterruptedException e) {
+            if (e instanceof InterruptedException) {
+                Thread.currentThread().interrupt();
+            }
+            Throwable cause = e instanceof ExecutionException ? Objects.requireNonNullElse(e.getCause(), e) : e;
+            if (trial.isKill()) {
+                throw beside(failure, new AssertionError("the application did not start again: " + cause, cause));
+            }
+            throw beside(failure, new FaultFailure("Cannot cause [" + trial.name() + "]: " + cause, e));
+        }
+    }
+
+    private static <T extends Throwable> T beside(@Nullable Throwable failure, T thrown) {
+        Optional.ofNullable(failure).ifPresent(thrown::addSuppressed);
+        return thrown;
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * Internal: repeats a test for each fault, for {@code KillTest} and {@code KillEverywhere}. {@link io.tidemark.chaos.killtests.KillSequence}
+ * chooses the runs. The body of the test sends the input, which may differ from run to run, so
+ * {@link io.tidemark.chaos.killtests.SameRecords} compares counts. Used by the test's thread, unless a class says otherwise.
+ */
+@NullMarked
+package io.tidemark.chaos.killtests;
+
+import org.jspecify.annotations.NullMarked;

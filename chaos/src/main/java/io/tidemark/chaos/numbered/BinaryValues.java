@@ -1,0 +1,57 @@
+package io.tidemark.chaos.numbered;
+
+import io.tidemark.chaos.engine.content.RecordDecoding;
+import io.tidemark.chaos.engine.instances.Session;
+import io.tidemark.chaos.judge.report.Policy.Option;
+import io.tidemark.chaos.judge.report.Question;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.clients.producer.ProducerRecord;
+
+/** Decodes the records of one run, and tells when it cannot judge them. */
+final class BinaryValues {
+    final RecordDecoding decoding;
+    private final Description test;
+    private final Session session;
+    private final SeededInput input;
+    private final Description.Effects settings;
+
+    BinaryValues(Description test, Session session, SeededInput input, Description.Effects settings) {
+        this.test = test;
+        this.session = session;
+        this.input = input;
+        this.settings = settings;
+        this.decoding = new RecordDecoding(test.cluster().services().all(), settings.decoders(), this::topicOfInput);
+    }
+
+    private Optional<String> topicOfInput(byte[] value) {
+        if (Arrays.equals(value, TrialInput.unreadableValue())) {
+            return test.inputs().stream().findFirst();
+        }
+        return input.records().keySet().stream()
+                .flatMap(number -> input.sentRecords(number).stream())
+                .filter(record -> Arrays.equals(record.value(), value))
+                .map(ProducerRecord::topic)
+                .findFirst();
+    }
+
+    /** Further fields give further comparisons, so {@code verdict()} decodes input only if the test asks for that. */
+    List<ProducerRecord<byte[], byte[]>> decoded(List<ProducerRecord<byte[], byte[]>> records) {
+        return test.policy().has(Option.READS_CONTENT) || !settings.decoders().isEmpty()
+                ? records.stream().map(decoding::ofInput).toList()
+                : records;
+    }
+
+    List<Question> questions() {
+        return decoding.questions(topic -> !settings.allowances().ignores(topic + ".value")
+                && (test.inputs().contains(topic)
+                        || session.traffic.topics().written().containsKey(topic)));
+    }
+
+    /** Returns true if the run has to end, because a finding might only come from bytes that it cannot read. */
+    boolean mustEndRun() {
+        return test.policy().has(Option.NEEDS_ANSWERS)
+                && questions().stream().anyMatch(one -> !test.policy().allows(one.difference()));
+    }
+}

@@ -1,0 +1,234 @@
+package io.tidemark.chaos.numbered;
+
+import io.tidemark.chaos.engine.content.RecordFields;
+import io.tidemark.chaos.engine.instances.Session;
+import io.tidemark.chaos.engine.plan.FaultSelection;
+import io.tidemark.chaos.engine.traffic.Trigger;
+import io.tidemark.chaos.engine.traffic.TriggeredRequest;
+import io.tidemark.chaos.judge.effects.Place;
+import io.tidemark.chaos.judge.report.Policy.Option;
+import io.tidemark.chaos.numbered.described.Observation.Input;
+import io.tidemark.chaos.numbered.readers.Places;
+import io.tidemark.chaos.numbered.recording.ApplicationUnderTest;
+import io.tidemark.chaos.numbered.recording.Subject;
+import io.tidemark.chaos.numbered.trials.Backlog;
+import io.tidemark.chaos.numbered.twins.Model;
+import io.tidemark.chaos.numbered.twins.PreparedRows;
+import io.tidemark.chaos.numbered.twins.Rounds;
+import io.tidemark.chaos.numbered.twins.Sample;
+import io.tidemark.chaos.numbered.twins.Snapshot;
+import io.tidemark.chaos.numbered.twins.Write;
+import io.tidemark.chaos.time.SystemTime;
+import io.tidemark.effects.Times;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.producer.ProducerRecord;
+
+/** A real application behind its gateways, as the recorder of a history sees it. */
+final class LiveSubject implements Subject {
+    final Places reader;
+    final BinaryValues binary;
+    private final LiveApplication application;
+    private final Description test;
+    private final Session session;
+    private final SeededInput input;
+    private final Backlog backlog;
+    private final PreparedRows prepared = new PreparedRows();
+    private final long startNanos = SystemTime.nanos();
+    private final Map<Long, Map<String, List<String>>> fields = new HashMap<>();
+    private Map<String, Place> places = Map.of();
+    private Map<Long, Snapshot.Letter> letters = Map.of();
+    private List<Sample> samples = List.of();
+    private boolean mustReadClosely;
+    private Predicate<Place> isForeign = place -> false;
+
+    LiveSubject(LiveApplication application, Backlog backlog, Description.Effects settings) {
+        this.application = application;
+        this.test = application.test();
+        this.session = application.session();
+        this.input = application.input();
+        this.backlog = backlog;
+        this.binary = new BinaryValues(test, session, input, settings);
+        this.reader = new Places(
+                test.cluster(),
+                session.traffic,
+                settings.logins(),
+                settings.allowances(),
+                test.inputs(),
+                binary.decoding);
+        settings.readers().forEach(reader::add);
+        if (test.policy().has(Option.READS_CONTENT)) {
+            reader.splitBulkRequests(input::hasSent);
+        }
+        input.whenPrepared(this::onPrepared);
+    }
+
+    private void onPrepared(Map<Long, List<ProducerRecord<byte[], byte[]>>> records) {
+        Map<Long, Map<String, List<String>>> coming = new TreeMap<>();
+        records.forEach((number, own) -> coming.put(number, RecordFields.of(binary.decoded(own))));
+        prepared.onPrepared(
+                coming,
+                reader.readAfterOwnWrites().values(),
+                new Times(
+                        SystemTime.now().toEpochMilli(),
+                        SystemTime.since(startNanos).toMillis()));
+    }
+
+    @Override
+    public ApplicationUnderTest application() {
+        return application;
+    }
+
+    @Override
+    public boolean read() {
+        Map<String, Place> before = places;
+        Map<Long, Snapshot.Letter> earlier = letters;
+        Map<String, Place> read =
+                new TreeMap<>(prepared.effectsIn(mustReadClosely ? reader.readFresh() : reader.read()));
+        // The table of another test keeps its first state: no wait may last for it, and the report has to list it.
+        read.replaceAll((name, place) -> isForeign.test(place) ? before.getOrDefault(name, place) : place);
+        places = mustReadClosely ? read : withoutTicks(read);
+        mustReadClosely = false;
+        letters = application.fates().letters();
+        return !places.equals(before) || !letters.equals(earlier);
+    }
+
+    /** A row in which only the clock has moved is no work of the application, so no wait may last for it. */
+    private Map<String, Place> withoutTicks(Map<String, Place> read) {
+        Times times = new Times(SystemTime.now().toEpochMilli(), 0);
+        Map<String, Place> now = new TreeMap<>(read);
+        now.replaceAll((name, place) -> Optional.ofNullable(places.get(name))
+                .filter(old -> old.traits().equals(place.traits()) && !place.hasChangedSince(old, times))
+                .orElse(place));
+        return now;
+    }
+
+    void readClosely() {
+        mustReadClosely = true;
+        read();
+    }
+
+    @Override
+    public void onInput(List<Input> inputs) {
+        samples = inputs.stream()
+                .map(one -> new Sample(
+                        one,
+                        fields.computeIfAbsent(
+                                one.number(), number -> RecordFields.of(binary.decoded(input.sentRecords(number))))))
+                .toList();
+    }
+
+    @Override
+    public Snapshot last() {
+        return new Snapshot(
+                SystemTime.now().toEpochMilli(),
+                samples,
+                places,
+                letters,
+                application.fates().hasErrors());
+    }
+
+    @Override
+    public Snapshot look() {
+        backlog.size();
+        return last();
+    }
+
+    @Override
+    public Snapshot lookClosely() {
+        mustReadClosely = true;
+        return look();
+    }
+
+    @Override
+    public void send(int inputs) {
+        boolean isFirst = input.sent() == 0;
+        input.sendTogether(Collections.nCopies(inputs, ""));
+        if (isFirst && input.closesWindows()) {
+            input.sendTogether(Collections.nCopies(Rounds.SIZE, ""));
+        }
+        if (isFirst) {
+            Optional.ofNullable(test.inputRecords())
+                    .flatMap(Description.InputRecords::describe)
+                    .ifPresent(backlog.run.progress::say);
+        }
+    }
+
+    @Override
+    public List<Write> writes() {
+        return reader.writes();
+    }
+
+    @Override
+    public boolean isUndecodable() {
+        return binary.mustEndRun();
+    }
+
+    @Override
+    public void learnAgain(Runnable work) {
+        session.traffic.learn(true);
+        work.run();
+        session.traffic.learn(false);
+    }
+
+    @Override
+    public void onLearned(Model model) {
+        input.onLearned(model);
+        isForeign = model::isForeign;
+        Snapshot now = look();
+        reader.readOthers().stream()
+                .filter(topic -> !model.numbersIn(topic, now).isEmpty())
+                .forEach(topic -> backlog.run.reportBypass(topic.name()));
+    }
+
+    @Override
+    public Optional<HeldCommit> sendAndHoldCommit() {
+        Trigger trigger = new Trigger(
+                (exchange, step, request) -> step.stage() == 0 && step.isCommit(),
+                false,
+                Trigger.Needs.NEW_INPUT,
+                hit -> hit.exchange().hold());
+        session.traffic.arm(trigger);
+        try {
+            send(1);
+            application.time().until(test.patience(), () -> trigger.hit().isPresent() || backlog.isAllCommitted());
+        } finally {
+            session.traffic.disarm();
+        }
+        return trigger.hit().map(Held::new);
+    }
+
+    @Override
+    public void doing(String text) {
+        backlog.run.progress.doing(text);
+    }
+
+    private final class Held implements HeldCommit {
+        private final TriggeredRequest hit;
+
+        Held(TriggeredRequest hit) {
+            this.hit = hit;
+        }
+
+        @Override
+        public void release() {
+            session.traffic.healAll();
+        }
+
+        @Override
+        public void lose() {
+            session.traffic.journal().onFault(hit.instance(), FaultSelection.SECOND_DELIVERY);
+            session.instances.disturb(hit.instance(), () -> {
+                session.instances.kill(hit.instance(), hit.point(), () -> true);
+                return "";
+            });
+            session.traffic.healAll();
+            session.instances.startAll();
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package io.tidemark.chaos.numbered;
+
+import io.tidemark.chaos.engine.content.RecordFields;
+import io.tidemark.chaos.engine.instances.Session;
+import io.tidemark.chaos.judge.report.Damage;
+import io.tidemark.chaos.judge.report.Exhibit;
+import io.tidemark.chaos.judge.report.Mistake;
+import io.tidemark.chaos.judge.report.Policy.Option;
+import io.tidemark.chaos.judge.report.Report;
+import io.tidemark.chaos.judge.report.TrialResult;
+import io.tidemark.chaos.judge.report.Violation;
+import io.tidemark.chaos.numbered.described.Observation;
+import io.tidemark.chaos.numbered.described.Observation.Event;
+import io.tidemark.chaos.numbered.described.Observation.Input;
+import io.tidemark.chaos.numbered.described.Observation.InputFate;
+import io.tidemark.chaos.numbered.trials.Backlog;
+import io.tidemark.chaos.numbered.trials.Causes;
+import io.tidemark.chaos.numbered.trials.OutputCheck;
+import io.tidemark.chaos.numbered.trials.Resumption;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the report of a run with numbered input, when its application has stopped. */
+record Summary(Description test, Session session, SeededInput input, Backlog backlog, List<OutputCheck> checks) {
+    Report of(List<Input> inputs, Resumption resumption, Runnable reportLimits) {
+        List<Event> events = session.events();
+        Observation.Background background =
+                new Observation.Background(List.of(), input.commits.ofRun(), input.commits.committed(), events);
+        Map<Violation, OutputCheck> found = new LinkedHashMap<>();
+        checks.forEach(check -> check.finish(inputs, background).stream()
+                .filter(backlog.supervisor::isProven)
+                .forEach(one -> found.putIfAbsent(explained(one), check)));
+        List<Violation> all = resumption.all(List.copyOf(found.keySet())).stream()
+                .sorted(Comparator.comparing(Violation::damage).thenComparing(Violation::number))
+                .toList();
+        List<TrialResult> trials = backlog.run.coverage.trials();
+        Map<Violation, Violation> examples = new HashMap<>();
+        for (Mistake mistake : Mistake.allIn(all, trials)) {
+            mistake.examples()
+                    .forEach(one -> examples.put(
+                            one, drawn(one.explained(mistake.withSurestCall(one, trials), List.of()), found.get(one))));
+        }
+        List<Violation> violations =
+                all.stream().map(one -> examples.getOrDefault(one, one)).toList();
+        reportLimits.run();
+        inputs.stream()
+                .filter(one -> one.fate() == InputFate.UNKNOWN)
+                .forEach(one -> backlog.run.coverage.unknown(
+                        "outcome of sending input [" + one.number() + "] unknown, and it is not in the input topic"));
+        String title = "seed " + test.seed() + ", " + count(inputs, InputFate.THERE)
+                + " records to process and "
+                + count(inputs, InputFate.ABORTED) + " aborted ones, "
+                + (test.effects() != null
+                        ? outputs(false) + " effects, "
+                        : outputs(false) + " records came out and " + outputs(true) + " were aborted on the way, ")
+                + events.size() + " faults and other events"
+                + (input.ofOthers() == 0 ? "" : ", " + input.ofOthers() + " records of others in the input");
+        return backlog.run.coverage.report(
+                title, session.instances.kills(), session.instances.killsAtWork(), violations);
+    }
+
+    /** A key that one of Kafka's serializers has made of a number is shown as that number. */
+    private Violation withReadableKey(Violation one) {
+        if (!test.policy().has(Option.READS_CONTENT)
+                || !one.isOfOneInput()
+                || !input.hasSent(one.number())
+                || one.key().chars().noneMatch(Character::isISOControl)) {
+            return one;
+        }
+        String key = String.join(
+                ", ", RecordFields.of(input.sentRecords(one.number())).getOrDefault("key", List.of(one.key())));
+        return new Violation(
+                        one.damage(),
+                        one.number(),
+                        key.replaceAll("\\p{Cc}", "?"),
+                        one.topic(),
+                        one.what(),
+                        one.places(),
+                        one.details())
+                .with(one.traits());
+    }
+
+    private Violation explained(Violation one) {
+        return withReadableKey(one)
+                .explained(
+                        backlog.run.coverage.causeOf(one).orElseGet(() -> new Causes(backlog)
+                                .completed(new EarlyCauses(test, session, input, backlog).of(one), one, List.of())),
+                        List.of());
+    }
+
+    /** Adds what only the page shows. */
+    private Violation drawn(Violation one, @Nullable OutputCheck check) {
+        Violation traced = one.explained(
+                one.cause(),
+                input.traceOf(
+                        one.damage() == Damage.WRONG_VALUE ? -1 : one.number(),
+                        one.cause().trial()));
+        if (check == null || !one.isOfOneInput() || !input.hasSent(one.number())) {
+            return traced;
+        }
+        return traced.with(check.exhibit(one)
+                .withInput(check.decoded(input.sentRecords(one.number())).stream()
+                        .map(record -> Exhibit.textOf(RecordFields.of(List.of(record)), path -> false))
+                        .toList()));
+    }
+
+    private static long count(List<Input> inputs, InputFate fate) {
+        return inputs.stream().filter(one -> one.fate() == fate).count();
+    }
+
+    private int outputs(boolean ofAborted) {
+        return checks.stream().mapToInt(check -> check.count(ofAborted)).sum();
+    }
+}

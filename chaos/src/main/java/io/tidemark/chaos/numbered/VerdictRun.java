@@ -1,0 +1,321 @@
+package io.tidemark.chaos.numbered;
+
+import io.tidemark.Cluster;
+import io.tidemark.ClusterSecrets;
+import io.tidemark.broker.types.InternalTopics;
+import io.tidemark.chaos.engine.instances.Instances;
+import io.tidemark.chaos.engine.instances.LoggedExceptions;
+import io.tidemark.chaos.engine.instances.Session;
+import io.tidemark.chaos.engine.instances.SupervisedWaits;
+import io.tidemark.chaos.engine.report.Progress;
+import io.tidemark.chaos.engine.report.RunOutput;
+import io.tidemark.chaos.engine.traffic.WorkFilter;
+import io.tidemark.chaos.gateway.OpenTransactions;
+import io.tidemark.chaos.judge.report.Policy.Option;
+import io.tidemark.chaos.judge.report.Report;
+import io.tidemark.chaos.numbered.described.LongTransactions;
+import io.tidemark.chaos.numbered.described.Observation.Input;
+import io.tidemark.chaos.numbered.described.OutputFormat;
+import io.tidemark.chaos.numbered.trials.Backlog;
+import io.tidemark.chaos.numbered.trials.OutputCheck;
+import io.tidemark.chaos.numbered.trials.Resumption;
+import io.tidemark.chaos.numbered.trials.RunState;
+import io.tidemark.chaos.numbered.trials.Trials;
+import io.tidemark.diagnosis.LastVerdict;
+import io.tidemark.requests.ClientFault;
+import io.tidemark.state.NodeState;
+import io.tidemark.waiting.Deadline;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/** One run with numbered input: the calls of its script, then the trials, then the check of the output. */
+public final class VerdictRun implements AutoCloseable {
+    /** The time to wait for the markers of transactions that have ended. */
+    private static final Duration SETTLING = Duration.ofSeconds(1);
+    /** The longest transaction timeout of Kafka's default settings. */
+    private static final Duration LONGEST_TRANSACTION = Duration.ofMinutes(15);
+
+    private final Description test;
+    private final Session session;
+    private final Instances instances;
+    private final RunState run;
+    private final SeededInput input;
+    private final SupervisedWaits waits;
+    private final Progress progress;
+    private final RunOutput output;
+    private final LoggedExceptions logged;
+    private final List<DescribedOutput> described;
+    private final List<OutputCheck> checks = new ArrayList<>();
+    private final InputFates fates;
+    private final Backlog backlog;
+    private final Resumption resumption;
+    private final Cluster cluster;
+    private final LiveApplication application;
+    private final Set<Integer> killedBrokers = new TreeSet<>();
+    private boolean isNoticedLate;
+    private Optional<Report> published = Optional.empty();
+
+    public VerdictRun(Description test) {
+        this.test = test;
+        this.cluster = test.cluster();
+        this.isNoticedLate = test.seed() % 2 == 0;
+        List<String> firstOutputs =
+                test.chain().isEmpty() ? test.outputTopics() : test.chain().subList(0, 1);
+        this.session = new Session(
+                cluster, test.setup(), test.source() == null ? WorkFilter.ALL : new WorkFilter(true, firstOutputs, ""));
+        this.instances = session.instances;
+        this.output = new RunOutput(test.policy(), () -> ClusterSecrets.of(test.cluster()));
+        this.logged = new LoggedExceptions(instances);
+        this.progress = new Progress(session.traffic::joining, output::print);
+        if (test.policy().has(Option.KEEPS_LOGS)) {
+            progress.beSparing();
+        }
+        this.waits = new SupervisedWaits(this::supervise);
+        this.run = new RunState(
+                new RunState.Terms(
+                        test.policy(),
+                        test.selection(),
+                        test.patience(),
+                        test.seed(),
+                        test.effects() == null,
+                        test.source() != null,
+                        !test.group().isEmpty()),
+                progress,
+                output);
+        try {
+            test.stages().forEach(stage -> instances.add(stage.instances(), stage.factory()));
+            this.input = new SeededInput(test, session);
+            this.fates = new InputFates(test, session, input, waits, checks);
+            this.application = new LiveApplication(test, session, input, fates, waits, output, logged);
+            this.backlog = new Backlog(run, application, checks);
+            this.resumption = new Resumption(backlog);
+            this.described = test.outputs().stream()
+                    .map(target -> new DescribedOutput(test, session, input, backlog, target))
+                    .toList();
+            Description.Effects effects = test.effects();
+            checks.addAll(
+                    effects == null
+                            ? described
+                            : List.of(new EffectsCheck(
+                                    application, backlog, new LiveSubject(application, backlog, effects), effects)));
+        } catch (RuntimeException | Error e) {
+            output.close();
+            progress.close();
+            session.close();
+            throw e;
+        }
+        input.beginAt(() ->
+                checks.stream().mapToLong(OutputCheck::firstFreeNumber).max().orElse(0));
+    }
+
+    private void supervise() {
+        cluster.requireNoHalt();
+        instances.supervise(hasWork());
+    }
+
+    /** Returns true if output was outstanding at the last look. Effects that are not learned yet are due until the input is read. */
+    private boolean hasWork() {
+        return backlog.wasLacking()
+                || backlog.inputs().size() != input.sent()
+                || (test.effects() != null && !application.isDelivered())
+                // A job may end with records that it has fetched ahead.
+                || (backlog.any(OutputCheck::isLearning)
+                        && session.traffic.journal().hasCommits()
+                        && !backlog.isAllCommitted());
+    }
+
+    public Session session() {
+        return session;
+    }
+
+    public void begin() {
+        if (test.policy().has(Option.SHORT_WAITS)) {
+            session.gateways.shortenWaits();
+        }
+        instances.startAll();
+        if (test.effects() != null) {
+            session.gateways.shortenFetches();
+        }
+        checks.forEach(OutputCheck::open);
+        if (test.hasScript()) {
+            progress.doing("playing the script");
+            fates.beginErrors();
+        }
+    }
+
+    public void send(int count) {
+        input.send(count);
+    }
+
+    public void sendCommitted(int count) {
+        input.sendCommitted(count);
+    }
+
+    public void awaitOutputs(int count) {
+        if (!awaitInScript(() -> outputs() >= count)) {
+            throw new IllegalStateException("Expected " + count + " output records within "
+                    + test.patience().toMillis() + " ms, but there are " + outputs() + "; " + input.sent()
+                    + " input records were sent");
+        }
+    }
+
+    /** Returns the size of the first output. */
+    private int outputs() {
+        backlog.size();
+        return checks.get(0).count(false);
+    }
+
+    public void awaitBacklog(int most) {
+        if (described.size() == 1
+                && described.get(0).promise().isOneForOne()
+                && test.outputs().get(0).format().equals(OutputFormat.DEFAULT)) {
+            awaitOutputs(Math.max(0, input.committed() - most));
+        } else if (!awaitInScript(() -> backlog.size() <= most)) {
+            throw new IllegalStateException("Expected at most " + most + " unprocessed records or keys within "
+                    + test.patience().toMillis() + " ms, but there are " + backlog.size());
+        }
+    }
+
+    /** While the script waits, it starts no instance that could resume a transaction. */
+    private boolean awaitInScript(BooleanSupplier condition) {
+        Deadline resumption = Deadline.after(OpenTransactions.RESUMPTION);
+        boolean holds = waits.until(test.patience(), () -> {
+            if (resumption.hasPassed()) {
+                resumption.restart();
+                instances.abandonTransactions();
+            }
+            return condition.getAsBoolean();
+        });
+        if (!holds) {
+            described.forEach(DescribedOutput::requireRecognized);
+        }
+        return holds;
+    }
+
+    public void killBroker(int brokerId) {
+        isNoticedLate = !isNoticedLate;
+        if (isNoticedLate) {
+            cluster.broker(brokerId).killSilently();
+        } else {
+            cluster.broker(brokerId).kill();
+        }
+        killedBrokers.add(brokerId);
+    }
+
+    public void restartBroker(int brokerId) {
+        if (killedBrokers.remove(brokerId) && cluster.broker(brokerId).state() == NodeState.KILLED) {
+            cluster.broker(brokerId).restart();
+        }
+    }
+
+    /**
+     * Runs the trials, sends the rest of the input, waits until it is processed, stops the instances and checks the output.
+     *
+     * @param testName the class and the method of the test
+     */
+    public Report finish(String testName) {
+        if (test.hasScript() && (input.sent() > 0 || session.hasFaults())) {
+            run.beginFaults();
+        }
+        List.copyOf(killedBrokers).forEach(this::restartBroker);
+        instances.startAll();
+        boolean isComplete = true;
+
+        if (test.selection().hasTrials()) {
+            session.gateways.shortenFetches();
+            isComplete = runTrials() && checks.stream().allMatch(OutputCheck::runOwnTrials);
+        } else {
+            Stream.of(ClientFault.values())
+                    .forEach(kind -> run.coverage.notTried(kind.name(), "kills(0) turns all trials off"));
+            if (instances.killsAtWork() > 0 && test.records() - input.sent() >= 2 * TrialInput.KEYS) {
+                described.forEach(output -> output.evidence()
+                        .probe(() -> input.sendTogether(input.keys(TrialInput.KEYS, TrialInput.KEYS))));
+            }
+        }
+        application.beginLog("after the trials");
+        if (isComplete) {
+            progress.doing("processing the rest of the input");
+            input.send(test.records());
+        }
+        if (!Trials.awaitEnd(backlog, resumption, isComplete)) {
+            // Stopping the application ends them.
+            LongTransactions.in(cluster, test.writtenTopics(), test.patience().dividedBy(2))
+                    .forEach(open -> run.coverage.suspect("an open transaction hid its own and all later records from"
+                            + " read_committed consumers (" + open + "). Its producer has to commit or abort it"));
+        }
+        progress.doing("stopping the application and reading its output");
+        instances.stopAll();
+        instances.abandonTransactions();
+        session.gateways.requireAlive();
+        List<Input> inputs = fates.read();
+        endTransactions();
+        backlog.size();
+        Report report = new Summary(test, session, input, backlog, checks)
+                .of(fates.finish(inputs, run.coverage), resumption, () -> new Limits(
+                                test, session, input, fates, backlog)
+                        .report(described));
+        published = Optional.of(output.publish(testName, report));
+        return published.get();
+    }
+
+    /** Returns false if the trials have ended because output stays missing. */
+    private boolean runTrials() {
+        TrialInput workload = new TrialInput(test, input, backlog);
+        boolean isComplete =
+                resumption.goOn(new Learning(test, session, input, fates, backlog, workload, described).run());
+        Trials trials = new Trials(backlog, new LiveInjector(application, backlog, workload), resumption);
+        input.source().ifPresent(source -> source.expectFaults(true));
+        isComplete = isComplete && trials.run();
+        input.source().ifPresent(source -> source.expectFaults(false));
+        if (test.isTransactional()) {
+            trials.plan.suspicions().forEach(run.coverage::suspect);
+        }
+        trials.plan.reportRest(run.coverage, run.isBroken(), resumption.whyEnded());
+        return isComplete;
+    }
+
+    /** Ends transactions that killed instances left open: they hide all later records from {@code read_committed} consumers. */
+    private void endTransactions() {
+        if (!waits.until(SETTLING, this::isNothingOpen)) {
+            cluster.clock().advance(LONGEST_TRANSACTION);
+            session.note("advancing the clock until open transactions time out");
+            if (!waits.until(test.patience(), this::isNothingOpen)) {
+                session.note("transactions are still open");
+            }
+        }
+    }
+
+    private boolean isNothingOpen() {
+        return Stream.of(test.outputTopics(), test.inputs(), List.of(InternalTopics.CONSUMER_OFFSETS))
+                .allMatch(session::isNothingOpen);
+    }
+
+    /** Kills the instances that are still running, and restarts the brokers that this run has killed. */
+    @Override
+    public void close() {
+        // The brokers come before the gateways, which need the coordinators to end the sessions of the instances.
+        try (output;
+                logged;
+                fates;
+                input;
+                session;
+                progress) {
+            try {
+                instances.close();
+            } finally {
+                List.copyOf(killedBrokers).forEach(this::restartBroker);
+            }
+        } finally {
+            LastVerdict.ended(
+                    cluster,
+                    published.filter(Report::passes).isPresent(),
+                    published.map(Report::page).orElse(""));
+        }
+    }
+}

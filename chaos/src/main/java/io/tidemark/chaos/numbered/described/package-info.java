@@ -1,0 +1,5 @@
+/** Internal: reads the output of an application, and compares it with what the application promises. Used by one thread. */
+@NullMarked
+package io.tidemark.chaos.numbered.described;
+
+import org.jspecify.annotations.NullMarked;

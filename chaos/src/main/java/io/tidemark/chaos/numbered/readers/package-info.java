@@ -1,0 +1,8 @@
+/**
+ * Internal: reads all that an application has left in topics, databases and services. It never writes to them. Used by one
+ * thread, unless a class says otherwise.
+ */
+@NullMarked
+package io.tidemark.chaos.numbered.readers;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,63 @@
+package io.tidemark.chaos.numbered.trials;
+
+import io.tidemark.chaos.engine.injection.Cure;
+import io.tidemark.chaos.engine.injection.StepFaults;
+import io.tidemark.chaos.engine.injection.Symptoms;
+import io.tidemark.chaos.judge.report.Cause;
+import io.tidemark.chaos.judge.report.Damage;
+import io.tidemark.chaos.judge.report.Policy.Option;
+import io.tidemark.chaos.judge.report.Violation;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Gives each violation its cause. */
+public record Causes(Backlog backlog) {
+    /** Records the cause of each violation that is new, and returns all that the output has now. */
+    public List<Violation> blame(Function<Violation, Cause> cause) {
+        return blame(violation -> true, cause);
+    }
+
+    /** Leaves the other violations to a later call. */
+    public List<Violation> blame(Predicate<Violation> which, Function<Violation, Cause> cause) {
+        backlog.confirm();
+        List<Violation> wrong = backlog.violations();
+        List<String> logged = backlog.application.logged();
+        wrong.stream()
+                .filter(which)
+                .forEach(one -> backlog.run.coverage.blame(one, () -> completed(cause.apply(one), one, logged)));
+        if (!wrong.isEmpty()) {
+            backlog.run.markBroken();
+        }
+        return wrong;
+    }
+
+    /** Adds the log and the mistake to a cause, if the run tells mistakes apart. Between the trials, a restart or a rebalance acts as a kill. */
+    public Cause completed(Cause cause, Violation violation, List<String> logged) {
+        if (!backlog.run.has(Option.FINDS_ALL_CAUSES)) {
+            return cause.with(List.of(), "");
+        }
+        return cause.with(
+                logged.isEmpty() ? cause.logged() : logged,
+                cause.mistake().isEmpty() ? StepFaults.kill(true).mistake(symptomsOf(violation)) : cause.mistake());
+    }
+
+    public Symptoms symptomsOf(Violation violation) {
+        return Symptoms.of(violation, backlog.application.cycles().get(0));
+    }
+
+    /** Returns the cause of a violation that has appeared apart from the faults of the trials. */
+    public Cause withoutTrial(Violation violation) {
+        if (violation.damage() == Damage.ABORTED_VISIBLE) {
+            return Cause.withoutTrial("", cureOfAbortedInput());
+        }
+        boolean hasTrials = backlog.run.terms.selection().hasTrials();
+        return Cause.withoutTrial(
+                hasTrials ? "appeared between the trials" : "",
+                hasTrials && backlog.run.hasFaults() ? StepFaults.kill(true).cure(symptomsOf(violation)) : "");
+    }
+
+    public String cureOfAbortedInput() {
+        return backlog.application.readsUncommitted() ? Cure.READ_COMMITTED.text("", false) : "";
+    }
+}

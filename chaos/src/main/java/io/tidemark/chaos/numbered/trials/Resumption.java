@@ -1,0 +1,200 @@
+package io.tidemark.chaos.numbered.trials;
+
+import io.tidemark.chaos.engine.report.ReportText;
+import io.tidemark.chaos.judge.report.Damage;
+import io.tidemark.chaos.judge.report.Policy.Option;
+import io.tidemark.chaos.judge.report.Violation;
+import io.tidemark.chaos.numbered.described.Observation;
+import io.tidemark.names.RunProperties;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Lets a strict run go on after a finding. It writes off the input so far, and checks that further input without a fault comes out
+ * right. So each later finding belongs to its own trial.
+ */
+public final class Resumption {
+    private static final String STOP = "tidemark.verdict.fail.fast";
+    private static final String ENDED = "the run had already ended";
+
+    private final RunState run;
+    private final Backlog backlog;
+    private final boolean stopsBySetting;
+    private final List<Harm> harms = new ArrayList<>();
+    private final Set<String> told = new HashSet<>();
+    private Set<Long> writtenOff = Set.of();
+    private String whyEnded = "";
+
+    /**
+     * What one trial has done.
+     *
+     * @param rest for how long its missing output may still come
+     */
+    private record Harm(List<Violation> violations, long sinceMs, Duration rest) {
+        Stream<Violation> lacking() {
+            return violations.stream().filter(one -> one.isOfOneInput() && one.isLack());
+        }
+    }
+
+    public Resumption(Backlog backlog) {
+        this.run = backlog.run;
+        this.backlog = backlog;
+        this.stopsBySetting = RunProperties.isTrue(STOP);
+    }
+
+    /**
+     * Called after each trial. Returns false if output stays missing and is not written off.
+     *
+     * @param isComplete false if output is missing
+     */
+    public boolean goOn(boolean isComplete) {
+        if (!run.has(Option.FINDS_ALL_CAUSES) || !run.isBroken() || !whyEnded.isEmpty()) {
+            return isComplete;
+        }
+        List<Violation> found = backlog.violations().stream()
+                .flatMap(one -> run.coverage.causeOf(one).map(cause -> one.explained(cause, List.of())).stream())
+                .toList();
+        keep(found);
+        whyEnded = obstacle(found);
+        if (!whyEnded.isEmpty()) {
+            return isComplete;
+        }
+        found.stream()
+                .sorted(Comparator.comparing(one -> !one.isOfOneInput()))
+                .filter(one -> told.add(one.cause().mistake()))
+                .forEach(one -> run.tell(Stream.concat(
+                                        Stream.of(
+                                                ReportText.sentence(one),
+                                                one.cause().when()),
+                                        Stream.of(one.cause().cure())
+                                                .filter(cure -> !cure.isEmpty())
+                                                .map(cure -> "usual cure: " + cure))
+                                .collect(Collectors.joining("; "))
+                        + ". The run goes on"));
+        run.progress.doing("checking that the application works again after "
+                + run.coverage.trials().size() + " trials, of which " + (harms.size() + 1)
+                + " had findings");
+        found.stream().filter(one -> !one.isOfOneInput()).forEach(run.coverage::forget);
+        Duration rest = writeOff() ? run.terms.patience() : Duration.ZERO;
+        harms.add(new Harm(found, backlog.application.time().nowMs(), rest));
+        run.resume();
+        // The first records may still show what the fault has made the application forget.
+        if (works() || (backlog.isPastInput() && works())) {
+            return true;
+        }
+        run.markBroken();
+        whyEnded = "after the last finding, the output was wrong without a fault too";
+        return false;
+    }
+
+    private void keep(List<Violation> found) {
+        List<Violation> all = Stream.concat(harms.stream().flatMap(harm -> harm.violations().stream()), found.stream())
+                .toList();
+        if (!all.isEmpty()) {
+            run.output.keep(run.coverage.soFar(all));
+        }
+    }
+
+    private String obstacle(List<Violation> found) {
+        if (run.terms.selection().stopsAtFinding()) {
+            return "the test has set stopAtFirstFinding()";
+        }
+        if (stopsBySetting) {
+            return STOP + " is set";
+        }
+        if (run.hasGivenUp() || found.isEmpty()) {
+            return ENDED;
+        }
+        if (!run.hasFaults()
+                && found.stream().anyMatch(one -> one.cause().trial().isEmpty())) {
+            return "the output is wrong without a fault";
+        }
+        if (backlog.any(check -> !check.canWriteOff())) {
+            return "the final values of an aggregation stay wrong after a finding";
+        }
+        return found.stream().anyMatch(one -> one.damage() == Damage.UNPROCESSED) && !backlog.isPastInput()
+                ? "the application does not get past the records of the last finding"
+                : "";
+    }
+
+    private boolean writeOff() {
+        boolean wasCutShort = backlog.writeOff();
+        writtenOff = backlog.inputs().stream().map(Observation.Input::number).collect(Collectors.toSet());
+        return wasCutShort;
+    }
+
+    private boolean works() {
+        backlog.application.sendBatch();
+        boolean isRight = backlog.awaitEmpty() && backlog.violations().isEmpty();
+        backlog.supervisor.conclude(false);
+        if (!isRight) {
+            writeOff();
+        }
+        return isRight;
+    }
+
+    /** Returns why the remaining trials were left out. */
+    public String whyEnded() {
+        return run.hasResumed() && run.hasGivenUp() ? run.whyGivenUp() : whyEnded.isEmpty() ? ENDED : whyEnded;
+    }
+
+    /** Waits until each cause has a violation that no patience could mend, or has none left. */
+    void awaitLateOutput() {
+        if (!harms.isEmpty()) {
+            run.progress.doing("giving missing output the rest of its patience(...)");
+            backlog.application.time().until(this::isEachCauseProven);
+        }
+    }
+
+    private boolean isEachCauseProven() {
+        Set<Long> lacking = backlog.stillLacking();
+        Map<String, Boolean> proven = new HashMap<>();
+        for (Harm harm : harms) {
+            harm.lacking()
+                    .filter(one -> lacking.contains(one.number()))
+                    .forEach(one -> proven.merge(
+                            one.cause().mistake(),
+                            backlog.application.time().hasPassed(harm.rest(), harm.sinceMs()),
+                            Boolean::logicalOr));
+        }
+        return !proven.containsValue(false);
+    }
+
+    /**
+     * Returns the violations of the whole run.
+     *
+     * @param last those that the output has at the end, without the totals that were written off
+     */
+    public List<Violation> all(List<Violation> last) {
+        // What went wrong while the application recovered from a finding has no cause of its own.
+        List<Violation> all = new ArrayList<>(last.stream()
+                .filter(one -> !writtenOff.contains(one.number())
+                        || run.coverage.causeOf(one).isPresent())
+                .toList());
+        Set<Long> wrong = all.stream().map(Violation::number).collect(Collectors.toSet());
+        // Late output was missing in the totals of one trial, and was too much in those of another.
+        List<Harm> timely = harms.stream()
+                .takeWhile(harm -> harm.lacking().allMatch(one -> wrong.contains(one.number())))
+                .toList();
+        if (timely.size() < harms.size()) {
+            all.removeIf(one -> !one.isOfOneInput());
+        }
+        timely.forEach(harm ->
+                harm.violations().stream().filter(one -> !one.isOfOneInput()).forEach(all::add));
+        harms.stream()
+                .skip(timely.size())
+                .filter(harm ->
+                        harm.violations().stream().noneMatch(one -> one.isOfOneInput() && wrong.contains(one.number())))
+                .forEach(harm ->
+                        run.coverage.cameLate(harm.violations().get(0).cause().trial()));
+        return all;
+    }
+}

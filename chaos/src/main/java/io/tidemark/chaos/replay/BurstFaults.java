@@ -1,0 +1,286 @@
+package io.tidemark.chaos.replay;
+
+import io.tidemark.chaos.engine.injection.ApplicationProfile;
+import io.tidemark.chaos.engine.injection.FaultInjector;
+import io.tidemark.chaos.engine.injection.Leaders;
+import io.tidemark.chaos.engine.injection.StepFault;
+import io.tidemark.chaos.engine.injection.StepFaults;
+import io.tidemark.chaos.engine.injection.Trial;
+import io.tidemark.chaos.engine.injection.Workload;
+import io.tidemark.chaos.engine.plan.FaultSelection;
+import io.tidemark.chaos.engine.plan.TrialPlan;
+import io.tidemark.chaos.engine.traffic.Step;
+import io.tidemark.chaos.engine.traffic.Timing;
+import io.tidemark.chaos.engine.traffic.Traffic;
+import io.tidemark.chaos.engine.traffic.Trigger;
+import io.tidemark.chaos.engine.traffic.TriggeredRequest;
+import io.tidemark.chaos.engine.traffic.WorkCycle;
+import io.tidemark.chaos.judge.exact.ReplayHistory.Fault;
+import io.tidemark.chaos.judge.report.Coverage;
+import io.tidemark.chaos.judge.report.Moment;
+import io.tidemark.chaos.judge.report.Report;
+import io.tidemark.chaos.judge.report.TrialResult;
+import io.tidemark.chaos.judge.report.TrialResult.Outcome;
+import io.tidemark.chaos.time.SystemTime;
+import io.tidemark.requests.ClientFault;
+import io.tidemark.state.PartitionState;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses the faults for one burst, injects one in each run, and keeps what has happened. */
+public final class BurstFaults {
+
+    private final Burst burst;
+    private final int stages;
+    private final Predicate<Object> isRepetition;
+    private final Runnable sendRest;
+    private final TrialPlan plan;
+    private final Coverage coverage = new Coverage();
+    private final Map<String, Injected> injected = new HashMap<>();
+    private List<ApplicationProfile> profiles = List.of();
+    private Set<String> replicated = Set.of();
+    private Optional<Trial> trial = Optional.empty();
+    private Optional<Trigger> trigger = Optional.empty();
+
+    /** The last trial. It shows state that is only in memory, which a kill after a whole burst leaves unused. */
+    private Optional<Trial> betweenRecords = Optional.empty();
+
+    private boolean splitsInput;
+    private @Nullable TrialResult result;
+    private @Nullable FaultInjector injector;
+    private BooleanSupplier isAllOut = () -> false;
+    private Duration latency = Duration.ZERO;
+    private Map<Step, Integer> outputs = Map.of();
+    private long openNanos;
+    private long inputNanos;
+    private boolean isOver;
+
+    /** What explains the harm of a trial. */
+    record Injected(Trial trial, WorkCycle cycle, List<String> code, List<Moment> way, boolean hasRestarted) {}
+
+    /**
+     * @param stages the number of instances that the test has
+     * @param sendRest sends the records that the open run has kept back
+     */
+    BurstFaults(Burst burst, int stages, Predicate<Object> isRepetition, Runnable sendRest) {
+        this.burst = burst;
+        this.stages = stages;
+        this.isRepetition = isRepetition;
+        this.sendRest = sendRest;
+        this.plan =
+                new TrialPlan(() -> profiles, new FaultSelection(StepFaults.byDefault(), OptionalInt.empty(), "", ""));
+    }
+
+    Optional<Fault> next(Traffic last) {
+        boolean isFirst = profiles.isEmpty();
+        // A single instance gets a second one for the faults that need it.
+        profiles = IntStream.range(0, stages)
+                .mapToObj(stage -> new ApplicationProfile(
+                        last.cycle(stage), stages == 1 ? List.of(0, 1) : List.of(stage), false, replicated, true))
+                .toList();
+        if (isFirst && isRepetition.test(shape())) {
+            return Optional.empty();
+        }
+        openNanos = SystemTime.nanos();
+        trial = plan.next(false);
+        while (trial.filter(one -> one.fault().has(StepFault.Trait.NEEDS_FURTHER_INPUT))
+                .isPresent()) {
+            coverage.notTried(trial.get().name(), "needs more input than a test sends");
+            trial = plan.next(false);
+        }
+        if (trial.filter(BurstFaults::killsAfterCommit).isPresent()
+                && burst.input().size() > 1) {
+            Trial kill = trial.get();
+            betweenRecords = Optional.of(new Trial(kill.fault(), kill.step(), null, "a kill between two records"));
+        }
+        splitsInput = trial.isEmpty() && betweenRecords.isPresent();
+        if (splitsInput) {
+            trial = betweenRecords;
+            betweenRecords = Optional.empty();
+        }
+        isOver = trial.isEmpty();
+        return trial.map(one -> new Fault(
+                one.name(),
+                one.fault().kind().name(),
+                one.step().isOutput() ? one.step().target() : "",
+                one.fault().kind() == ClientFault.FAILED_SEND));
+    }
+
+    private static boolean killsAfterCommit(Trial trial) {
+        return trial.isKill()
+                && trial.fault().has(StepFault.Trait.AT_RESPONSE)
+                && trial.step().isCommit();
+    }
+
+    /** Returns true if the next trial gets a part of the input first, and the rest after its fault. */
+    boolean splitsInput() {
+        return splitsInput;
+    }
+
+    /** Returns true while the other records must wait for that fault. An application that commits by count never comes to it. */
+    boolean awaitsFirstCommit() {
+        return splitsInput && !hasBegun() && !SystemTime.hasPassed(Timing.COMMIT_INTERVAL.plus(latency), inputNanos);
+    }
+
+    /** Returns what two bursts must have in common to show the same. */
+    private Object shape() {
+        return List.of(
+                burst.topics(),
+                UntestedMistakes.of(burst.input()),
+                profiles.stream()
+                        .map(profile -> Set.copyOf(profile.cycle().steps()))
+                        .toList());
+    }
+
+    /** Returns true if the next trial starts a second instance, as an orchestrator does when one hangs. */
+    boolean needsPeer() {
+        return stages == 1
+                && trial.map(one -> one.fault().kind())
+                        .filter(kind -> kind == ClientFault.REBALANCE
+                                || (kind == ClientFault.NEW_MEMBER
+                                        && profiles.get(0).cycle().membership() != WorkCycle.Membership.CLASSIC))
+                        .isPresent();
+    }
+
+    /** Arms the fault, or learns the steps in a run without one. */
+    void begin(RunningCopy run) {
+        result = null;
+        outputs = run.traffic.answeredOutputs();
+        if (trial.isEmpty()) {
+            run.traffic.learn(true);
+            replicated = Leaders.movable(run.copy).stream()
+                    .map(PartitionState::topic)
+                    .collect(Collectors.toSet());
+            return;
+        }
+        FaultInjector armed = new FaultInjector(run.copy, run.instances, run.traffic, run.waits, new Input());
+        injector = armed;
+        run.instances.noteConsumerThreads();
+        trigger = Optional.of(armed.arm(trial.get(), hit -> {}));
+    }
+
+    void onInput() {
+        inputNanos = SystemTime.nanos();
+    }
+
+    /** Measures how long the application takes for its first writes. A poller writes on and on. */
+    void onLook(Traffic traffic) {
+        if (trial.isEmpty() && inputNanos != 0) {
+            Map<Step, Integer> now = traffic.answeredOutputs();
+            if (!now.keySet().equals(outputs.keySet())) {
+                latency = SystemTime.since(inputNanos);
+            }
+            outputs = now;
+        }
+    }
+
+    boolean hasBegun() {
+        return trigger.flatMap(Trigger::hit).isPresent();
+    }
+
+    void endFault(RunningCopy run, BooleanSupplier hasFinished) {
+        Trial begun = trial.orElseThrow();
+        TriggeredRequest hit = trigger.flatMap(Trigger::hit).orElseThrow();
+        isAllOut = hasFinished;
+        List<Integer> peers = run.instances.peersOf(hit.instance());
+        try {
+            if (begun.fault().kind() == ClientFault.REBALANCE) {
+                peers.forEach(run.instances::start);
+            }
+        } catch (RuntimeException e) {
+            result = begun.result(
+                    false, Outcome.COULD_NOT_RUN, "a second instance does not start: " + RecordedTest.reasonOf(e));
+            peers.forEach(run.instances::crash);
+            run.traffic.healAll();
+            return;
+        }
+        result = run.instances.disturb(hit.instance(), () -> Objects.requireNonNull(injector)
+                .end(begun, hit, begun.step().isOutput()));
+        peers.forEach(run.instances::leave);
+        run.instances.start(hit.instance());
+    }
+
+    /** Ends a run. Returns true if its fault was injected. */
+    boolean end(RunningCopy run) {
+        run.traffic.disarm();
+        inputNanos = 0;
+        if (trial.isEmpty()) {
+            run.traffic.learn(false);
+            return false;
+        }
+        Trial ending = trial.get();
+        Optional<TriggeredRequest> hit = trigger.flatMap(Trigger::hit);
+        TrialResult ended = result;
+        if (ended == null) {
+            // It may have begun since the last look.
+            run.traffic.healAll();
+            plan.missed(ending);
+            ended = ending.missed(ending.step().isOutput());
+        }
+        OriginalRecords.Sent first = burst.first();
+        injected.put(
+                ending.name(),
+                new Injected(
+                        ending,
+                        run.traffic.cycle(ending.step().stage()),
+                        hit.map(TriggeredRequest::code).orElse(List.of()),
+                        run.traffic
+                                .journal()
+                                .traceOf(
+                                        first.partition().toString(),
+                                        first.record().offset(),
+                                        ending.name()),
+                        run.instances.starts() > stages));
+        coverage.add(ended.since(openNanos));
+        trial = Optional.empty();
+        trigger = Optional.empty();
+        splitsInput = false;
+        return ended.wasInjected();
+    }
+
+    Optional<Injected> named(String name) {
+        return Optional.ofNullable(injected.get(name));
+    }
+
+    /** Returns what was tried and what was not. */
+    Report report() {
+        if (isOver) {
+            plan.reportRest(coverage, false);
+        }
+        return coverage.report("", 0, 0, List.of());
+    }
+
+    /** A fault gets further records only once: those of the burst that were kept back. */
+    private final class Input implements Workload {
+        @Override
+        public void sendMore() {
+            sendRest.run();
+        }
+
+        @Override
+        public boolean isSingle() {
+            return burst.input().size() == 1;
+        }
+
+        @Override
+        public boolean isAllOut() {
+            return isAllOut.getAsBoolean();
+        }
+
+        @Override
+        public Duration duration() {
+            return latency;
+        }
+    }
+}

@@ -1,0 +1,271 @@
+package io.tidemark.chaos.replay;
+
+import io.tidemark.chaos.engine.traffic.Timing;
+import io.tidemark.chaos.engine.traffic.TopicTraffic;
+import io.tidemark.chaos.engine.traffic.Traffic;
+import io.tidemark.chaos.judge.exact.Outcome;
+import io.tidemark.chaos.judge.exact.ReplayHistory.Fault;
+import io.tidemark.chaos.replay.OriginalRecords.Sent;
+import io.tidemark.chaos.replay.loop.ReplayDriver;
+import io.tidemark.chaos.stores.Preparation;
+import io.tidemark.chaos.time.SystemTime;
+import io.tidemark.errors.ClusterException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Replays one burst of input on copies of the cluster. */
+final class ClusterReplayDriver implements ReplayDriver {
+    /** Asking the coordinators takes time, so a look repeats the last backlog within this time unless something has happened. */
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(40);
+
+    final BurstFaults trials;
+    private final ReplayEnvironment environment;
+    private final Burst burst;
+    private final ClusterCopies copies;
+    private final OutcomeReader outcomes;
+    private final StoreChanges tables;
+    private final Lag lag = new Lag();
+    private @Nullable RunningCopy run;
+    private Optional<Traffic> lastTraffic = Optional.empty();
+    private Optional<Outcome> original = Optional.empty();
+    private Deque<List<Sent>> portions = new ArrayDeque<>();
+    private Set<String> backlog = Set.of();
+    private boolean isUndisturbed;
+    private boolean isFirst = true;
+    private int firstCall;
+    private long lookNanos;
+    private long work;
+    private long preparations;
+
+    /** @param isRepetition tells from the steps whether an earlier test has caused the same */
+    ClusterReplayDriver(
+            ReplayEnvironment environment,
+            Burst burst,
+            ClusterCopies copies,
+            StoreChanges tables,
+            Predicate<Object> isRepetition) {
+        this.environment = environment;
+        this.burst = burst;
+        this.copies = copies;
+        this.tables = tables;
+        this.outcomes = new OutcomeReader(environment.cluster().services().all(), environment.stores(), burst);
+        this.trials = new BurstFaults(burst, environment.factories().size(), isRepetition, this::send);
+    }
+
+    /** The application reads none of the records of the burst. */
+    static final class NoInput extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
+    /** The application has not found its stores as they were before the input. The burst must be replayed from its beginning. */
+    static final class NotPrepared extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
+    /** @param isOver true if the application has had its chance to reach further tables */
+    private void requirePrepared(boolean isOver) {
+        environment.guard().check();
+        Preparation stores = environment.guard().preparation();
+        if (stores == Preparation.REPEAT || (isOver && stores == Preparation.REPEAT_AFTER_INPUT)) {
+            throw new NotPrepared();
+        }
+    }
+
+    private RunningCopy run() {
+        return Objects.requireNonNull(run);
+    }
+
+    @Override
+    public Outcome original() {
+        return original.orElseGet(() -> outcomes.ofOwnRun(tables));
+    }
+
+    @Override
+    public Optional<Fault> nextFault() {
+        return trials.next(lastTraffic.orElseThrow());
+    }
+
+    @Override
+    public void open(Pace pace, Optional<Fault> fault) {
+        isUndisturbed = fault.isEmpty();
+        portions = trials.splitsInput() ? burst.firstAndRest() : burst.portions(pace);
+        open(fault.map(Fault::name).orElse("without a fault"));
+    }
+
+    @Override
+    public void openFor(Set<Integer> input) {
+        isUndisturbed = false;
+        portions = new ArrayDeque<>(
+                List.of(input.stream().sorted().map(burst.input()::get).toList()));
+        open("without the input of the dead letters");
+    }
+
+    private void open(String name) {
+        environment.output().beginLog(name);
+        outcomes.forgetRecords();
+        environment.stores().restore(burst.start().stores());
+        RunningCopy opened = new RunningCopy(copies.open(), lastTraffic, environment.patience(), environment.guard());
+        run = opened;
+        lastTraffic = Optional.of(opened.traffic);
+        work = -1;
+        List<Integer> first = environment.factories().stream()
+                .map(factory -> opened.instances.add(
+                        trials.needsPeer() ? 2 : 1, new RestartingFactory(factory, opened, tables)))
+                .toList();
+        tables.follow(opened.traffic);
+        first.forEach(opened.instances::start);
+    }
+
+    @Override
+    public Status look() {
+        RunningCopy now = run();
+        now.copy.requireNoHalt();
+        requirePrepared(now.hasOutcome() && work >= 0 && backlog.isEmpty());
+        // An application whose request waits for an undo is not idle.
+        preparations += environment.guard().preparation() == Preparation.RUNNING ? 1 : 0;
+        now.instances.supervise(!backlog.isEmpty());
+        Traffic traffic = now.traffic;
+        long done = preparations
+                + traffic.fetches()
+                + traffic.topics().written().values().stream()
+                        .mapToLong(Long::longValue)
+                        .sum()
+                + traffic.journal().advances()
+                + traffic.services().callCount();
+        if (done != work || SystemTime.hasPassed(BETWEEN_LOOKS, lookNanos)) {
+            backlog = backlogOf(now);
+            lookNanos = SystemTime.nanos();
+        }
+        work = done;
+        trials.onLook(traffic);
+        boolean isReady = now.instances.running().stream()
+                        .anyMatch(started ->
+                                traffic.of(started.instance()).group().hasPolled())
+                && traffic.groups().areStable(now.instances::isAway, true);
+        return new Status(
+                isReady, trials.hasBegun(), backlog, work, traffic.services().exchanges());
+    }
+
+    private Set<String> backlogOf(RunningCopy now) {
+        try {
+            return lag.of(
+                    now, burst.topics().isEmpty() ? Set.of(burst.first().topic()) : burst.topics(), isUndisturbed);
+        } catch (ClusterException e) {
+            return Set.of("a coordinator is away");
+        }
+    }
+
+    @Override
+    public void begin() {
+        RunningCopy now = run();
+        environment.guard().beforeInput();
+        requirePrepared(false);
+        tables.begin(burst.start().stores(), now.traffic.fetches() > 0);
+        if (isUndisturbed) {
+            environment.guard().onInputWithoutFault();
+        }
+        now.beginOutcome();
+        firstCall = now.traffic.services().callCount();
+        trials.begin(now);
+    }
+
+    @Override
+    public boolean send() {
+        if (!isFirst && portions.isEmpty()) {
+            // The fault has asked for the last portion already.
+            return false;
+        }
+        if (portions.size() == 1 && trials.awaitsFirstCommit()) {
+            return true;
+        }
+        List<Sent> portion = isFirst ? burst.discover(this::isInput) : portions.removeFirst();
+        if (burst.input().isEmpty()) {
+            throw new NoInput();
+        }
+
+        run().send(portion);
+        trials.onInput();
+        work = -1;
+        return isFirst ? burst.hasCandidates() : !portions.isEmpty();
+    }
+
+    /** Returns true if the application reads a topic, and has not written it. */
+    boolean isInput(String topic) {
+        TopicTraffic topics = lastTraffic.orElseThrow().topics();
+        return topics.isRead(topic)
+                && !topics.isInternal(topic)
+                && !topics.written().containsKey(topic);
+    }
+
+    @Override
+    public void endFault(BooleanSupplier isAllOut) {
+        trials.endFault(run(), isAllOut);
+        work = -1;
+    }
+
+    @Override
+    public void restart() {
+        run().instances.restartAll();
+        work = -1;
+    }
+
+    @Override
+    public Outcome read() {
+        return outcomes.of(run(), tables.changes(), firstCall, isUndisturbed);
+    }
+
+    @Override
+    public End close() {
+        RunningCopy now = run();
+        boolean wasInjected = trials.end(now);
+        now.instances.stopAll();
+        now.traffic.gateways().requireAlive();
+        requirePrepared(true);
+        now.waits.until(Timing.MOMENT, () -> now.logs.partitions().stream()
+                .allMatch(partition -> partition.highWatermark().equals(partition.lastStableOffset())));
+        Outcome outcome = outcomes.of(now, tables.finalChanges(), firstCall, isUndisturbed);
+        environment.stores().requireNoOtherWriter();
+        if (isFirst) {
+            isFirst = false;
+            burst.settle(this::isInput);
+            original = Optional.of(outcomes.ofOwnRun(tables, outcome));
+        }
+        abandon();
+        return new End(outcome, wasInjected);
+    }
+
+    /** Runs replays. A request that the guard has held back is the cause of any failure of the application. */
+    void guarding(Runnable replays) {
+        try {
+            replays.run();
+        } catch (RuntimeException e) {
+            if (run != null) {
+                requirePrepared(true);
+            }
+            throw e;
+        }
+    }
+
+    /** Returns what the comparison with the own run has assumed. */
+    Set<String> reliedOn() {
+        return outcomes.reliedOn();
+    }
+
+    /** Ends the run that is open, if there is one. */
+    void abandon() {
+        RunningCopy open = run;
+        run = null;
+        if (open != null) {
+            open.close();
+            environment.guard().onApplicationEnded();
+        }
+    }
+}

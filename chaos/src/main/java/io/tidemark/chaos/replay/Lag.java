@@ -1,0 +1,82 @@
+package io.tidemark.chaos.replay;
+
+import io.tidemark.chaos.engine.instances.StartedInstance;
+import io.tidemark.chaos.engine.traffic.WorkCycle;
+import io.tidemark.effects.Subjects;
+import io.tidemark.state.GroupState;
+import io.tidemark.state.PartitionState;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Finds what the instances of a run have not fetched or committed yet. */
+final class Lag {
+    /** The groups that have committed in a run without a fault. One that assigns its partitions itself has no members. */
+    private final Set<String> committing = new HashSet<>();
+
+    /**
+     * Returns the backlog, as the loop needs it.
+     *
+     * @param inputTopics those that an instance must read
+     */
+    Set<String> of(RunningCopy run, Set<String> inputTopics, boolean isUndisturbed) {
+        Set<String> backlog = new TreeSet<>();
+        List<StartedInstance> startedInstances = run.instances.running();
+        List<GroupState> groups = groupsOf(run, startedInstances, isUndisturbed);
+        for (PartitionState partition : run.logs.partitions()) {
+            String name = partition.name();
+            if (partition.highWatermark().isEmpty()
+                    || !partition.highWatermark().equals(partition.lastStableOffset())) {
+                backlog.add("unstable " + name);
+            }
+            boolean isCommitted = false;
+            for (GroupState group : groups) {
+                Long committed = group.committed().get(name);
+                if (committed != null || group.assigned().contains(name)) {
+                    boolean lags = run.logs.endOf(partition) > (committed == null ? run.startOf(partition) : committed);
+                    isCommitted |= committed != null && !lags;
+                    if (lags) {
+                        backlog.add(Subjects.stable(group.groupId()) + " in " + name);
+                    }
+                }
+            }
+            if (inputTopics.contains(partition.topic()) && !isFetched(run, startedInstances, partition, isCommitted)) {
+                backlog.add("unfetched " + name);
+            }
+        }
+        return backlog;
+    }
+
+    private List<GroupState> groupsOf(RunningCopy run, List<StartedInstance> startedInstances, boolean isUndisturbed) {
+        List<String> existing = run.copy.groupIds();
+        if (isUndisturbed) {
+            existing.stream().filter(run.traffic.groups()::commitsFor).forEach(committing::add);
+        }
+        Set<String> ids = new TreeSet<>(committing);
+        startedInstances.forEach(started -> ids.addAll(run.traffic.gateways().call(started.gateway()::groups)));
+        return ids.stream()
+                .filter(existing::contains)
+                .flatMap(id -> run.copy.group(id).snapshotIfPresent().stream())
+                .toList();
+    }
+
+    /** A share consumer names no offset. */
+    private static boolean isFetched(
+            RunningCopy run, List<StartedInstance> startedInstances, PartitionState partition, boolean isCommitted) {
+        long end = run.logs.endOf(partition);
+        return run.traffic.topics().isRead(partition.topic())
+                && (isCommitted
+                        || startedInstances.stream()
+                                .anyMatch(started -> run.traffic
+                                                        .of(started.instance())
+                                                        .group()
+                                                        .membership()
+                                                == WorkCycle.Membership.SHARE
+                                        ? end <= run.startOf(partition)
+                                                || run.traffic.journal().hasDelivered(Map.of(partition.name(), end))
+                                        : run.traffic.deliveries().position(started.gateway(), partition.name())
+                                                >= end));
+    }
+}

@@ -1,0 +1,132 @@
+package io.tidemark.chaos.replay;
+
+import io.tidemark.Cluster;
+import io.tidemark.ClusterSecrets;
+import io.tidemark.chaos.engine.report.RunOutput;
+import io.tidemark.chaos.judge.replay.ReplayedApplication;
+import io.tidemark.chaos.judge.replay.TestResult;
+import io.tidemark.chaos.judge.report.Policy;
+import io.tidemark.chaos.replay.loop.CannotReplay;
+import io.tidemark.chaos.stores.CannotRestore;
+import io.tidemark.secrets.Secrets;
+import io.tidemark.spi.TestReplayer;
+import io.tidemark.spi.TestReplayer.Demands;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** One test from its start: records it, checks that it can be replayed, and judges the result by its annotation. */
+final class RecordedTest implements TestReplayer.Recording {
+    private static final Demands NONE = new Demands(Set.of(), false, Set.of(), Set.of(), false);
+    private static final int MOST_CAUSES = 20;
+
+    /** Guarded by the suite. */
+    boolean isReplaying;
+
+    private final TestReplayer.Test test;
+    private final SuiteReplays suite;
+    private final Cluster cluster;
+    private final OriginalRun own;
+    private Optional<ReplayedApplication> ofFramework = Optional.empty();
+
+    RecordedTest(TestReplayer.Test test, Supplier<Optional<ReplayedApplication>> framework, SuiteReplays suite) {
+        this.test = test;
+        this.suite = suite;
+        this.cluster = test.clusters().get(0);
+        this.own = new OriginalRun(cluster);
+        if (test.clusters().size() > 1) {
+            own.refuse("it has " + test.clusters().size() + " clusters");
+        } else if (!cluster.clientConfig()
+                .getOrDefault("security.protocol", "PLAINTEXT")
+                .equals("PLAINTEXT")) {
+            own.refuse("its cluster has security, which a copy lacks");
+        }
+        own.attempt(stores -> {
+            test.databases().forEach((name, login) -> stores.addDatabase(name, login::getConnection));
+            test.stores().forEach(store -> stores.addOwn(store.name(), store.rows(), store.reset()));
+            ofFramework = framework.get();
+            applications().forEach(application -> application.addStoresTo(stores));
+        });
+    }
+
+    /** What a test starts itself takes the place of the application of its framework. */
+    private List<ReplayedApplication> applications() {
+        List<ReplayedApplication> started = StartedApplications.of(cluster).running();
+        return started.isEmpty() ? ofFramework.stream().toList() : started;
+    }
+
+    boolean shares(TestReplayer.Test other) {
+        return other.clusters().contains(cluster);
+    }
+
+    void onCompany() {
+        own.refuse("another test has used its cluster at the same time. Run it alone, with @Isolated");
+    }
+
+    /** Returns the message of a failure, with that of its deepest cause. */
+    static String reasonOf(Throwable failure) {
+        if (failure instanceof CannotReplay || failure instanceof CannotRestore) {
+            return String.valueOf(failure.getMessage());
+        }
+        Throwable root = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MOST_CAUSES)
+                .reduce(failure, (outer, inner) -> inner);
+        String text = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+        return Secrets.UNKNOWN.hide(text.contains(String.valueOf(root.getMessage())) ? text : text + ": " + root);
+    }
+
+    @Override
+    public void replay() {
+        TestResult result = result();
+        suite.add(result);
+        test.demands()
+                .filter(demands -> own.hasWrites() || demands.needsInput())
+                .filter(demands ->
+                        !result.obstacle().isEmpty() || !result.unmet(demands).isEmpty())
+                .ifPresent(demands -> {
+                    throw new AssertionError(ResultText.failure(result, demands));
+                });
+    }
+
+    /** Replays the test, and returns what that has shown. Call it once, when the test has passed. */
+    TestResult result() {
+        suite.beginReplay(this);
+        String name = test.name().replaceFirst("^([a-z_][^.]*\\.)+(?=.*\\.)", "");
+        String obstacle = obstacle();
+        if (!obstacle.isEmpty()) {
+            return new TestResult(name, List.of(), obstacle, "");
+        }
+        try (RunOutput output =
+                new RunOutput(new Policy(true, Set.of()), () -> ClusterSecrets.of(cluster), test::name)) {
+            output.print("Tidemark replays " + name);
+            TestResult result = new TestReplay(test, own, applications(), suite.firstTests(), output).play(name);
+            String page = output.publish(
+                            test.name(), result.report(test.demands().orElse(NONE)), summary -> {})
+                    .page();
+            return new TestResult(name, result.bursts(), result.obstacle(), page);
+        }
+    }
+
+    private String obstacle() {
+        if (!own.hasWrites()) {
+            return "it sends no record";
+        }
+        if (cluster.isClosed()) {
+            return "it has closed its cluster";
+        }
+        return own.obstacle().isEmpty() && applications().isEmpty()
+                ? "no application of it can be started again. In a @SpringBootTest, add io.tidemark:tidemark-fixture-spring."
+                        + " Otherwise start it with a parameter TestedApplication, and leave it running"
+                : own.obstacle();
+    }
+
+    @Override
+    public void close() {
+        try (own) {
+            suite.end(this);
+        }
+    }
+}

@@ -1,0 +1,23 @@
+package io.tidemark.chaos.replay;
+
+import io.tidemark.Cluster;
+import io.tidemark.chaos.engine.report.RunOutput;
+import io.tidemark.chaos.judge.restore.SavedStores;
+import io.tidemark.chaos.judge.run.Program;
+import io.tidemark.chaos.stores.StoreGuard;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * What all replays of one test share.
+ *
+ * @param cluster that of the test
+ * @param factories one for each instance that the test has
+ */
+record ReplayEnvironment(
+        Cluster cluster,
+        List<Program.Factory> factories,
+        SavedStores stores,
+        StoreGuard guard,
+        RunOutput output,
+        Duration patience) {}

@@ -1,0 +1,159 @@
+package io.tidemark.chaos.replay;
+
+import io.tidemark.Cluster;
+import io.tidemark.broker.protocol.ApiKey;
+import io.tidemark.chaos.engine.instances.Instances;
+import io.tidemark.chaos.engine.instances.SupervisedWaits;
+import io.tidemark.chaos.engine.traffic.Traffic;
+import io.tidemark.chaos.engine.traffic.WorkFilter;
+import io.tidemark.chaos.gateway.Gateway;
+import io.tidemark.chaos.gateway.Gateways;
+import io.tidemark.chaos.gateway.service.Witness;
+import io.tidemark.chaos.replay.OriginalRecords.Sent;
+import io.tidemark.chaos.replay.loop.CannotReplay;
+import io.tidemark.state.PartitionState;
+import io.tidemark.state.ReplicaRecord;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+
+/** One replay: a copy of the cluster, and new instances of the application behind their gateways. */
+final class RunningCopy implements AutoCloseable {
+    /** Shorter than the timeout of a request. */
+    private static final Duration LONGEST_HOLD = Duration.ofSeconds(25);
+
+    final Cluster copy;
+    final CommittedRecords logs;
+    final Traffic traffic;
+    final Instances instances;
+    final SupervisedWaits waits;
+
+    /** The offset at which the outcome begins in each partition. */
+    private final Map<String, Long> starts = new HashMap<>();
+
+    private final Set<String> sentOffsets = new HashSet<>();
+    private final Producer<byte[], byte[]> producer;
+    private final Gateways gateways;
+    private final Set<Gateway> starting = ConcurrentHashMap.newKeySet();
+    private boolean hasOutcome;
+
+    /**
+     * @param earlier the traffic of the last run, with the steps that are known
+     * @param guard sees each request to a service last
+     */
+    RunningCopy(Cluster copy, Optional<Traffic> earlier, Duration patience, Witness guard) {
+        this.copy = copy;
+        this.logs = new CommittedRecords(copy);
+        this.gateways = new Gateways(copy);
+        this.traffic =
+                earlier.map(last -> new Traffic(gateways, last)).orElseGet(() -> new Traffic(gateways, WorkFilter.ALL));
+        this.instances = new Instances(new Instances.Setup(0, patience, false, false, true), traffic, note -> {});
+        this.waits = new SupervisedWaits(() -> {
+            copy.requireNoHalt();
+            instances.supervise(true);
+        });
+        // It lingers until the flush, so that a portion is one batch in each partition.
+        this.producer = copy.clients()
+                .producer(
+                        byte[].class,
+                        byte[].class,
+                        Map.of("linger.ms", "10000", "batch.size", "1000000", "enable.idempotence", "false"));
+        gateways.shortenFetches();
+        gateways.shortenWaits();
+        gateways.witness(guard);
+        gateways.intercept(exchange -> {
+            traffic.on(exchange);
+            if (starting.contains(exchange.gateway()) && exchange.apiKey() == ApiKey.FETCH && !exchange.isAnswered()) {
+                exchange.hold();
+            }
+        });
+    }
+
+    /** Holds the fetches of an instance while it starts. One that needs records to start gets them after a while. */
+    void withoutInput(Gateway gateway, Runnable start) {
+        Runnable release = () -> {
+            if (starting.remove(gateway)) {
+                gateway.resume();
+            }
+        };
+        starting.add(gateway);
+        gateways.schedule(LONGEST_HOLD, release);
+        try {
+            start.run();
+        } finally {
+            gateways.run(release);
+        }
+    }
+
+    boolean hasOutcome() {
+        return hasOutcome;
+    }
+
+    /** Leaves all records so far out of the outcome. */
+    void beginOutcome() {
+        hasOutcome = true;
+        logs.partitions()
+                .forEach(partition ->
+                        starts.put(partition.name(), partition.highWatermark().orElse(0)));
+    }
+
+    /** Returns {@link Long#MAX_VALUE} until the outcome has begun. */
+    long startOf(PartitionState partition) {
+        return starts.getOrDefault(partition.name(), hasOutcome ? 0 : Long.MAX_VALUE);
+    }
+
+    /** Returns the records that the application has written since the outcome began. */
+    List<ReplicaRecord> outputOf(PartitionState partition) {
+        return partition.highWatermark().orElse(Long.MAX_VALUE) <= startOf(partition)
+                ? List.of()
+                : logs.of(partition).stream()
+                        .filter(record -> record.offset() >= startOf(partition)
+                                && !sentOffsets.contains(partition.name() + "@" + record.offset()))
+                        .toList();
+    }
+
+    void send(List<Sent> portion) {
+        List<Future<RecordMetadata>> results =
+                portion.stream().map(RunningCopy::copyOf).map(producer::send).toList();
+        producer.flush();
+        try {
+            for (Future<RecordMetadata> result : results) {
+                RecordMetadata at = result.get();
+                sentOffsets.add(at.topic() + "-" + at.partition() + "@" + at.offset());
+            }
+        } catch (ExecutionException e) {
+            throw new CannotReplay("a copy of the cluster refuses its input: " + e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CannotReplay("its thread was interrupted");
+        }
+    }
+
+    private static ProducerRecord<byte[], byte[]> copyOf(Sent sent) {
+        ReplicaRecord record = sent.record();
+        ProducerRecord<byte[], byte[]> copy = new ProducerRecord<>(
+                sent.topic(), sent.partition().partition(), record.timestampMs(), record.key(), record.value());
+        record.headers().forEach(header -> copy.headers().add(header.name(), header.value()));
+        return copy;
+    }
+
+    /** Kills the instances that still run. */
+    @Override
+    public void close() {
+        try (copy;
+                gateways) {
+            instances.close();
+            logs.noteSecrets(this::startOf);
+        }
+    }
+}

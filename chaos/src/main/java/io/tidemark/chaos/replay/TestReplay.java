@@ -1,0 +1,274 @@
+package io.tidemark.chaos.replay;
+
+import io.tidemark.Cluster;
+import io.tidemark.ClusterAccount;
+import io.tidemark.ClusterRecording;
+import io.tidemark.broker.disk.TemporaryFolder;
+import io.tidemark.chaos.engine.TrialLoop;
+import io.tidemark.chaos.engine.instances.SupervisedWaits;
+import io.tidemark.chaos.engine.report.RunOutput;
+import io.tidemark.chaos.engine.traffic.Timing;
+import io.tidemark.chaos.judge.exact.Expectation;
+import io.tidemark.chaos.judge.exact.Guarantees;
+import io.tidemark.chaos.judge.exact.ReplayHistory;
+import io.tidemark.chaos.judge.exact.Target;
+import io.tidemark.chaos.judge.replay.BurstResult;
+import io.tidemark.chaos.judge.replay.ReplayedApplication;
+import io.tidemark.chaos.judge.replay.TestResult;
+import io.tidemark.chaos.judge.report.Coverage;
+import io.tidemark.chaos.judge.report.Gap;
+import io.tidemark.chaos.judge.report.Question;
+import io.tidemark.chaos.judge.report.Report;
+import io.tidemark.chaos.judge.restore.SavedStores;
+import io.tidemark.chaos.judge.restore.StoreGuards;
+import io.tidemark.chaos.judge.run.DatabaseLogins;
+import io.tidemark.chaos.judge.run.RunScope;
+import io.tidemark.chaos.replay.OriginalRun.Moment;
+import io.tidemark.chaos.replay.loop.CannotReplay;
+import io.tidemark.chaos.replay.loop.ReplaySequence;
+import io.tidemark.secrets.Secrets;
+import io.tidemark.spi.TestReplayer;
+import io.tidemark.spi.TestReplayer.Demands;
+import io.tidemark.state.GroupState;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
+
+/** Pauses the application of a test that has passed, runs the loop for each burst of its input, and leaves all as it was. */
+final class TestReplay {
+    /** The wait for work that the test has not waited for. An offset that a timer commits may take longer. */
+    private static final Duration LATE_WORK = Duration.ofSeconds(2);
+
+    /** Each repetition knows more tables than the one before, so only generated names of tables lead this far. */
+    private static final int MOST_REPETITIONS = 50;
+
+    private final TestReplayer.Test test;
+    private final Cluster cluster;
+    private final OriginalRun own;
+    private final List<ReplayedApplication> applications;
+    private final Map<Object, String> firstTests;
+    private final RunOutput output;
+    private final StoreChanges tables;
+    private final SupervisedWaits waits;
+    private final List<BurstResult> results = new ArrayList<>();
+
+    /** @param firstTests the first test of the run that has caused each set of steps */
+    TestReplay(
+            TestReplayer.Test test,
+            OriginalRun own,
+            List<ReplayedApplication> applications,
+            Map<Object, String> firstTests,
+            RunOutput output) {
+        this.test = test;
+        this.cluster = test.clusters().get(0);
+        this.own = own;
+        this.applications = applications;
+        this.firstTests = firstTests;
+        this.output = output;
+        this.tables = new StoreChanges(own.stores);
+        this.waits = new SupervisedWaits(cluster::requireNoHalt);
+    }
+
+    TestResult play(String name) {
+        String obstacle = "";
+        try {
+            awaitOwnWork();
+            new CommittedRecords(cluster).noteSecrets(partition -> 0);
+            Set<String> reading = readingGroups();
+            Set<String> paused = new HashSet<>();
+            try (RunScope scope = new RunScope(cluster, true);
+                    TemporaryFolder folder = TemporaryFolder.create(Path.of(System.getProperty("java.io.tmpdir")));
+                    Finish unused = own.stores::finish) {
+                applications.forEach(application -> application.pause(scope));
+                paused.addAll(reading);
+                paused.removeAll(readingGroups());
+                playBursts(name, scope, folder.path());
+            } finally {
+                // A later test may send at once to a consumer that begins at the latest offset.
+                if (applications.stream().allMatch(ReplayedApplication::resumes)) {
+                    waits.until(Timing.REBALANCE, () -> readingGroups().containsAll(paused));
+                }
+            }
+        } catch (IOException | RuntimeException | LinkageError e) {
+            obstacle = Stream.concat(Stream.of(e), Stream.of(e.getSuppressed()))
+                    .map(RecordedTest::reasonOf)
+                    .distinct()
+                    .collect(Collectors.joining(". Also, "));
+            StringWriter trace = new StringWriter();
+            e.printStackTrace(new PrintWriter(trace));
+            LoggerFactory.getLogger(TestReplay.class)
+                    .debug("{} is not replayed to its end: {}", name, Secrets.KNOWN.hide(trace.toString()));
+        }
+        if (obstacle.isEmpty() && results.isEmpty()) {
+            obstacle = "its application reads none of the records that it sends";
+        }
+        return new TestResult(name, results, obstacle, "");
+    }
+
+    private interface Finish extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    private void awaitOwnWork() {
+        waits.until(
+                LATE_WORK,
+                () -> own.isSilentFor(Timing.MOMENT)
+                        && ClusterAccount.workInProgress(cluster).isEmpty());
+    }
+
+    private Set<String> readingGroups() {
+        return cluster.groupIds().stream()
+                .flatMap(id -> cluster.group(id).snapshotIfPresent().stream())
+                .filter(group -> group.state().equals(GroupState.STABLE)
+                        && !group.assigned().isEmpty())
+                .map(GroupState::groupId)
+                .collect(Collectors.toSet());
+    }
+
+    private void playBursts(String name, RunScope scope, Path folder) {
+        List<Moment> moments = own.end();
+        if (!own.obstacle().isEmpty()) {
+            throw new CannotReplay(own.obstacle());
+        }
+        OriginalRecords records = new OriginalRecords(cluster, moments);
+        ClusterRecording recording = ClusterRecording.save(cluster, folder.resolve("own.zip"));
+        Set<String> waived = test.demands().stream()
+                .flatMap(demands -> Stream.concat(demands.ignoring().stream(), demands.notSeen().stream()))
+                .collect(Collectors.toSet());
+        own.stores.beginReplays(
+                moments.stream().map(Moment::stores).toList(),
+                new SavedStores.Terms(waived, line -> output.print("  " + line)));
+        DatabaseLogins logins = new DatabaseLogins(test.databases());
+        ReplayEnvironment environment = new ReplayEnvironment(
+                cluster,
+                applications.stream()
+                        .flatMap(one -> one.factories(scope, logins).stream())
+                        .toList(),
+                own.stores,
+                StoreGuards.of(own.stores, logins),
+                output,
+                test.patience());
+        Predicate<String> mayBeInput = topic -> true;
+        int next = 0;
+        int repetitions = 0;
+        boolean endsAtPause = true;
+        while (next < records.all.size()) {
+            OriginalRecords.Sent first = records.all.get(next);
+            if (!mayBeInput.test(first.topic()) || !records.mayBeDelivered(first)) {
+                next++;
+                continue;
+            }
+            Burst burst = new Burst(records, next, endsAtPause);
+            try (ClusterCopies copies = new ClusterCopies(
+                    recording, burst.start().time(), records.firstOffsets(), folder.resolve("copy.zip"))) {
+                mayBeInput = play(name, burst, copies, environment).or(burst.topics()::contains);
+                next += burst.input().isEmpty() ? 1 : burst.length();
+                endsAtPause = true;
+            } catch (CutTooEarly e) {
+                endsAtPause = false;
+            } catch (ClusterReplayDriver.NotPrepared e) {
+                if (++repetitions > MOST_REPETITIONS) {
+                    throw new CannotReplay(
+                            "its application holds locks or snapshots while it reaches new tables in each of "
+                                    + MOST_REPETITIONS + " replays, so they cannot be undone. Use ExactlyOnce");
+                }
+            }
+        }
+        addWhatNoGatewaySees(scope);
+    }
+
+    /** Returns what tells the topics that the application reads, and has not written. */
+    private Predicate<String> play(String name, Burst burst, ClusterCopies copies, ReplayEnvironment environment) {
+        Set<String> ignored = test.demands().map(Demands::ignoring).orElse(Set.of());
+        AtomicReference<Object> shape = new AtomicReference<>("");
+        ClusterReplayDriver driver = new ClusterReplayDriver(environment, burst, copies, tables, steps -> {
+            shape.set(List.of(
+                    applications.stream().map(ReplayedApplication::identity).toList(), steps));
+            return test.demands().isEmpty() && firstTests.containsKey(shape.get());
+        });
+        ReplaySequence loop = new ReplaySequence(driver, waits, test.patience().toMillis(), ignored);
+        Consumer<Boolean> conclude = isComplete -> {
+            String earlier = test.demands().isEmpty() ? firstTests.getOrDefault(shape.get(), "") : "";
+            ReplayHistory history = loop.history().orElse(null);
+            if (history != null) {
+                Guarantees guarantees = Guarantees.of(history, ignored);
+                guarantees.reliedOn().addAll(driver.reliedOn());
+                if (!isComplete) {
+                    List.copyOf(guarantees.findings().keySet())
+                            .forEach(target -> guarantees.addUnseen(target, "not all faults were tried", ""));
+                }
+                results.add(BurstResults.of(
+                        burst,
+                        history,
+                        guarantees,
+                        driver.trials,
+                        history.trials().isEmpty() ? earlier : ""));
+                if (isComplete && !history.trials().isEmpty()) {
+                    firstTests.putIfAbsent(shape.get(), name);
+                }
+            }
+        };
+        try (Finish unused = driver::abandon) {
+            driver.guarding(() -> TrialLoop.run(() -> loop.history().isPresent() ? Optional.empty() : loop.next()));
+            ReplayHistory first = loop.history().orElseThrow();
+            if (burst.endsInDoubt()
+                    && !Expectation.of(first.original(), first.undisturbed(), ignored)
+                            .unrepeatable()
+                            .isEmpty()) {
+                throw new CutTooEarly();
+            }
+            driver.guarding(() -> TrialLoop.run(loop));
+        } catch (ClusterReplayDriver.NoInput e) {
+            return driver::isInput;
+        } catch (CutTooEarly | ClusterReplayDriver.NotPrepared e) {
+            throw e;
+        } catch (RuntimeException e) {
+            conclude.accept(false);
+            throw e;
+        }
+        conclude.accept(true);
+        return driver::isInput;
+    }
+
+    /** The test's own run differs from the replays of a burst that only a pause has ended, so it did not wait for a result there. */
+    private static final class CutTooEarly extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
+    /** Connections past the proxy and calls of mocks are known only when all instances have ended. */
+    private void addWhatNoGatewaySees(RunScope scope) {
+        Coverage coverage = new Coverage();
+        scope.report(coverage);
+        Set<String> ignored = test.demands().map(Demands::ignoring).orElse(Set.of());
+        Report report = coverage.report("", 0, 0, List.of());
+        for (BurstResult result : results) {
+            Set<String> reliedOn = result.guarantees().reliedOn();
+            report.gaps(Gap.Kind.NOT_CHECKED)
+                    .forEach(gap -> reliedOn.add("there are no " + gap.what() + ", although " + gap.why()));
+            tables.writtenAtStart()
+                    .forEach(table ->
+                            reliedOn.add("what each start writes to " + table + " has nothing to do with the input"));
+        }
+        for (Question unseen : report.questions()) {
+            if (!ignored.contains(unseen.difference())) {
+                results.forEach(result -> result.guarantees()
+                        .addUnseen(new Target(Target.Kind.OTHER, unseen.difference()), unseen.seen(), ""));
+            }
+        }
+    }
+}

@@ -1,0 +1,16 @@
+/**
+ * Internal: compares what an application has written in runs with the same input from the same state. The package is pure.
+ *
+ * <ol>
+ *   <li>{@link io.tidemark.chaos.judge.exact.Expectation} is made of the undisturbed runs. The ids and times that differ
+ *       between them become variables. A place that differs in anything else gets no guarantee.
+ *   <li>A disturbed run must have the same rows, records and requests, with one value for each variable in all places.
+ *   <li>{@link io.tidemark.chaos.judge.exact.Guarantees} gives each place the worst of its results.
+ * </ol>
+ *
+ * <p>No name of a table or a field plays a part. Immutable, or used by one thread.
+ */
+@NullMarked
+package io.tidemark.chaos.replay.comparison;
+
+import org.jspecify.annotations.NullMarked;

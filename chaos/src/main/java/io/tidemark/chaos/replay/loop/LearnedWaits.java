@@ -1,0 +1,53 @@
+package io.tidemark.chaos.replay.loop;
+
+import java.util.HashSet;
+import java.util.Set;
+
+/** What the earlier runs have shown of an application, and the waits that follow from it. */
+final class LearnedWaits {
+    /** The time in which a running application takes its next step. */
+    static final long MOMENT_MS = 150;
+
+    /** The wait for what a restart brings out, and for an application that is known to need one. */
+    static final long RESTART_MS = 3_000;
+
+    /** The longest time without any request after which an application can still be at work, in parts of the patience. */
+    private static final int IDLE_SHARE = 6;
+
+    /** The longest wait for an application that keeps sending requests, or that has input left. */
+    final long patienceMs;
+
+    /** The backlog that stays without a fault, as that of a consumer which keeps its offsets in a database. */
+    final Set<String> lastingBacklog = new HashSet<>();
+
+    /** The kinds of faults after which the application has needed a restart. */
+    final Set<String> stallingFaults = new HashSet<>();
+
+    /** True if the application has not finished its input in some run. */
+    boolean hasBeenStuck;
+
+    /** The longest undisturbed run. */
+    long durationMs;
+
+    /** The longest time by which a write of an undisturbed run has followed the commit of its input. */
+    long tailMs;
+
+    LearnedWaits(long patienceMs) {
+        this.patienceMs = patienceMs;
+    }
+
+    /** Returns the silence after which an application has finished, if nothing is missing. */
+    long quietMs() {
+        return MOMENT_MS + tailMs;
+    }
+
+    /** Returns the time without a request after which an application is not expected to send another. */
+    long idleMs() {
+        return patienceMs / IDLE_SHARE + 2 * tailMs;
+    }
+
+    /** Returns how long an application may keep working after a fault or a restart. */
+    long limitMs() {
+        return (hasBeenStuck ? idleMs() : patienceMs) + 3 * durationMs;
+    }
+}

@@ -1,0 +1,274 @@
+package io.tidemark.chaos.stores;
+
+import io.tidemark.chaos.gateway.redis.KeyPattern;
+import io.tidemark.chaos.gateway.redis.RedisCommand;
+import io.tidemark.chaos.gateway.redis.RedisDumps.Value;
+import io.tidemark.chaos.gateway.service.ServiceRequest.Language;
+import io.tidemark.chaos.gateway.service.Witness;
+import io.tidemark.chaos.judge.observe.Services;
+import io.tidemark.chaos.stores.RedisDatabase.State;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes a database of Redis through the replays. A key is brought to the target when a command of a replay first names it, so it then
+ * has the time to live that it had before the input. All methods hold the lock of the store.
+ */
+final class RedisReplays implements StoreReplays<State> {
+    private static final Pattern READS_ANY_KEY = Pattern.compile("KEYS|SCAN|DBSIZE|RANDOMKEY|\\w+_RO");
+
+    /** A key keeps its moment of expiry until the replays have used up a tenth of its time. */
+    private static final int PARTS_OF_A_LIFE = 10;
+
+    private final RedisDatabase store;
+    private final State end;
+    private final Set<String> keysOfTest;
+    private final Set<String> waived;
+    private final RedisWatch watch;
+    private final OtherSessions others;
+    /** The keys that were brought to the target for the open replay. */
+    private final Set<String> prepared = new HashSet<>();
+    /** The keys that the commands of the open replay have named for a change. */
+    private final Set<String> written = new HashSet<>();
+
+    private State target;
+    /** Each key as the test or its last undo has left it. */
+    private State left;
+
+    private boolean isAllPrepared;
+    private boolean mayHaveWrittenAny;
+    private boolean hasApplicationEnded;
+
+    RedisReplays(RedisDatabase store, State end, List<RowChange> ownRun, Set<String> waived) {
+        this.store = store;
+        this.end = end;
+        this.keysOfTest = ownRun.stream().map(RowChange::id).collect(Collectors.toSet());
+        this.waived = waived;
+        this.watch = new RedisWatch(store, end);
+        this.others = new OtherSessions(watch);
+        this.target = end;
+        this.left = end;
+    }
+
+    @Override
+    public void restore(State next) {
+        target = next;
+        others.during(() -> {
+            State now = store.read(new Budget());
+            List<RowChange> changes = store.changes(left, now);
+            requireNoOtherWriter(changes);
+            bring(changes.stream().filter(change -> !isForeign(change)).map(RowChange::id), now, target);
+        });
+        prepared.clear();
+        isAllPrepared = false;
+        if (hasApplicationEnded) {
+            written.clear();
+            mayHaveWrittenAny = false;
+            hasApplicationEnded = false;
+        }
+    }
+
+    @Override
+    public State asFound(State state) {
+        List<String> changed = store.changes(left, state).stream()
+                .filter(change -> !isForeign(change))
+                .map(RowChange::id)
+                .toList();
+        return target.with(changed, key -> state.valueAt(key, state.timeMs()), target.timeMs());
+    }
+
+    @Override
+    public LongConsumer before(Witness.Request request) {
+        RedisCommand command = request.content().redis();
+        if (command != null
+                && (command.name().equals("FLUSHALL")
+                        || (command.reach() == RedisCommand.Reach.ELSEWHERE
+                                && !command.name().endsWith("PUBLISH")))) {
+            throw new CannotRestore(
+                    "its application sends " + command.name() + " to " + store.name
+                            + ", which writes to a database that is not saved. The command was held back. Let it stay within one database");
+        }
+        boolean isOpaque = command == null
+                ? request.content().language() != Language.REDIS
+                : command.reach() == RedisCommand.Reach.ANY_KEY;
+        synchronized (store) {
+            if (isOpaque
+                    || (command != null && READS_ANY_KEY.matcher(command.name()).matches())) {
+                prepareAll();
+            } else if (command != null) {
+                prepare(request.arguments().stream());
+            }
+            if (!request.content().isChange()) {
+                return rows -> {};
+            }
+            // An EXEC does the work of earlier commands.
+            List<String> keys = command == null
+                    ? List.copyOf(written)
+                    : RedisCommand.writtenKeys(command.name(), request.arguments());
+            if (!written.containsAll(keys) || (isOpaque && !mayHaveWrittenAny)) {
+                rehearse(keys.isEmpty() ? List.copyOf(keysOfTest) : keys);
+            }
+            Runnable onResponse = others.onWrite();
+            written.addAll(keys);
+            mayHaveWrittenAny |= isOpaque;
+            watch.onWrite(keys, command == null ? mayHaveWrittenAny : isOpaque);
+            return rows -> store.inReplays(replays -> onResponse.run());
+        }
+    }
+
+    private void prepareAll() {
+        if (!isAllPrepared) {
+            prepare(Stream.concat(target.keys(), left.since().keySet().stream()));
+            isAllPrepared = true;
+        }
+    }
+
+    private void prepare(Stream<String> candidates) {
+        List<String> keys = candidates
+                .filter(key -> !isAllPrepared
+                        && !prepared.contains(key)
+                        && (expires(target.valueOf(key)) || !Objects.equals(left.valueOf(key), target.valueOf(key))))
+                .toList();
+        if (!keys.isEmpty()) {
+            others.during(() -> bring(keys.stream(), left, target));
+            prepared.addAll(keys);
+        }
+    }
+
+    private static boolean expires(@Nullable Value value) {
+        return value != null && value.expiryMs() > 0;
+    }
+
+    private void rehearse(List<String> keys) {
+        store.retrying("Rehearsing the undo of", () -> {
+            store.redis.rehearse(keys);
+            return keys;
+        });
+    }
+
+    /** Writes keys in one transaction. One that is neither as expected nor at its goal has another writer, and stays. */
+    private void bring(Stream<String> candidates, State expected, State goal) {
+        List<String> keys = candidates.distinct().toList();
+        long nowMs = store.retrying("Reading", store.redis::timeMs);
+        State wanted = expected.with(keys, key -> withTimeLeft(goal, key, nowMs), nowMs);
+        Set<String> foreign = new HashSet<>();
+        watch.onWrite(keys, false);
+        store.retrying("Restoring", () -> {
+            Map<String, Value> found = store.redis.read(keys, expected.valuesOf(keys));
+            State now = expected.with(keys, found::get, store.redis.timeMs());
+            Set<String> differing = store.changes(now, wanted).stream()
+                    .map(RowChange::id)
+                    .collect(Collectors.toCollection(HashSet::new));
+            List<RowChange> unexpected = store.changes(expected, now).stream()
+                    .filter(change -> differing.contains(change.id()))
+                    .toList();
+            others.noteCertain(unexpected);
+            unexpected.forEach(change -> foreign.add(change.id()));
+            differing.removeAll(foreign);
+            store.redis.rehearse(List.copyOf(differing));
+            if (!store.redis.replace(List.copyOf(differing), found, wanted.valuesOf(differing))) {
+                throw new IOException("somebody else changes its keys");
+            }
+            return differing;
+        });
+        left = left.with(keys.stream().filter(key -> !foreign.contains(key)).toList(), wanted::valueOf, nowMs);
+    }
+
+    private static @Nullable Value withTimeLeft(State state, String key, long nowMs) {
+        Value value = state.valueAt(key, state.timeMs());
+        long passedMs = nowMs - state.timeMs();
+        return value == null
+                        || value.expiryMs() == 0
+                        || passedMs < (value.expiryMs() - state.timeMs()) / PARTS_OF_A_LIFE
+                ? value
+                : new Value(value.dump(), value.expiryMs() + passedMs, value.type(), value.rows());
+    }
+
+    @Override
+    public void onUnreadResponse() {
+        store.inReplays(replays -> {
+            watch.onWrite(List.of(), true);
+            others.watchFromNow();
+        });
+    }
+
+    @Override
+    public void trustUnseenWrites() {
+        others.suspend();
+        mayHaveWrittenAny = true;
+        watch.onWrite(List.of(), true);
+    }
+
+    @Override
+    public void trustUnseenWrites(List<Services.Kind> writes) {
+        prepareAll();
+        trustUnseenWrites();
+    }
+
+    @Override
+    public void onApplicationEnded() {
+        others.onApplicationEnded();
+        hasApplicationEnded = true;
+    }
+
+    private boolean isForeign(RowChange change) {
+        return others.hasWritten(change) || !(mayHaveWrittenAny || written.contains(change.id()));
+    }
+
+    @Override
+    public void requireNoOtherWriter() {
+        others.during(() -> requireNoOtherWriter(store.changes(left, store.read(new Budget()))));
+    }
+
+    private void requireNoOtherWriter(List<RowChange> changes) {
+        for (RowChange change : changes) {
+            if (isForeign(change) && !isWaived(change)) {
+                throw store.otherWriter(
+                        "a key " + change.table() + " has changed without a command of the application");
+            }
+        }
+    }
+
+    private boolean isWaived(RowChange change) {
+        return !written.contains(change.id())
+                && (waived.contains(change.table())
+                        || waived.contains(KeyPattern.of(change.id()).name()));
+    }
+
+    @Override
+    public void finish() {
+        Set<String> kept = new HashSet<>();
+        others.during(() -> {
+            State now = store.read(new Budget());
+            List<RowChange> changes = store.changes(left, now);
+            boolean isShared = changes.stream().anyMatch(change -> isForeign(change) && !isWaived(change));
+            changes.stream()
+                    .filter(change -> isForeign(change)
+                            || (isShared && !written.contains(change.id()) && !keysOfTest.contains(change.id())))
+                    .forEach(change -> kept.add(change.id()));
+            // Where somebody else writes, a key that only has aged may be theirs, such as a lock.
+            Stream<String> due = left.keys()
+                    .filter(key -> !Objects.equals(left.valueOf(key), end.valueOf(key))
+                            || (expires(end.valueOf(key)) && (!isShared || keysOfTest.contains(key))));
+            bring(Stream.concat(changes.stream().map(RowChange::id), due).filter(key -> !kept.contains(key)), now, end);
+        });
+        State last = store.read(new Budget());
+        List<String> differing =
+                store.changes(left, last).stream().map(RowChange::id).toList();
+        List<RowChange> differences = store.changes(end, end.with(differing, last::valueOf, end.timeMs())).stream()
+                .filter(change -> !isWaived(change))
+                .toList();
+        if (!differences.isEmpty()) {
+            throw new CannotRestore(store.differences(differences, change -> ""));
+        }
+    }
+}

@@ -1,0 +1,130 @@
+package io.tidemark.chaos.stores;
+
+import io.tidemark.chaos.judge.effects.Place;
+import io.tidemark.chaos.judge.restore.Checkpoint;
+import io.tidemark.chaos.judge.restore.SavedStores;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One store and its states at the checkpoints. Thread-safe; a subclass is called under the lock of this object.
+ *
+ * @param <S> an immutable state
+ */
+public abstract class SavedStore<S> implements AutoCloseable {
+    /** How often a reading or an undo is tried, each time on a new connection if the old one is broken. */
+    static final int MOST_ATTEMPTS = 3;
+
+    public final String name;
+    /** All names under which it was added. */
+    public final Set<String> names = ConcurrentHashMap.newKeySet();
+    /** Why something cannot be read, by its name. */
+    public final Map<String, String> unread = new ConcurrentHashMap<>();
+
+    private final Map<Checkpoint, S> states = new WeakHashMap<>();
+    private @Nullable S first;
+    private volatile @Nullable StoreReplays<S> replays;
+
+    SavedStore(String name) {
+        this.name = name;
+    }
+
+    abstract S read(Budget budget);
+
+    abstract List<RowChange> changes(S from, S to);
+
+    abstract List<Place> places(S from, S to);
+
+    /** @param ownRun what the test has changed, from each checkpoint to the next */
+    abstract StoreReplays<S> replays(S end, List<RowChange> ownRun, SavedStores.Terms terms);
+
+    /** Returns true if both are one real store under two names. */
+    public boolean isSameAs(SavedStore<?> other) {
+        return false;
+    }
+
+    @Override
+    public abstract void close();
+
+    public final boolean belongsTo(String service) {
+        return names.stream().anyMatch(one -> one.equals(service) || one.startsWith(service + "."));
+    }
+
+    public final synchronized void open(Budget budget) {
+        first = read(budget);
+    }
+
+    public final synchronized void save(Checkpoint checkpoint, Budget budget) {
+        S state = read(budget);
+        states.put(checkpoint, replays == null ? state : replays().asFound(state));
+    }
+
+    /** Changes the states at all checkpoints. */
+    final synchronized void amend(UnaryOperator<S> change) {
+        first = first == null ? null : change.apply(first);
+        states.replaceAll((checkpoint, state) -> change.apply(state));
+    }
+
+    private S at(Checkpoint checkpoint) {
+        return states.getOrDefault(checkpoint, Objects.requireNonNull(first));
+    }
+
+    public final synchronized List<Place> placesBetween(Checkpoint from, Checkpoint to) {
+        return places(at(from), at(to));
+    }
+
+    public final synchronized void beginReplays(List<Checkpoint> ownRun, SavedStores.Terms terms) {
+        List<RowChange> changes = new ArrayList<>();
+        S state = at(ownRun.get(0));
+        for (Checkpoint next : ownRun) {
+            changes.addAll(changes(state, at(next)));
+            state = at(next);
+        }
+        replays = replays(state, changes, terms);
+    }
+
+    final StoreReplays<S> replays() {
+        return Objects.requireNonNull(replays, "The replays have not begun");
+    }
+
+    public final synchronized void restore(Checkpoint target) {
+        replays().restore(at(target));
+    }
+
+    /** Runs a step under the lock, if the replays have begun. */
+    public final synchronized void inReplays(Consumer<StoreReplays<S>> step) {
+        if (replays != null) {
+            step.accept(replays());
+        }
+    }
+
+    /** Returns what tells whether the store has changed since this call. */
+    public final synchronized BooleanSupplier hasChangedSinceNow() {
+        S before = read(new Budget());
+        return () -> {
+            synchronized (this) {
+                return !changes(before, read(new Budget())).isEmpty();
+            }
+        };
+    }
+
+    final CannotRestore otherWriter(String evidence) {
+        return new CannotRestore(
+                "Somebody else writes to " + name + ": " + evidence
+                        + ". Run no other test or program on this store at the same time, and lead all connections of the application through the proxy");
+    }
+
+    final String differences(List<RowChange> sinceTheTest, Function<RowChange, String> keyOf) {
+        return name + " is not as the test has left it: " + Leftovers.of(sinceTheTest, keyOf);
+    }
+}

@@ -1,0 +1,99 @@
+package io.tidemark.chaos.stores;
+
+import io.tidemark.chaos.stores.SqlDialect.Counter;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** The sequences and counters of a database. They go on during the replays, so that generated ids differ, and are set back at the end. */
+final class SqlCounters {
+    private static final Pattern DRAWS = Pattern.compile("(?i)\\b(nextval|setval|next\\s+value\\s+for)\\b");
+
+    private final SqlSession session;
+    private final Map<ObjectName, Counter> saved = new LinkedHashMap<>();
+
+    /** PostgreSQL has the name of the sequence in a value, which the proxy does not show. */
+    private volatile boolean mayHaveDrawnFromAny;
+
+    SqlCounters(SqlSession session) {
+        this.session = session;
+        read().forEach(counter -> saved.put(counter.name(), counter));
+    }
+
+    private List<Counter> read() {
+        return session.retrying(
+                "Reading the sequences of", () -> session.dialect().counters(session));
+    }
+
+    /** Sees a statement of the application, or code that it may run. Thread-safe. */
+    void onSql(String sql) {
+        if (DRAWS.matcher(sql).find()) {
+            mayHaveDrawnFromAny = true;
+        }
+    }
+
+    /** Saves the sequences of MariaDB that are about to be used. Reading one changes it, so the others are left alone. */
+    void saveReached(SqlLinks links, SqlReach reach) throws SQLException {
+        for (ObjectName sequence : links.namesOf(SqlLinks.Kind.SEQUENCE)) {
+            boolean isReached = sequence.owner().equals(links.home)
+                    ? reach.includes(sequence)
+                    : !reach.verbsOn(sequence).isEmpty();
+            if (isReached && !saved.containsKey(sequence)) {
+                session.dialect().withinCache(session, sequence).ifPresent(counter -> saved.put(sequence, counter));
+            }
+        }
+    }
+
+    /**
+     * Sets back those that the replays have moved. Returns a sentence for each that stays ahead.
+     *
+     * @param isWritten accepts the tables that the replays may have written
+     * @param read the tables whose rows are known
+     * @param differing the tables that are not as the test has left them. A counter must not give out their ids again.
+     */
+    List<String> setBack(Predicate<ObjectName> isWritten, Set<ObjectName> read, Set<ObjectName> differing) {
+        List<String> ahead = new ArrayList<>();
+        List<Counter> now = read();
+        for (Counter counter : saved.values()) {
+            boolean isSequence = !counter.tables().contains(counter.name());
+            if (!counter.tables().isEmpty()
+                    && counter.tables().stream().noneMatch(isWritten)
+                    && !(isSequence && mayHaveDrawnFromAny && read.containsAll(counter.tables()))) {
+                continue;
+            }
+            String subject = "The sequence " + (isSequence ? "" : "of ") + counter.name() + " in " + session.name();
+            if (counter.setBack().isEmpty()) {
+                ahead.add(subject + " is not set back, because the test's user may not read it");
+            } else if (!now.contains(counter)) {
+                if (counter.tables().isEmpty()
+                        ? !differing.isEmpty()
+                        : !Collections.disjoint(counter.tables(), differing)) {
+                    ahead.add(subject + " stays ahead, because rows that stay may have its values");
+                } else if (!session.retrying("Setting back the sequences of", () -> set(counter))) {
+                    ahead.add(subject
+                            + " stays ahead, because the test's user may not set it, or a transaction locks it");
+                }
+            }
+        }
+        return ahead;
+    }
+
+    private boolean set(Counter counter) throws SQLException {
+        try {
+            for (String statement : counter.setBack()) {
+                session.execute(statement);
+            }
+        } catch (SQLException e) {
+            session.connection().rollback();
+            return false;
+        }
+        session.connection().commit();
+        return true;
+    }
+}

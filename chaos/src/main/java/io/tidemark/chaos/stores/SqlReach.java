@@ -1,0 +1,55 @@
+package io.tidemark.chaos.stores;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The tables that statements read and write, also through views, routines, triggers and cascades.
+ *
+ * @param isOpaque true if some of that code cannot be read, so that it may reach any table
+ */
+record SqlReach(Set<Access> accesses, boolean isOpaque) {
+    static final SqlReach NONE = new SqlReach(Set.of(), false);
+    static final SqlReach ANY = new SqlReach(Set.of(), true);
+
+    enum Verb {
+        READ,
+        INSERT,
+        UPDATE,
+        DELETE;
+
+        static final Set<Verb> WRITES = Set.of(INSERT, UPDATE, DELETE);
+    }
+
+    /** @param isCounted true if the row count in the statement's response covers it */
+    record Access(ObjectName table, Verb verb, boolean isCounted) {}
+
+    SqlReach and(SqlReach other) {
+        Set<Access> both = new HashSet<>(accesses);
+        both.addAll(other.accesses);
+        return new SqlReach(both, isOpaque || other.isOpaque);
+    }
+
+    /** Returns the writes of the code that can be read. */
+    SqlReach writes() {
+        return new SqlReach(
+                accesses.stream().filter(access -> access.verb != Verb.READ).collect(Collectors.toSet()), false);
+    }
+
+    /** Returns what the code that can be read does to a table. */
+    Set<Verb> verbsOn(ObjectName table) {
+        return accesses.stream()
+                .filter(access -> access.table.mayBe(table))
+                .map(Access::verb)
+                .collect(Collectors.toSet());
+    }
+
+    Set<Verb> writesOn(ObjectName table) {
+        return verbsOn(table).stream().filter(Verb.WRITES::contains).collect(Collectors.toSet());
+    }
+
+    boolean includes(ObjectName table) {
+        return isOpaque || !verbsOn(table).isEmpty();
+    }
+}

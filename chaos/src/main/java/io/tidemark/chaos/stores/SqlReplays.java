@@ -1,0 +1,451 @@
+package io.tidemark.chaos.stores;
+
+import io.tidemark.chaos.gateway.service.ServiceRequest;
+import io.tidemark.chaos.gateway.service.ServiceRequest.Language;
+import io.tidemark.chaos.gateway.service.Witness;
+import io.tidemark.chaos.judge.observe.Services;
+import io.tidemark.chaos.judge.restore.SavedStores;
+import io.tidemark.chaos.stores.SqlReach.Verb;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Takes a database through the replays. A table is first undone when a statement is about to reach it, while that statement waits. */
+final class SqlReplays implements StoreReplays<SqlState> {
+    private static final Pattern KEEPS_SNAPSHOT =
+            Pattern.compile("(?i)\\b(repeatable.read|serializable|level snapshot)\\b|_isolation\\b");
+    private static final Pattern USE = Pattern.compile("(?i)use `?([^`;]+)`?;?");
+    private static final Pattern DEFINITION = Pattern.compile("(?i)(?:^|; ?)(?:create|alter|drop)\\b");
+    private static final Pattern IN_SECONDS = Pattern.compile("\\d:\\d\\d:\\d\\d(?!\\.0*[1-9])|^\\d{10}$");
+    private static final int MOST_STATEMENTS = 5_000;
+
+    private final SqlDatabase store;
+    private final SqlSession session;
+    private final OtherSessions others;
+    private final SavedStores.Terms terms;
+    private final SqlScope scope;
+    private final SqlCounters counters;
+    private final RowCounts counts = new RowCounts();
+    private final Set<List<String>> rowsOfTest;
+    /** The statements whose tables are prepared. */
+    private final Map<ServiceRequest, SqlReach> admitted = new ConcurrentHashMap<>();
+    /** The databases of MySQL that a connection may have as its current one. */
+    private final Set<String> usedDatabases = ConcurrentHashMap.newKeySet();
+
+    /** The tables whose way back from the target is proven. */
+    private final Set<String> rehearsed = new HashSet<>();
+
+    private SqlLinks links;
+    private SqlState target;
+    /** Each table as the test or its last undo has left it. */
+    private SqlState left;
+
+    private SqlReach proven = SqlReach.NONE;
+
+    /**
+     * The writes of the statements that the test's own run may not have had, such as those after a fault. The other statements are known
+     * to leave a table as it is if the test has, so its way back need not be rehearsed.
+     */
+    private SqlReach unlikeTheTest = SqlReach.NONE;
+
+    private SqlReach rehearsedOnAnyRow = SqlReach.NONE;
+    private boolean repeatsTheTest;
+    private boolean hasApplicationEnded;
+    private volatile boolean hasNewDefinitions;
+    private volatile boolean keepsSnapshots;
+    private volatile boolean hasHadStatement;
+    private volatile Preparation preparation = Preparation.READY;
+
+    private interface Step {
+        /** Returns the state that the open transaction has afterwards. */
+        SqlState run(SqlState now) throws SQLException;
+    }
+
+    SqlReplays(SqlDatabase store, OtherSessions others, List<RowChange> ownRun, SavedStores.Terms terms) {
+        this.store = store;
+        this.session = store.session;
+        this.others = others;
+        this.terms = terms;
+        this.scope = new SqlScope(store::nameOf, ownRun);
+        this.rowsOfTest = RowChange.addressesOf(ownRun);
+        this.target = store.end();
+        this.left = store.end();
+        this.counters = new SqlCounters(session);
+        this.links = session.retrying("Reading the triggers of", () -> new SqlLinks(session));
+        keepsSnapshots = session.retrying("Reading", session::keepsSnapshotsByDefault);
+        usedDatabases.add(links.home);
+        if (ownRun.stream()
+                .anyMatch(change -> links.namesOf(SqlLinks.Kind.TRIGGER).contains(store.nameOf(change.table()))
+                        && change.row().values().stream().anyMatch(IN_SECONDS.asPredicate()))) {
+            WayBack.awaitNextSecond();
+        }
+    }
+
+    @Override
+    public void restore(SqlState next) {
+        if (!next.equals(target)) {
+            rehearsed.clear();
+        }
+        target = next;
+        prepare(SqlReach.NONE, scope::has);
+        if (hasApplicationEnded) {
+            counts.clear();
+            preparation = Preparation.READY;
+            hasHadStatement = false;
+            hasApplicationEnded = false;
+        }
+    }
+
+    @Override
+    public SqlState asFound(SqlState state) {
+        return state.with(target, table -> !scope.has(table));
+    }
+
+    @Override
+    public LongConsumer before(Witness.Request request) {
+        ServiceRequest statement = request.content();
+        SqlReach reach = admitted.get(statement);
+        if (reach == null) {
+            store.waitingRequests.incrementAndGet();
+            synchronized (store) {
+                store.waitingRequests.decrementAndGet();
+                reach = admit(statement);
+            }
+        }
+        hasHadStatement = true;
+        if (!statement.isChange()) {
+            return rows -> {};
+        }
+        Runnable onResponse = others.onWrite();
+        return counts.onRequest(reach).andThen(rows -> {
+            onResponse.run();
+            if (DEFINITION.matcher(statement.name()).find()) {
+                hasNewDefinitions = true;
+            }
+        });
+    }
+
+    private SqlReach admit(ServiceRequest statement) {
+        if (preparation == Preparation.REPEAT) {
+            throw new CannotRestore("The replay is repeated");
+        }
+        if (hasNewDefinitions && !DEFINITION.matcher(statement.name()).lookingAt()) {
+            prepareWhileRunning(SqlReach.NONE);
+        }
+        SqlReach reach = reachOf(statement);
+        if (!repeatsTheTest) {
+            unlikeTheTest = unlikeTheTest.and(reach.writes());
+        }
+        if (!proven.and(reach).equals(proven) || !rehearsedOnAnyRow.equals(unlikeTheTest)) {
+            prepareWhileRunning(reach);
+        }
+        if (admitted.size() < MOST_STATEMENTS) {
+            admitted.put(statement, reach);
+        }
+        return reach;
+    }
+
+    private SqlReach reachOf(ServiceRequest statement) {
+        return statement.language() == Language.SQL
+                ? usedDatabases.stream()
+                        .map(database -> links.ofStatement(statement.name(), database))
+                        .reduce(SqlReach.NONE, SqlReach::and)
+                : SqlReach.ANY;
+    }
+
+    /** The application's own locks may cause a failure. So the replay is repeated, and a true obstacle shows before it starts. */
+    private void prepareWhileRunning(SqlReach reach) {
+        boolean isStale = preparation == Preparation.REPEAT_AFTER_INPUT;
+        Preparation result = Preparation.REPEAT;
+        SqlState before = left;
+        preparation = Preparation.RUNNING;
+        try {
+            Set<String> outside = RowChange.tablesOf(left.changesTo(target));
+            outside.removeIf(scope::has);
+            prepare(reach, table -> outside.contains(table) && scope.has(table));
+            // A transaction that has begun before the undo may not see it.
+            if (!isStale
+                    && !(keepsSnapshots
+                            && hasHadStatement
+                            && !before.changesTo(left).isEmpty())) {
+                result = Preparation.READY;
+            } else if (!left.changesTo(target).isEmpty()) {
+                result = Preparation.REPEAT_AFTER_INPUT;
+            }
+        } finally {
+            scope.add(reach, links.foreignKeys);
+            preparation = result;
+        }
+    }
+
+    /** Widens the scope, proves the way back for all that is new in it, and brings some of its tables to the target. */
+    private void prepare(SqlReach more, Predicate<String> isDue) {
+        write(
+                found -> {
+                    followNewDefinitions();
+                    // A table that is new in the scope must not hide what has happened to it outside.
+                    others.noteCertain(left.changesTo(found).stream()
+                            .filter(change -> !scope.isWritten(change.table()))
+                            .toList());
+
+                    scope.add(more, links.foreignKeys);
+                    requireNoOtherWriter(found);
+                    WayBack wayBack = new WayBack(session, store.reader, links, store::end, terms.waived());
+                    SqlState now = proven.equals(scope.reach()) ? found : proveNewWrites(found, wayBack);
+                    rehearseOnAnyRow(now, wayBack);
+                    Set<String> differing = RowChange.tablesOf(store.end().changesTo(target));
+                    differing.removeIf(isDue.negate());
+                    if (!rehearsed.containsAll(differing)) {
+                        wayBack.rehearse(now, target, isDue);
+                        rehearsed.addAll(differing);
+                    }
+                    return wayBack.undo(now, target, isDue);
+                },
+                isDue);
+
+        proven = scope.reach();
+        rehearsedOnAnyRow = unlikeTheTest;
+    }
+
+    /** Returns the state with the tables that it has had to save for that. */
+    private SqlState proveNewWrites(SqlState found, WayBack wayBack) throws SQLException {
+        SqlReach withUndo = scope.withUndo(links);
+        UnaryOperator<SqlState> amendment = store.saveToo(links.elsewhere(withUndo));
+        left = amendment.apply(left);
+        target = amendment.apply(target);
+        SqlState now = amendment.apply(found);
+        wayBack.requireSaved(scope.reach());
+        counters.saveReached(links, withUndo);
+        return now;
+    }
+
+    private void rehearseOnAnyRow(SqlState now, WayBack wayBack) throws SQLException {
+        for (String table : now.tables().keySet()) {
+            ObjectName name = store.nameOf(table);
+            for (Verb verb : unlikeTheTest.writesOn(name)) {
+                if (!scope.changedByTest().contains(name)
+                        && !rehearsedOnAnyRow.writesOn(name).contains(verb)) {
+                    wayBack.rehearseOnAnyRow(now, table, verb);
+                }
+            }
+        }
+    }
+
+    /**
+     * Runs a step in one transaction, and returns the state after its commit. What else changes meanwhile is somebody else's.
+     *
+     * @param isUndone accepts the tables that the step brings back
+     */
+    private SqlState write(Step step, Predicate<String> isUndone) {
+        Transaction transaction = new Transaction(step, isUndone);
+        others.during(() -> session.retrying("Restoring", transaction::attempt));
+        return transaction.lastRead.orElseThrow();
+    }
+
+    /** It is tried again after a conflict or a broken connection. Only the rows tell whether such an attempt was committed. */
+    private final class Transaction {
+        private final Step step;
+        private final Predicate<String> isUndone;
+        private Optional<SqlState> lastRead = Optional.empty();
+        private Optional<SqlState> committing = Optional.empty();
+
+        private boolean isCommitted;
+
+        Transaction(Step step, Predicate<String> isUndone) {
+            this.step = step;
+            this.isUndone = isUndone;
+        }
+
+        SqlState attempt() throws SQLException {
+            SqlState now = store.begin(new Budget());
+            if (committing.isPresent()
+                    && committing.get().changesTo(now).size()
+                            < lastRead.orElseThrow().changesTo(now).size()) {
+                onCommit();
+            }
+            onRead(now);
+            if (isCommitted) {
+                return now;
+            }
+            committing = Optional.empty();
+            committing = Optional.of(step.run(now));
+            session.connection().commit();
+            onCommit();
+            others.watchFromNow();
+            return onRead(store.begin(new Budget()));
+        }
+
+        private void onCommit() {
+            isCommitted = true;
+            left = left.with(committing.orElseThrow(), isUndone);
+            lastRead = committing;
+            committing = Optional.empty();
+        }
+
+        private SqlState onRead(SqlState now) {
+            lastRead.ifPresent(earlier -> others.note(earlier.changesTo(now)));
+            lastRead = Optional.of(now);
+            return now;
+        }
+    }
+
+    @Override
+    public void onSql(String sql) {
+        counters.onSql(sql);
+        Matcher use = USE.matcher(sql);
+        if (use.matches() && usedDatabases.add(use.group(1))) {
+            admitted.clear();
+        }
+        if (KEEPS_SNAPSHOT.matcher(sql).find()) {
+            keepsSnapshots = true;
+        }
+    }
+
+    @Override
+    public void onUnreadResponse() {
+        others.watchFromNow();
+    }
+
+    @Override
+    public void trustUnseenWrites() {
+        trustUnseenWrites(List.of());
+    }
+
+    @Override
+    public void trustUnseenWrites(List<Services.Kind> writes) {
+        SqlReach reach = writes.stream()
+                .map(write -> write.language() == Language.SQL
+                        ? ServiceRequest.ofSql(write.statement())
+                        : ServiceRequest.UNKNOWN)
+                .map(this::reachOf)
+                .reduce(links.ofWrites(scope.changedByTest(), Verb.WRITES), SqlReach::and);
+        others.suspend();
+        counts.onRequest(reach).accept(Witness.UNCOUNTED);
+        if (scope.add(reach, links.foreignKeys)) {
+            preparation = Preparation.REPEAT;
+        }
+    }
+
+    @Override
+    public void onInputWithoutFault() {
+        repeatsTheTest = true;
+    }
+
+    @Override
+    public void onApplicationEnded() {
+        repeatsTheTest = false;
+        others.onApplicationEnded();
+        hasApplicationEnded = true;
+    }
+
+    @Override
+    public Preparation preparation() {
+        return preparation;
+    }
+
+    @Override
+    public void requireNoOtherWriter() {
+        write(
+                now -> {
+                    requireNoOtherWriter(now);
+                    return now;
+                },
+                table -> false);
+    }
+
+    private void requireNoOtherWriter(SqlState now) throws SQLException {
+        String evidence = otherWrites(now).evidence();
+        if (!evidence.isEmpty()) {
+            throw store.otherWriter(evidence);
+        }
+    }
+
+    /** The application may have created a partition or a trigger, and written through it. */
+    private void followNewDefinitions() throws SQLException {
+        if (hasNewDefinitions) {
+            links = new SqlLinks(session);
+            hasNewDefinitions = false;
+            admitted.replaceAll((statement, old) -> {
+                SqlReach reach = reachOf(statement);
+                if (!old.and(reach).equals(old)) {
+                    counts.onRequest(reach).accept(Witness.UNCOUNTED);
+                    scope.add(reach, links.foreignKeys);
+                    unlikeTheTest = unlikeTheTest.and(reach.writes());
+                }
+                return old.and(reach);
+            });
+        }
+    }
+
+    private OtherWrites otherWrites(SqlState now) throws SQLException {
+        followNewDefinitions();
+        return OtherWrites.among(left.changesTo(now), store::nameOf, scope, others, counts, terms.waived());
+    }
+
+    private boolean wasWriteLetThrough(String table) {
+        ObjectName name = store.nameOf(table);
+        return !proven.writesOn(name).isEmpty() || (proven.isOpaque() && links.mayBeWritten(name));
+    }
+
+    @Override
+    public void finish() {
+        List<String> sentences = new ArrayList<>();
+        SqlState last = write(
+                now -> {
+                    OtherWrites writes = otherWrites(now);
+                    SqlState wanted = now.with(store.end(), scope::has);
+                    Set<List<String>> extra = RowChange.addressesOf(now.changesTo(wanted).stream()
+                            .filter(edit -> edit.after() == null)
+                            .toList());
+                    LastUndo undo = new LastUndo(session, store.reader, links.foreignKeys, now, wanted);
+                    SqlState undone = undo.run(
+                            writes.foreign(),
+                            writes.doubtful().stream()
+                                    .filter(change ->
+                                            extra.contains(change.address()) || !rowsOfTest.contains(change.address()))
+                                    .toList());
+                    sentences.clear();
+                    sentences.add(undo.obstacle());
+                    RowChange.tablesOf(undo.displaced())
+                            .forEach(table -> sentences.add("In " + table
+                                    + ", the test's rows have replaced newer ones with the same unique key"));
+                    return undone;
+                },
+                table -> false);
+        List<RowChange> differences = new ArrayList<>(store.end().changesTo(last));
+        SqlReach written = scope.withUndo(links);
+        Set<ObjectName> saved =
+                store.reader.tables().values().stream().map(SqlShape::name).collect(Collectors.toSet());
+        Set<ObjectName> differing = Stream.concat(
+                        RowChange.tablesOf(differences).stream(),
+                        last.unread().keySet().stream().filter(this::wasWriteLetThrough))
+                .map(store::nameOf)
+                .collect(Collectors.toSet());
+        links.codeOfRoutinesAndTriggers().forEach(counters::onSql);
+        counters.setBack(
+                        table -> saved.contains(table)
+                                && (written.isOpaque()
+                                        || !written.writesOn(table).isEmpty()),
+                        last.tables().keySet().stream().map(store::nameOf).collect(Collectors.toSet()),
+                        differing)
+                .forEach(terms.console());
+        differences.removeIf(change -> terms.waived().contains(change.table()) && !scope.has(change.table()));
+        if (!differences.isEmpty()) {
+            sentences.add(0, store.differences(differences, store::keyOf));
+            sentences.remove("");
+            throw new CannotRestore(String.join(". ", sentences));
+        }
+    }
+}

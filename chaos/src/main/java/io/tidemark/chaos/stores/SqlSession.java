@@ -1,0 +1,253 @@
+package io.tidemark.chaos.stores;
+
+import io.tidemark.chaos.judge.run.DatabaseLogins;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Savepoint;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The connection to one database. It stays open, so that a database in memory lasts, and is replaced when it breaks. */
+public final class SqlSession implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(SqlSession.class);
+    private static final int SILENCE_MS = 60_000;
+    private static final int VALID_SECONDS = 2;
+
+    private final String name;
+    private final DatabaseLogins.Login login;
+    private final LocalHosts hosts;
+    private @Nullable Open open;
+    private String refusedState = "";
+
+    /** A connection may belong to a pool, so it gets its settings back. */
+    private record Open(
+            Connection connection,
+            SqlDialect dialect,
+            boolean wasAutoCommit,
+            int isolation,
+            int timeoutMs,
+            List<String> resets) {}
+
+    interface Work<T> {
+        T run() throws SQLException;
+    }
+
+    public SqlSession(String name, DatabaseLogins.Login login, LocalHosts hosts) {
+        this.name = name;
+        this.login = login;
+        this.hosts = hosts;
+    }
+
+    String name() {
+        return name;
+    }
+
+    Connection connection() {
+        return Objects.requireNonNull(open).connection();
+    }
+
+    SqlDialect dialect() {
+        return Objects.requireNonNull(open).dialect();
+    }
+
+    /** Does the work, and rolls back what it has not committed. After an error of the database it is done again. */
+    <T> T retrying(String job, Work<T> work) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                if (open == null) {
+                    connect();
+                }
+                return work.run();
+            } catch (SQLException e) {
+                if (attempt == SavedStore.MOST_ATTEMPTS) {
+                    throw new CannotRestore(
+                            job + " the database " + name + " has failed " + attempt
+                                    + " times, at last with SQL state " + e.getSQLState() + " and error code "
+                                    + e.getErrorCode()
+                                    + ". Check that it runs, that the test may log in, and that no open transaction holds locks");
+                }
+            } finally {
+                rollBack();
+            }
+        }
+    }
+
+    /** Returns a further session with the same login. */
+    SqlSession another() {
+        return new SqlSession(name, login, hosts);
+    }
+
+    /** Ends the open transaction, and connects if that is necessary. */
+    void begin() throws SQLException {
+        rollBack();
+        if (open == null) {
+            connect();
+        }
+    }
+
+    /** Returns true if a transaction of this login keeps its first snapshot, unless it asks for another isolation level. */
+    boolean keepsSnapshotsByDefault() {
+        return Objects.requireNonNull(open).isolation() > Connection.TRANSACTION_READ_COMMITTED;
+    }
+
+    /** Returns the product, the database and its address. */
+    String describe() throws SQLException {
+        DatabaseMetaData about = connection().getMetaData();
+        return "the " + about.getDatabaseProductName() + " database "
+                + connection().getCatalog() + ", " + hosts.requireUrl(name, String.valueOf(about.getURL()));
+    }
+
+    void rollBack() {
+        try {
+            if (open != null) {
+                connection().rollback();
+            }
+        } catch (SQLException e) {
+            close();
+        }
+    }
+
+    private void connect() throws SQLException {
+        Connection connection = login.connect();
+        boolean isReady = false;
+        try {
+            DatabaseMetaData about = connection.getMetaData();
+            hosts.requireUrl(name, String.valueOf(about.getURL()));
+            Open fresh = new Open(
+                    connection,
+                    dialectOf(about.getDatabaseProductName(), about.getDatabaseMajorVersion()),
+                    connection.getAutoCommit(),
+                    connection.getTransactionIsolation(),
+                    connection.getNetworkTimeout(),
+                    new ArrayList<>());
+            open = fresh;
+            connection.setNetworkTimeout(Runnable::run, SILENCE_MS);
+            connection.setAutoCommit(false);
+            connection.rollback();
+            connection.setTransactionIsolation(fresh.dialect().isolation());
+            fresh.resets().addAll(fresh.dialect().prepare(this));
+            connection.rollback();
+            isReady = true;
+        } finally {
+            if (!isReady) {
+                close();
+                connection.close();
+            }
+        }
+    }
+
+    private SqlDialect dialectOf(String product, int version) {
+        if (product.equals("H2") && version >= 2) {
+            return new H2Dialect();
+        } else if (product.equals("PostgreSQL") && version >= 12) {
+            return new PostgresDialect();
+        } else if (product.equals("MySQL") || product.equals("MariaDB")) {
+            return new MySqlDialect();
+        }
+        throw new CannotRestore("The database " + name + " is " + product + " " + version
+                + ". A replay can undo changes in H2 2, PostgreSQL 12 or later, MySQL and MariaDB."
+                + " For another store, give it functions that read and reset it");
+    }
+
+    Statement statement() throws SQLException {
+        Statement statement = connection().createStatement();
+        statement.setEscapeProcessing(false);
+        return statement;
+    }
+
+    /** Returns empty text for NULL. */
+    List<List<String>> query(String sql) throws SQLException {
+        List<List<String>> rows = new ArrayList<>();
+        try (Statement statement = statement();
+                ResultSet found = statement.executeQuery(sql)) {
+            int width = found.getMetaData().getColumnCount();
+            while (found.next()) {
+                List<String> row = new ArrayList<>();
+                while (row.size() < width) {
+                    row.add(Objects.requireNonNullElse(found.getString(row.size() + 1), ""));
+                }
+                rows.add(row);
+            }
+        }
+        return rows;
+    }
+
+    /** Returns the first value of the first row. */
+    String value(String sql) throws SQLException {
+        return query(sql).get(0).get(0);
+    }
+
+    /** Returns the number of rows that it has changed. */
+    int execute(String sql) throws SQLException {
+        try (Statement statement = statement()) {
+            return statement.execute(sql) ? 0 : Math.max(0, statement.getUpdateCount());
+        }
+    }
+
+    /** Like {@link #execute}, but returns -1 if the database refuses the statement. The transaction goes on. */
+    int attempt(String sql) throws SQLException {
+        Savepoint before = connection().setSavepoint();
+        try {
+            int count = execute(sql);
+            connection().releaseSavepoint(before);
+            return count;
+        } catch (SQLException e) {
+            // These say that another transaction is in the way.
+            if (String.valueOf(e.getSQLState()).matches("40...|55P03|HYT00|90131")
+                    || e.getErrorCode() == 1205
+                    || e.getErrorCode() == 1020) {
+                throw e;
+            }
+            recover(before, e);
+            refusedState = String.valueOf(e.getSQLState());
+            return -1;
+        }
+    }
+
+    /** Returns the SQL state of the last statement that was refused since the last call; empty if none was. */
+    String takeRefusal() {
+        String state = refusedState;
+        refusedState = "";
+        return state;
+    }
+
+    /** Lets the transaction go on after an error, or throws the error if the transaction or the connection is lost. */
+    void recover(Savepoint before, SQLException error) throws SQLException {
+        try {
+            connection().rollback(before);
+        } catch (SQLException e) {
+            throw error;
+        }
+        if (!connection().isValid(VALID_SECONDS)) {
+            throw error;
+        }
+    }
+
+    @Override
+    public void close() {
+        Open last = open;
+        if (last == null) {
+            return;
+        }
+        try (Connection connection = last.connection()) {
+            connection.rollback();
+            for (String reset : last.resets()) {
+                execute(reset);
+            }
+            connection.setTransactionIsolation(last.isolation());
+            connection.setAutoCommit(last.wasAutoCommit());
+            connection.setNetworkTimeout(Runnable::run, last.timeoutMs());
+        } catch (SQLException e) {
+            LOG.debug("The connection to {} was broken, with SQL state {}", name, e.getSQLState());
+        } finally {
+            open = null;
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.tidemark.chaos.engine.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.chaos.Conclusion;
+import io.tidemark.chaos.judge.report.Coverage;
+import io.tidemark.chaos.judge.report.Policy;
+import io.tidemark.chaos.judge.report.Question;
+import io.tidemark.chaos.judge.report.Report;
+import io.tidemark.secrets.KnownSecrets;
+import io.tidemark.secrets.Secrets;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class QuestionTest {
+    @Test
+    void aDifferenceIsAllowedAsTheMessageOrAsThePageHasIt() {
+        String difference = "repeats at chat where path is /hooks/Of7Question7Test";
+        Policy asOnThePage = new Policy(true, Set.of("repeats at chat where path is /hooks/hidden"));
+        assertThat(asOnThePage.allows(difference)).isFalse();
+
+        KnownSecrets.noteIfRandom("Of7Question7Test");
+
+        assertThat(asOnThePage.allows(difference)).isTrue();
+        assertThat(asOnThePage.allows("repeats at chat where path is /hooks/other"))
+                .isFalse();
+        assertThat(new Policy(true, Set.of(difference)).allows(difference)).isTrue();
+    }
+
+    private static Report reportOf(Policy policy, String difference) {
+        Coverage coverage = new Coverage(policy);
+        coverage.ask(new Question(difference, "it was seen", "Is that harmless?"));
+        return coverage.report("", 1, 1, List.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, SHOWN_NOTHING", "false, HOLDS"})
+    void openQuestionFailsOnlyAStrictRunAndIsNeverGreen(boolean isStrict, Conclusion conclusion) {
+        Report report = reportOf(new Policy(isStrict, Set.of("another one")), "repeats in mail");
+
+        assertThat(report.conclusion()).isEqualTo(conclusion);
+        assertThat(ReportSummary.console("ShopTest", report))
+                .startsWith("Tidemark: " + conclusion + " with 1 open question");
+        assertThat(ReportPage.of("ShopTest", report)).doesNotContain("class=\"conclusion passes\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "repeats at api POST /login where body.note is password=hunter2",
+                "no effect of update users set token = lower(?)"
+            })
+    void printedDifferenceHasNoSecretAndAnswersItsQuestion(String difference) {
+        Report shown = Redaction.of(reportOf(Policy.LENIENT, difference), Secrets.UNKNOWN);
+        Question printed = shown.questions().get(0);
+
+        assertThat(Redaction.inMessage(ReportText.summary(reportOf(Policy.LENIENT, difference))))
+                .contains(printed.line())
+                .doesNotContain("hunter2");
+        assertThat(reportOf(new Policy(true, Set.of(printed.difference())), difference)
+                        .conclusion())
+                .isEqualTo(Conclusion.HOLDS);
+    }
+}

@@ -1,0 +1,214 @@
+package io.tidemark.chaos.numbered.twins;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.chaos.judge.effects.Effect;
+import io.tidemark.chaos.judge.effects.Place;
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.LongFunction;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests harm that a right sum, a tolerance or a generated value could hide, beside correct applications that look alike. */
+class ExactValuesTest extends Scripted {
+    private final Map<String, BigDecimal> balances = new HashMap<>();
+    private float single;
+
+    private void credit(String owner, String amount) {
+        credit(owner, owner, amount);
+    }
+
+    private void credit(String key, String owner, String amount) {
+        BigDecimal balance = balances.merge(key, new BigDecimal(amount), BigDecimal::add);
+        put("wallet", key, "{\"owner\": \"" + owner + "\", \"balance\": " + balance + "}");
+    }
+
+    private void learnWallets() {
+        input = n -> "{\"id\": " + n + ", \"customer\": \"c" + n % 5 + "\"}";
+        learn(n -> {
+            credit("c" + n % 5, "30");
+            moveFee(n);
+        });
+    }
+
+    private void moveFee(long number) {
+        credit("c" + number % 5, "-10");
+        credit("shop", "10");
+    }
+
+    @Test
+    void transferThatIsRepeatedShowsInItsRowAlthoughTheSumIsRight() {
+        learnWallets();
+        assertThat(trial(-1, -1)).isEmpty();
+
+        moveFee(0);
+
+        assertThat(trial(-1, -1)).singleElement().asString().startsWith("wallet.v.balance in row [c0] rose by ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pod-0, pod-1", "0, 1"})
+    void rowsOfInstancesMayShareARightSumInAnyWay(String first, String second) {
+        input = n -> "{\"id\": " + n + ", \"express\": " + n % 2 + "}";
+        learn(n -> credit(n % 2 == 0 ? first : second, "30"));
+
+        application = n -> credit(first, "30");
+
+        assertThat(trial(-1, -1)).isEmpty();
+    }
+
+    @Test
+    void customerMayGetARowInTheNextWindow() {
+        input = n -> "{\"id\": " + n + ", \"customer\": \"c" + n % 5 + "\"}";
+        learn(n -> credit("first hour " + n % 5, "c" + n % 5, "30"));
+
+        application = n -> credit("next hour " + n % 5, "c" + n % 5, "30");
+
+        assertThat(trial(-1, -1)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100000, 10, 1200130", "100000.00, 0.10, 1200001.3", "1000000.01, 0.01, 12000000.25"})
+    void smallFeeShowsBesideLargeAmounts(String amount, String fee, String change) {
+        learn(n -> {
+            credit("shop", amount);
+            credit("shop", fee);
+        });
+        assertThat(trial(-1, -1)).isEmpty();
+
+        credit("shop", fee);
+
+        assertThat(trial(-1, -1)).singleElement().asString().contains("rose by " + change + " instead of ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30.1", "0.25", "99999.99"})
+    void floatMayLoseDigitsAsItGrows(float amount) {
+        learn(n -> {
+            single += amount;
+            put("account", "shop", Float.toString(single));
+        });
+        for (int round = 0; round < 60; round++) {
+            assertThat(trial(-1, -1)).isEmpty();
+        }
+
+        assertThat(trial(0, -1)).hasSize(1);
+    }
+
+    @Test
+    void feeThatIsRoundedForEachInputIsNoFinding() {
+        Map<Long, Integer> amounts = new HashMap<>();
+        input = n -> "{\"amount\": " + amounts.computeIfAbsent(n, first -> 1_000_000 + random.nextInt(1_000_000)) + "}";
+        learn(n -> add("account", "shop", amounts.get(n) * 3 / 100));
+
+        assertThat(trial(-1, -1)).isEmpty();
+        assertThat(trial(0, -1)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"v, false", "other, true"})
+    void columnThatAStatementIncrementsIsNoCursor(String counter, boolean isCursor) {
+        writes.add(new Write("update shop", "db", Set.of("shop"), Set.of(), "", Set.of(), Set.of(counter)));
+        learn(n -> put("shop", "main", "" + offset));
+
+        assertThat(new Evidence(snapshot().places().get("shop"), model.baseline(), allowances)
+                        .about("v")
+                        .isPresent())
+                .isEqualTo(isCursor);
+    }
+
+    private void storeAndMail(long number, String field, LongFunction<String> mailed) {
+        String code = new UUID(random.nextLong(), random.nextLong()).toString();
+        put("voucher", "" + number, "{\"order\": " + number + ", \"" + field + "\": \"" + code + "\"}");
+        put(
+                "mail POST /mails",
+                "" + number,
+                "{\"order\": " + number + ", \"text\": \"Your code is "
+                        + mailed.apply(number).replace("CODE", code) + ".\"}");
+    }
+
+    @Test
+    void generatedCodeIsTheSameInBothPlaces() {
+        strictly();
+        learn(n -> storeAndMail(n, "code", any -> "CODE"));
+        assertThat(trial(0, -1)).isEmpty();
+
+        trial(n -> storeAndMail(n, "code", any -> "0e0e0e0e-1111-2222-3333-444444444444"));
+
+        assertThat(findings())
+                .singleElement()
+                .asString()
+                .contains("has another value in mail POST /mails.v.text than in voucher.v.code");
+        strictly("repeats at mail POST /mails with another v.text");
+        assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void idOfATraceMayDifferBetweenPlaces() {
+        strictly();
+        learn(n -> storeAndMail(n, "trace_id", any -> "CODE"));
+
+        trial(n -> storeAndMail(n, "trace_id", any -> "0e0e0e0e-1111-2222-3333-444444444444"));
+
+        assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void lossInAnIntermediateTopicIsAQuestionOfItsOwn() {
+        String repeats = "further or other records in the intermediate topic seats topic";
+        String losses = "losses in the intermediate topic seats topic";
+        traits.put("seats topic", Set.of(Place.Trait.READ_BACK));
+        strictly();
+        learn(n -> {
+            put("booking", "" + n, "" + n);
+            append("seats topic", "" + n);
+        });
+        trial(0, -1);
+        trial(n -> put("booking", "" + n, "" + n));
+
+        assertThat(differences()).containsExactly(repeats, losses);
+        strictly(repeats);
+        assertThat(differences()).containsExactly(losses);
+        strictly("differences in the intermediate topic seats topic");
+        assertThat(differences()).isEmpty();
+    }
+
+    @Test
+    void lineForARepeatWithTheSameHeaderDoesNotCoverANewOne() {
+        String hooks = "api POST /hooks";
+        traits.put(hooks, Set.of(Place.Trait.ANSWERED_WITH_200));
+        strictly();
+        learn(n -> post(hooks, n, "id-" + n));
+        trial(0, -1);
+        String line = "repeats at api POST /hooks with the same header webhook-id";
+        assertThat(differences()).containsExactly(line);
+
+        strictly(line);
+        assertThat(differences()).isEmpty();
+        application = n -> post(hooks, n, "id-" + random.nextLong());
+        trial(0, -1);
+        assertThat(differences()).containsExactly("repeats at api POST /hooks");
+    }
+
+    private void post(String place, long number, String id) {
+        String key = "" + sequence++;
+        put(place, key, "" + number);
+        contents.get(place)
+                .computeIfPresent(key, (same, plain) -> new Effect("", plain.fields(), key, Map.of("webhook-id", id)));
+    }
+
+    @Test
+    void repeatedPatchIsAQuestionAlsoWithoutContentInItsAnswer() {
+        traits.put("api POST /orders", Set.of(Place.Trait.PATCHED));
+        strictly();
+        learn(n -> append("api POST /orders", "" + n));
+
+        assertThat(trial(0, -1)).isEmpty();
+        assertThat(differences()).containsExactly("equal repeats at api POST /orders");
+    }
+}

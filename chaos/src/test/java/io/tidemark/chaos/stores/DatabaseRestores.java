@@ -1,0 +1,716 @@
+package io.tidemark.chaos.stores;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tidemark.chaos.gateway.service.ServiceRequest;
+import io.tidemark.chaos.gateway.service.Witness;
+import io.tidemark.chaos.gateway.sql.Dialect;
+import io.tidemark.chaos.judge.effects.Place;
+import io.tidemark.chaos.judge.observe.Services;
+import io.tidemark.chaos.judge.restore.Checkpoint;
+import io.tidemark.chaos.judge.restore.SavedStores;
+import io.tidemark.chaos.judge.restore.StoreGuards;
+import io.tidemark.chaos.judge.run.DatabaseLogins;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.net.InetSocketAddress;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What holds for each kind of database. Each test has a database of its own, in which it also plays the application. */
+abstract class DatabaseRestores {
+    final SavedStores stores = new SavedStores();
+    final StoreGuard guard = StoreGuards.of(stores, new DatabaseLogins(Map.of()));
+    final List<String> console = new ArrayList<>();
+    final Set<String> waived = new HashSet<>();
+    final String database = "ledger" + UUID.randomUUID().toString().replace("-", "");
+    /** Runs before each statement of the stores, and before and after their commits. */
+    Hook hook = (connection, sql) -> {};
+
+    Connection writer;
+    Checkpoint before;
+    Checkpoint after;
+
+    interface Hook {
+        void on(Connection connection, String sql) throws SQLException;
+    }
+
+    abstract void createDatabase() throws SQLException;
+
+    abstract void dropDatabase() throws SQLException;
+
+    abstract Connection connect() throws SQLException;
+
+    /** Returns the definitions of rare columns, each with two values. */
+    abstract List<List<String>> rareColumns() throws SQLException;
+
+    /** Lets each write to account add a row to audit, and each update raise its column version. */
+    abstract void createTriggers() throws SQLException;
+
+    /** Lets the deletion of a payment fail. */
+    abstract void forbidDeletion() throws SQLException;
+
+    /** Returns a table with the column n, which counts from 1. */
+    abstract String numbers(int count);
+
+    String counter() {
+        return "int generated always as identity";
+    }
+
+    String stored() {
+        return " stored";
+    }
+
+    @BeforeEach
+    void createTables() throws SQLException {
+        createDatabase();
+        writer = connect();
+        run(
+                "create table account(id varchar(20) primary key, balance int, version int default 0)",
+                "create table payment(id " + counter()
+                        + " primary key, ord varchar(20), customer varchar(20), amount int)",
+                "create table audit(id " + counter() + " primary key, what varchar(20))",
+                "insert into account(id, balance) values ('c-7', 0), ('c-8', 5)");
+    }
+
+    @AfterEach
+    void dropTables() throws SQLException {
+        stores.close();
+        writer.close();
+        dropDatabase();
+    }
+
+    void run(String... statements) throws SQLException {
+        for (String sql : statements) {
+            try (Statement statement = writer.createStatement()) {
+                statement.execute(sql);
+            }
+        }
+    }
+
+    /** Reads with other code than the stores do. */
+    List<String> rows(String... tables) throws SQLException {
+        List<String> rows = new ArrayList<>();
+        for (String table : tables) {
+            try (Statement statement = writer.createStatement();
+                    ResultSet found =
+                            statement.executeQuery(table.startsWith("select") ? table : "select * from " + table)) {
+                while (found.next()) {
+                    List<String> cells = new ArrayList<>();
+                    for (int index = 1; index <= found.getMetaData().getColumnCount(); index++) {
+                        boolean isBytes =
+                                found.getMetaData().getColumnTypeName(index).matches("(?i)(var)?binary.*|.*blob");
+                        cells.add(isBytes ? Arrays.toString(found.getBytes(index)) : found.getString(index));
+                    }
+                    rows.add(String.join(" ", cells));
+                }
+            }
+        }
+        return rows.stream().sorted().toList();
+    }
+
+    /** Shows a statement to the guard, as the proxy does. An obstacle that makes a replay repeat is thrown by the next restore. */
+    LongConsumer announce(String service, String sql) {
+        String text = Dialect.STANDARD.withoutValues(sql, true);
+        assertThat(guard.skips(service, text)).isFalse();
+        try {
+            return guard.before(new Witness.Request(
+                    service, new InetSocketAddress(0), ServiceRequest.ofSql(text), null, List.of()));
+        } catch (IOException e) {
+            guard.check();
+            nextReplay();
+            throw new AssertionError("The guard has held back " + sql, e);
+        }
+    }
+
+    /** Runs statements of the application in a replay. */
+    void replay(String... statements) throws SQLException {
+        for (String sql : statements) {
+            LongConsumer done = announce("db", sql);
+            try (Statement statement = writer.createStatement()) {
+                statement.execute(sql);
+                done.accept(statement.getUpdateCount());
+            }
+        }
+    }
+
+    /** Lets the application read these tables in one statement. */
+    void reach(String... tables) {
+        announce("db", "select * from " + String.join(", ", tables)).accept(0);
+    }
+
+    void nextReplay() {
+        guard.onApplicationEnded();
+        stores.restore(before);
+    }
+
+    <T> T hooked(Class<T> type, T real, Connection connection) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader() == null ? getClass().getClassLoader() : type.getClassLoader(),
+                new Class<?>[] {type},
+                (proxy, method, arguments) -> {
+                    boolean isCommit = method.getName().equals("commit");
+                    if (isCommit || method.getName().startsWith("execute")) {
+                        hook.on(connection, isCommit ? "commit" : (String) arguments[0]);
+                    }
+                    try {
+                        Object result = method.invoke(real, arguments);
+                        if (isCommit) {
+                            hook.on(connection, "committed");
+                        }
+                        return method.getName().equals("createStatement")
+                                ? hooked(Statement.class, (Statement) result, connection)
+                                : result;
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                }));
+    }
+
+    void ownRun(String... statements) throws SQLException {
+        stores.addDatabase("db", () -> {
+            Connection connection = connect();
+            return hooked(Connection.class, connection, connection);
+        });
+        before = stores.save();
+        run(statements);
+        after = stores.save();
+        stores.beginReplays(List.of(before, after), new SavedStores.Terms(waived, console::add));
+        nextReplay();
+    }
+
+    static String[] pay() {
+        return new String[] {
+            "insert into payment(ord, customer, amount) values ('o-1', 'c-7', 30)",
+            "update account set balance = balance + 30 where id = 'c-7'"
+        };
+    }
+
+    /** Goes back to the state before the statements, replays them, goes back again, and finishes. */
+    void assertRoundTrip(List<String> tables, String... statements) throws SQLException {
+        String[] all = tables.toArray(String[]::new);
+        List<String> first = rows(all);
+        ownRun(statements);
+        List<String> last = rows(all);
+        assertThat(last).isNotEqualTo(first);
+
+        reach(all);
+        assertThat(rows(all)).isEqualTo(first);
+        replay(statements);
+        nextReplay();
+        assertThat(rows(all)).isEqualTo(first);
+        assertThat(stores.changes(before, stores.save())).isEmpty();
+        stores.finish();
+        assertThat(rows(all)).isEqualTo(last);
+        assertThat(stores.unread()).isEmpty();
+    }
+
+    @Test
+    void changesAreTheNewChangedAndDeletedRows() throws SQLException {
+        String text = "x".repeat(5_000);
+        run("create table note(body varchar(6000), seen timestamp null)");
+        ownRun(
+                "insert into payment(ord, customer, amount) values ('o-1', '', null)",
+                "update account set balance = 30 where id = 'c-7'",
+                "delete from account where id = 'c-8'",
+                "insert into note values ('{\"a\":\"" + text + "\"}', null)");
+
+        List<Place> places = stores.changes(before, after);
+
+        assertThat(places).extracting(Place::name).containsExactly("account", "note", "payment");
+        assertThat(places.get(0).effects())
+                .extracting(effect -> effect.key() + " " + effect.fields())
+                .containsExactly(
+                        "c-7 {balance=[30], id=[c-7], version=[0]}",
+                        "c-8 {(deleted)=[true], balance=[5], id=[c-8], version=[0]}");
+        assertThat(places.get(1).effects().get(0).fields()).isEqualTo(Map.of("body.a", List.of(text)));
+        assertThat(places.get(2).effects().get(0).fields()).hasToString("{customer=[], id=[1], ord=[o-1]}");
+        assertThat(places.get(2).generated()).containsExactly("id");
+    }
+
+    @Test
+    void idsGoOnDuringReplaysAndAreSetBackAtTheEnd() throws SQLException {
+        ownRun(pay());
+        replay(pay());
+        replay(pay());
+        assertThat(rows("select id from payment")).containsExactly("2", "3");
+
+        stores.finish();
+
+        run(pay());
+        assertThat(rows("select id from payment")).containsExactly("1", "2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {" primary key", ""})
+    void valuesOfAllTypesComeBack(String key) throws SQLException {
+        List<List<String>> columns = rareColumns();
+        List<String> names = IntStream.range(0, columns.size())
+                .mapToObj(index -> "c" + index)
+                .toList();
+        List<String> parts = new ArrayList<>(List.of("", "", "", ""));
+        for (int index = 0; index < columns.size(); index++) {
+            parts.set(
+                    0,
+                    parts.get(0) + ", " + names.get(index) + " "
+                            + columns.get(index).get(0));
+            parts.set(1, parts.get(1) + ", " + columns.get(index).get(1));
+            parts.set(2, parts.get(2) + ", " + columns.get(index).get(2));
+            parts.set(
+                    3,
+                    parts.get(3) + ", " + names.get(index) + " = "
+                            + columns.get(index).get(2));
+        }
+        String insert = "insert into rare(id, " + String.join(", ", names) + ") values ";
+        run(
+                "create table rare(id int" + key + parts.get(0) + ", twice int generated always as (id * 2)" + stored()
+                        + ")",
+                insert + "(1" + parts.get(1) + "), (2" + parts.get(1) + "), (3" + parts.get(2) + ")",
+                "insert into rare(id) values (4), (5)",
+                "insert into rare(id) select n + 9 from " + numbers(2_500));
+
+        assertRoundTrip(
+                List.of("rare"),
+                "update rare set " + parts.get(3).substring(1) + " where id in (1, 4)",
+                "delete from rare where id in (2, 3, 5)",
+                insert + "(6" + parts.get(1) + ")");
+    }
+
+    @Test
+    void equalRowsWithoutAKeyKeepTheirNumber() throws SQLException {
+        run("create table log(line varchar(9))", "insert into log values ('a'), ('a'), ('A'), ('b'), ('b'), (null)");
+
+        assertRoundTrip(
+                List.of("log"), "insert into log values ('a'), ('A'), (null)", "delete from log where line = 'b'");
+    }
+
+    @Test
+    void cyclesAndCascadesOfForeignKeysAreUndone() throws SQLException {
+        run(
+                "create table team(id int primary key, boss int)",
+                "create table member(id int primary key, team int not null, mentor int,"
+                        + " foreign key (team) references team(id), foreign key (mentor) references member(id))",
+                "alter table team add foreign key (boss) references member(id)",
+                "create table badge(id int primary key, holder int, foreign key (holder) references member(id) on delete cascade)",
+                "insert into team values (1, null), (3, null)",
+                "insert into member values (1, 1, null), (5, 3, null)",
+                "update team set boss = 1 where id = 1",
+                "insert into badge values (1, 1), (2, 5)");
+
+        assertRoundTrip(
+                List.of("team", "member", "badge"),
+                "insert into team values (2, null)",
+                "insert into member values (3, 2, null), (2, 2, 3)",
+                "update member set mentor = 2 where id = 3",
+                "update team set boss = 2 where id = 2",
+                "update badge set holder = 2 where id = 2",
+                "update team set boss = null where id = 1",
+                "delete from member where id = 1",
+                "delete from team where id = 1");
+    }
+
+    @Test
+    void updateOfAKeyReachesItsChildren() throws SQLException {
+        run(
+                "create table line(account varchar(20), foreign key (account) references account(id) on update cascade)",
+                "insert into line values ('c-8')");
+        ownRun(pay());
+
+        replay("update account set balance = 1, id = 'c-9' where id = 'c-8'");
+        stores.finish();
+
+        assertThat(rows("line")).containsExactly("c-8");
+    }
+
+    @Test
+    void writeThatHasChangedNothingInTheTestNeedsNoWayBack() throws SQLException {
+        run(pay()[0]);
+        forbidDeletion();
+        ownRun(pay()[1]);
+        guard.onInputWithoutFault();
+
+        replay("insert into payment(ord) select id from account where balance < 0", pay()[1]);
+        nextReplay();
+
+        assertThat(guard.preparation()).isEqualTo(Preparation.READY);
+        assertThatThrownBy(() -> replay(pay()[0])).hasMessageContaining("The table payment of db cannot be restored");
+    }
+
+    @Test
+    @SuppressWarnings("deprecation") // The methods of aad5a36f.
+    void callerWithoutAGuardNamesTheWritesAfterwards() throws SQLException {
+        String[] tables = {"payment", "account", "audit"};
+        String failure = "insert into audit(what) values ('failed')";
+        List<Services.Sent> writes = List.of(new Services.Sent(
+                new Services.Kind("db", ServiceRequest.Language.SQL, failure, null, null), false, false));
+        List<String> first = rows(tables);
+        stores.addDatabase("db", this::connect);
+        before = stores.save();
+        run(pay());
+        List<String> last = rows(tables);
+        stores.beginReplays(List.of(before, stores.save()), List.of("o-1"));
+
+        for (List<Services.Sent> sent : List.of(List.<Services.Sent>of(), writes)) {
+            stores.restore(before, sent);
+            assertThat(rows(tables)).isEqualTo(first);
+            run(pay());
+            run(failure);
+        }
+        stores.finish(writes);
+
+        assertThat(rows(tables)).isEqualTo(last);
+    }
+
+    @Test
+    void swappedUniqueValuesAreUndone() throws SQLException {
+        run(
+                "create table seat(id int primary key, place int not null unique)",
+                "insert into seat values (1, 1), (2, 2)");
+
+        assertRoundTrip(
+                List.of("seat"),
+                "update seat set place = 3 where id = 1",
+                "update seat set place = 1 where id = 2",
+                "update seat set place = 2 where id = 1");
+    }
+
+    @Test
+    void triggersLeaveNoTracesAndStillWork() throws SQLException {
+        createTriggers();
+
+        assertRoundTrip(List.of("account", "payment", "audit"), pay());
+
+        run(pay());
+        assertThat(rows("select version from account where id = 'c-7'")).containsExactly("2");
+        assertThat(rows("audit")).hasSize(2);
+    }
+
+    @Test
+    void undoThatATriggerForbidsIsRolledBack() throws SQLException {
+        forbidDeletion();
+        ownRun(pay());
+
+        assertThatThrownBy(() -> replay(pay()))
+                .isInstanceOf(CannotRestore.class)
+                .hasMessageContaining("The table payment of db cannot be restored");
+
+        assertThat(rows("account", "payment")).containsExactly("1 o-1 c-7 30", "c-7 30 0", "c-8 5 0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"DELETE", "commit", "committed"})
+    void undoIsTriedAgainWhenItsConnectionBreaks(String moment) throws SQLException {
+        ownRun(pay());
+        List<List<String>> seen = new ArrayList<>();
+        hook = (connection, sql) -> {
+            if (seen.isEmpty() && (moment.equals("DELETE") ? sql.startsWith(moment) : sql.equals(moment))) {
+                breakOff(connection);
+                seen.add(rows("account", "payment"));
+                throw new SQLException("broken", "08006");
+            }
+        };
+
+        reach("account", "payment");
+        stores.requireNoOtherWriter();
+
+        List<String> undone = List.of("c-7 0 0", "c-8 5 0");
+        assertThat(seen)
+                .containsExactly(moment.equals("committed") ? undone : List.of("1 o-1 c-7 30", "c-7 30 0", "c-8 5 0"));
+        assertThat(rows("account", "payment")).isEqualTo(undone);
+    }
+
+    void breakOff(Connection connection) throws SQLException {
+        connection.abort(Runnable::run);
+    }
+
+    @Test
+    void finishUndoesWhatAFailedRestoreHasLeft() throws SQLException {
+        ownRun(pay());
+        replay(pay());
+        replay(pay());
+        hook = (connection, sql) -> {
+            if (sql.startsWith("DELETE")) {
+                breakOff(connection);
+                throw new SQLException("jdbc:x?password=hunter2", "08006");
+            }
+        };
+        assertThatThrownBy(this::nextReplay)
+                .hasMessageContaining("08006")
+                .hasMessageNotContaining("hunter2")
+                .hasNoCause();
+        hook = (connection, sql) -> {};
+
+        stores.finish();
+
+        assertThat(rows("account", "payment")).containsExactly("1 o-1 c-7 30", "c-7 30 0", "c-8 5 0");
+    }
+
+    @Test
+    void typicalHarmIsUndone() throws SQLException {
+        ownRun(pay());
+        String[] harm = {
+            "insert into payment(ord, customer, amount) values ('o-1', 'c-7', 60), ('o-1', null, null)",
+            "insert into audit(what) values ('failed')",
+            "update account set balance = 60 where id = 'c-7'"
+        };
+        replay(harm);
+
+        nextReplay();
+
+        assertThat(rows("account", "payment", "audit")).containsExactly("c-7 0 0", "c-8 5 0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "insert into audit(what) values ('o-1')",
+                "insert into payment(ord, customer, amount) values ('o-2', 'c-7', 30)",
+                "update account set balance = 6 where id = 'c-8'",
+                "delete from account where id = 'c-8'"
+            })
+    void foreignChangeStaysAndStopsTheReplays(String foreign) throws SQLException {
+        run("create unique index one_for_an_order on payment(ord)");
+        String[] ours = {"select * from payment where ord = 'o-1'", "select * from account where id = 'c-7'"};
+        String[] theirs = {"audit", "select * from payment where ord = 'o-2'", "select * from account where id = 'c-8'"
+        };
+        ownRun(pay());
+        replay(pay());
+        run(foreign);
+        List<String> expected = rows(theirs);
+
+        assertThatThrownBy(this::nextReplay)
+                .isInstanceOf(CannotRestore.class)
+                .hasMessageContaining("Somebody else writes to db");
+
+        assertThatThrownBy(stores::finish).hasMessageContaining("db is not as the test has left it");
+        assertThat(rows(ours)).containsExactly("1 o-1 c-7 30", "c-7 30 0");
+        assertThat(rows(theirs)).isEqualTo(expected);
+        run("insert into payment(ord) values ('o-3')");
+        assertThat(rows("select id from payment where ord = 'o-3'"))
+                .as("the counter stays ahead only of a row that stays")
+                .containsExactly(foreign.contains("payment") ? "4" : "2");
+    }
+
+    @Test
+    void tableOutsideTheReachIsNeverWritten() throws SQLException {
+        List<String> statements = new ArrayList<>();
+        hook = (connection, sql) -> statements.add(sql);
+        ownRun(pay()[0], "insert into audit(what) values ('theirs')");
+
+        replay(pay());
+        nextReplay();
+        stores.finish();
+
+        assertThat(statements)
+                .filteredOn(sql -> sql.matches("(?s)(INSERT|UPDATE|DELETE|ALTER|SELECT setval).*"))
+                .isNotEmpty()
+                .noneMatch(sql -> sql.matches("(?is).*audit.*"));
+        assertThat(console).singleElement().asString().containsIgnoringCase("database " + database);
+    }
+
+    @Test
+    void rowCountShowsAWriterAtTheMomentOfTheApplicationsWrite() throws SQLException {
+        ownRun(pay());
+        LongConsumer done = announce("db", pay()[0]);
+        run(pay()[0], pay()[0]);
+        done.accept(1);
+
+        assertThatThrownBy(stores::requireNoOtherWriter).hasMessageContaining("than the responses");
+        assertThatThrownBy(stores::finish).hasMessageEndingWith("payment has 2 more rows (2, 3)");
+
+        assertThat(rows("select id from payment")).containsExactly("1", "2", "3");
+    }
+
+    @Test
+    void otherWriterOfATableThatTheTestIgnoresStopsNothing() throws SQLException {
+        waived.add("audit");
+        ownRun(pay());
+        replay(pay());
+        run("insert into audit(what) values ('theirs')");
+
+        nextReplay();
+        stores.finish();
+
+        assertThat(rows("audit", "payment")).containsExactly("1 o-1 c-7 30", "1 theirs");
+    }
+
+    @Test
+    void resetOfTheTestMayWriteToASavedDatabase() throws SQLException {
+        stores.addOwn("payments", () -> rows("payment"), () -> {
+            try {
+                run("delete from payment");
+            } catch (SQLException e) {
+                throw new IllegalStateException(e);
+            }
+        });
+        ownRun(pay());
+        assertThat(guard.preparation()).isEqualTo(Preparation.REPEAT);
+
+        nextReplay();
+        replay(pay());
+        nextReplay();
+        stores.finish();
+
+        assertThat(rows("account", "payment")).containsExactly("1 o-1 c-7 30", "c-7 30 0", "c-8 5 0");
+    }
+
+    @Test
+    void referenceToANewKeyIsUndoneWithItsRow() throws SQLException {
+        run("create table line(payment int, sku varchar(20), foreign key (payment) references payment(id))");
+        String[] ours = {
+            "insert into payment(ord, customer) values ('1', 'anna')",
+            "insert into line select max(id), 'tea' from payment"
+        };
+        ownRun(ours);
+        replay(ours);
+
+        nextReplay();
+
+        assertThat(rows("payment", "line")).isEmpty();
+    }
+
+    @Test
+    void changeWhileTheApplicationDoesNotRunIsForeign() throws SQLException {
+        ownRun(pay());
+        replay(pay());
+        nextReplay();
+        run("update account set balance = 99 where id = 'c-7'");
+
+        assertThatThrownBy(this::nextReplay).hasMessageContaining("wrote nothing");
+
+        assertThatThrownBy(stores::finish).hasMessageEndingWith("account has 1 changed row");
+        assertThat(rows("account", "payment")).containsExactly("1 o-1 c-7 30", "c-7 99 0", "c-8 5 0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"update account set balance = 99 where id = 'c-7'", "insert into account values ('c-9', 99, 0)"})
+    void foreignWriteDuringTheUndoStays(String foreign) throws SQLException {
+        ownRun(pay());
+        replay(pay());
+        AtomicBoolean isDone = new AtomicBoolean();
+        hook = (connection, sql) -> {
+            if (sql.matches("UPDATE .*|.* FOR UPDATE") && !isDone.getAndSet(true)) {
+                run(foreign);
+            }
+        };
+
+        assertThatThrownBy(() -> {
+                    nextReplay();
+                    stores.save();
+                    nextReplay();
+                })
+                .hasMessageContaining("Somebody else");
+
+        assertThatThrownBy(stores::finish).hasMessageContaining("account has 1");
+        assertThat(rows("account")).anyMatch(row -> row.contains("99"));
+        assertThat(rows("payment")).containsExactly("1 o-1 c-7 30");
+    }
+
+    @Test
+    void cascadeDoesNotTakeAForeignRowAlong() throws SQLException {
+        run(
+                "create table refund(id int primary key, payment int, foreign key (payment) references payment(id) on delete cascade)");
+        ownRun(pay());
+        replay(pay());
+        run("insert into refund values (4, 2)");
+
+        assertThatThrownBy(this::nextReplay).hasMessageContaining("Somebody else");
+
+        assertThatThrownBy(stores::finish)
+                .hasMessageEndingWith("payment has 1 more row (2), and refund has 1 more row (4)");
+        assertThat(rows("refund", "payment")).containsExactly("1 o-1 c-7 30", "2 o-1 c-7 30", "4 2");
+    }
+
+    @Test
+    void tableThatDidNotExistCountsAsEmpty() throws SQLException {
+        ownRun("create table late(id int primary key)", "insert into late values (1)");
+
+        reach("late");
+        assertThat(rows("late")).isEmpty();
+
+        stores.finish();
+        assertThat(rows("late")).containsExactly("1");
+    }
+
+    @Test
+    void tableWithOtherColumnsIsRefused() throws SQLException {
+        ownRun("alter table account add tier int default 3");
+
+        assertThatThrownBy(() -> reach("account")).hasMessageContaining("other columns");
+
+        assertThat(rows("account")).containsExactly("c-7 0 0 3", "c-8 5 0 3");
+    }
+
+    @Test
+    void saveSeesARowOnlyOnceItIsCommitted() throws SQLException {
+        ownRun();
+        reach("account", "payment");
+        writer.setAutoCommit(false);
+        run(pay());
+        assertThat(stores.changes(before, stores.save())).isEmpty();
+
+        writer.commit();
+
+        assertThat(stores.changes(before, stores.save())).hasSize(2);
+    }
+
+    @Test
+    void databaseUnderASecondNameIsIgnored() throws SQLException {
+        ownRun();
+
+        stores.addDatabase("again", this::connect);
+
+        assertThat(stores.names()).containsExactly("db");
+    }
+
+    @Test
+    void changesAmongManyOldRowsAreFound() throws SQLException {
+        run("insert into payment(ord, customer, amount) select concat('old', n), 'c-8', n from " + numbers(5_000));
+
+        assertRoundTrip(
+                List.of("payment"),
+                "update payment set amount = 3 - amount where amount < 3",
+                "update payment set customer = null where amount = 7",
+                "delete from payment where amount = 4000",
+                pay()[0]);
+
+        assertThat(stores.changes(before, after).get(0).effects()).hasSize(5);
+    }
+
+    @Test
+    void tooManyRowsAreRefusedBeforeTheyAreRead() throws SQLException {
+        run("create table large as select n from " + numbers(SavedStores.MOST_ROWS + 1));
+        List<String> statements = new ArrayList<>();
+        hook = (connection, sql) -> statements.add(sql);
+
+        assertThatThrownBy(this::ownRun)
+                .hasMessageContaining("the table large of db, the stores have more than 500000 rows");
+
+        assertThat(statements)
+                .filteredOn(sql -> sql.matches("(?i).*large.*"))
+                .singleElement()
+                .asString()
+                .contains("COUNT(*)");
+        assertThat(stores.names()).isEmpty();
+    }
+}

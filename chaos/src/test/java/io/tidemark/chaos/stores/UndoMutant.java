@@ -1,0 +1,35 @@
+package io.tidemark.chaos.stores;
+
+/** Switches one rule of the undo off, by one change of its source. */
+enum UndoMutant {
+    LAST_UNDO_LEAVES_THE_ROWS_OF_A_REPLAY(
+            "SqlReplays", "now.with(store.end(), scope::has)", "now.with(store.end(), any -> false)", "H2", 1),
+    OTHER_SESSIONS_ARE_NOT_SEEN("OtherSessions", "written.contains(change.address())", "false", "H2", 2),
+    TRIGGER_REACHES_ALL_TABLES("SqlLinks", "isOpaque |= code.isEmpty();", "isOpaque = true;", "POSTGRES", 14),
+    TABLE_WITH_HIDDEN_ROWS_IS_WRITTEN("WayBack", "whyUnread != null && !isHarmless", "false", "POSTGRES", 35),
+    SECOND_DATABASE_IS_NOT_SAVED("SqlLinks", "table -> !home.isEmpty() &&", "table -> false &&", "MARIADB", 52),
+    WAY_BACK_IS_NOT_REHEARSED("SqlReplays", "wayBack.rehearse(now, target, isDue);", "", "MARIADB", 14),
+    SEQUENCE_STAYS_AHEAD("SqlReplays", "counters.saveReached(links, withUndo);", "", "MARIADB", 2),
+    KEYS_EXPIRE_DURING_THE_REPLAYS("RedisReplays", "value.expiryMs() + passedMs", "value.expiryMs()", "REDIS", 5);
+
+    /** The file in this package, without its extension. */
+    final String source;
+
+    /** Occurs exactly once in the file. */
+    final String snippet;
+
+    final String replacement;
+
+    /** The kind of store and the seed at which the search for a run that fails begins. */
+    final String store;
+
+    final long seed;
+
+    UndoMutant(String source, String snippet, String replacement, String store, long seed) {
+        this.source = source;
+        this.snippet = snippet;
+        this.replacement = replacement;
+        this.store = store;
+        this.seed = seed;
+    }
+}
