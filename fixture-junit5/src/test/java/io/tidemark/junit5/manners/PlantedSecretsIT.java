@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.tidemark.Cluster;
+import io.tidemark.chaos.engine.report.ReportFiles;
 import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
 import io.tidemark.chaos.exactlyonce.KillVerdict;
 import io.tidemark.chaos.judge.report.Coverage;
 import io.tidemark.chaos.judge.report.Damage;
-import io.tidemark.chaos.engine.report.ReportFiles;
 import io.tidemark.chaos.judge.report.Violation;
 import io.tidemark.evidence.Evidence;
 import io.tidemark.secrets.Secrets;
