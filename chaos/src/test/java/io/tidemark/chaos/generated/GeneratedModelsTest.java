@@ -22,9 +22,9 @@ import org.junit.jupiter.api.Test;
 class GeneratedModelsTest {
     @Test
     void propertiesHoldForModels() throws InterruptedException {
-        Seeds.check(
-                "judge-models",
-                Seeds.chosenOr(LongStream.concat(
+        Seeds.checkModels(
+                Call.VERIFY,
+                LongStream.concat(
                         LongStream.range(0, 20),
                         LongStream.of(
                                 1_066,
@@ -38,9 +38,17 @@ class GeneratedModelsTest {
                                 700_984,
                                 102_020_167,
                                 102_020_516,
-                                270_203_893))),
-                Integer.getInteger("tidemark.judge.threads", 1),
-                (design, tally) -> new JudgeProperties(design, ModelRun::verify, tally).check(true));
+                                270_203_893)));
+    }
+
+    @Test
+    void propertiesOfVerdictHoldForModels() throws InterruptedException {
+        Seeds.checkModels(Call.VERDICT, LongStream.concat(LongStream.range(0, 12), LongStream.of(1_066, 1_144)));
+    }
+
+    @Test
+    void propertiesHoldForDescribedOutputs() throws InterruptedException {
+        Seeds.checkModels(Call.DESCRIBED, LongStream.range(0, 40));
     }
 
     @Test
@@ -56,6 +64,7 @@ class GeneratedModelsTest {
         recorder.learn();
         IntStream.range(1, Rounds.SIZE).forEach(input -> subject.send(1));
         subject.sendAndHoldCommit().orElseThrow().lose();
+        assertThat(subject.kills()).as("kills").isOne();
         assertThat(recorder.assess(subject.look()).doubted())
                 .as("before the second delivery")
                 .isEmpty();

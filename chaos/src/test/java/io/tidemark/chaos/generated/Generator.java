@@ -16,7 +16,9 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Draws a design from a seed. */
 final class Generator {
@@ -40,6 +42,10 @@ final class Generator {
     private static final List<Extra> EXACT_EXTRAS =
             List.of(Extra.TRANSFER, Extra.SMALL_FEE, Extra.COUNTER, Extra.POSTED_CODE);
 
+    /** The harm of these flaws is in other places than the main output, as that of a fresh id of an event is in another field. */
+    private static final Set<Flaw> BESIDE_THE_OUTPUT =
+            Set.of(Flaw.UNGUARDED_ARCHIVE, Flaw.REJECTS_IN_DOUBT, Flaw.REJECTS_ALL);
+
     private final SplittableRandom random;
 
     private Generator(long seed) {
@@ -47,10 +53,46 @@ final class Generator {
     }
 
     static Design design(long seed) {
+        return design(seed, form -> true);
+    }
+
+    /** Draws a design without overwritten values that name no order, and without bulk requests. Only {@code verify()} compares those. */
+    static Design forVerdict(long seed) {
+        return design(seed, form -> form.work() != Work.LAST_VALUE && form.work() != Work.BULK);
+    }
+
+    private static Design design(long seed, Predicate<Application> fits) {
         Generator generator = new Generator(seed);
-        Application correct = generator.shaped(seed);
+        Application correct = Stream.generate(() -> generator.shaped(seed))
+                .filter(fits)
+                .findFirst()
+                .orElseThrow();
         Application wrong = generator.wrong(correct);
         return new Design(seed, correct, wrong, generator.variant(wrong), generator.faults(correct, wrong));
+    }
+
+    /** Draws a design whose mistake shows in its main output, which a test can describe. */
+    static Design described(long seed) {
+        Generator generator = new Generator(seed);
+        Application correct = generator.describable();
+        Application wrong = Stream.generate(() -> generator.wrong(correct))
+                .filter(form -> !BESIDE_THE_OUTPUT.contains(form.flaw()) && form.guard() != Guard.FRESH_EVENT_ID)
+                .findFirst()
+                .orElseThrow();
+        return new Design(seed, correct, wrong, wrong, generator.faults(correct, wrong));
+    }
+
+    private Application describable() {
+        Application plain = correct();
+        // A name that suggests dead letters would set each output aside.
+        Application form = plain.with(Extra.NONE).with(plain.around().with(Naming.neutral(random)));
+        if (random.nextInt(4) == 0) {
+            return buffered(form, oneOf(random, Flush.QUICK_TIMER, Flush.TIMER, Flush.SLOW_TIMER));
+        }
+        // A final value may or may not count an order that is set aside, which would hide a repeat of another one.
+        return form.handling().rejects()
+                ? form.with(ModelDescription.hasFinalValues(form) ? Handling.RETRY : Handling.DEAD_LETTER, 0)
+                : form;
     }
 
     @SafeVarargs

@@ -20,9 +20,9 @@ class JudgeMutationTest {
     @EnumSource
     void propertyFailsWithoutTheRule(Mutant mutant, @TempDir Path folder) throws Exception {
         try (MutantLoader loader = new MutantLoader(mutant.source, mutant.snippet, mutant.replacement, folder)) {
-            LongFunction<?> check = loader.check(MutantLoader.Check.class);
+            LongFunction<?> check = loader.check(mutant.call);
             Predicate<Long> detects = seed -> check.apply(seed).toString().startsWith(mutant.property.name())
-                    && new MutantLoader.Check().apply(seed).isEmpty();
+                    && new MutantLoader.Check(mutant.call.name()).apply(seed).isEmpty();
             assertThat(detects.test(mutant.seed))
                     .withFailMessage(() -> "Expected seed " + mutant.seed + " to violate " + mutant.property + " with "
                             + mutant + ", and nothing without it."

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What {@code verify()} has said of one form, and what has really happened.
+ * What the judge has said of one form, and what has really happened.
  *
  * @param lines the differences that the report offers to allow, in questions and in findings
  * @param hasTriedAll false if the run has stopped before its last trial

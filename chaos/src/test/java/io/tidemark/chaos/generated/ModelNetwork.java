@@ -13,6 +13,7 @@ final class ModelNetwork {
     private Optional<Fault> armed = Optional.empty();
     private int requestsBeforeFault;
     private long requests;
+    private int triggered;
 
     /** A kind of request. */
     record Step(String name, Peer peer) {}
@@ -83,6 +84,11 @@ final class ModelNetwork {
         return requests;
     }
 
+    /** Returns how many faults have met a request. */
+    int triggered() {
+        return triggered;
+    }
+
     void request(String name, Peer peer, Runnable work) {
         Step step = new Step(name, peer);
         steps.add(step);
@@ -93,6 +99,7 @@ final class ModelNetwork {
         }
         if (due.isPresent()) {
             disarm();
+            triggered++;
             throw due.get().kind() == ClientFault.KILL
                     ? new Killed()
                     : new Failure(!due.get().isAfterwards(), due.get());

@@ -42,6 +42,11 @@ final class ModelReader {
         numbers.put(application.order(number).id(), number);
     }
 
+    /** Returns the number of the input with this id; -1 if there is none. */
+    long numberOf(String id) {
+        return numbers.getOrDefault(id, -1L);
+    }
+
     void beginErrors() {
         isUsualTopic = Set.copyOf(places.keySet())::contains;
     }

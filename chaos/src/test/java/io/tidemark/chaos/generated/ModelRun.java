@@ -19,6 +19,7 @@ import io.tidemark.chaos.numbered.trials.TwinCheck;
 import io.tidemark.chaos.numbered.twins.Allowances;
 import io.tidemark.chaos.numbered.twins.Checker;
 import io.tidemark.chaos.numbered.twins.History;
+import io.tidemark.chaos.numbered.twins.Rounds;
 import io.tidemark.secrets.Secrets;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** One strict verdict on a model. It connects the judge's own loop, trials and checker to an application in virtual time. */
+/** One verdict on a model. It connects the judge's own loop, trials and checker to an application in virtual time. */
 final class ModelRun {
     private static final Pattern LINE = Pattern.compile("\\.allowing\\(\"([^\"]*)\"\\)");
 
@@ -39,30 +40,43 @@ final class ModelRun {
     private final Allowances allowances;
     private final RunState run;
     private final Backlog backlog;
-    private final Check check;
+    private final OutputCheck check;
     private final Resumption resumption;
 
-    private ModelRun(Design design, Application form, Policy policy, Progress progress) {
+    private ModelRun(Design design, Application form, boolean isDescribed, Policy policy, Progress progress) {
         FaultSelection selection =
                 new FaultSelection(design.faults(), OptionalInt.empty(), "", "", design.seed() % ONE_IN != 1);
         List<OutputCheck> checks = new ArrayList<>();
         this.design = design;
-        this.subject = new ModelSubject(form, design.seed());
+        Rounds rounds = Rounds.ofSeed(design.seed());
+        this.subject = new ModelSubject(
+                form,
+                design.seed(),
+                policy.has(Policy.Option.VARIES_ALL_IDS) ? rounds.ofEqualLength() : rounds,
+                isDescribed);
         this.allowances = new Allowances(Set.of(), form.repeatableTopics(), false, form.flush() == Flush.WINDOW);
         this.run = new RunState(
-                new RunState.Terms(policy, selection, Timeouts.DEFAULT_PATIENCE, design.seed(), false, false, false),
+                new RunState.Terms(
+                        policy, selection, Timeouts.DEFAULT_PATIENCE, design.seed(), isDescribed, false, false),
                 progress,
                 new RunOutput(Policy.LENIENT, () -> Secrets.UNKNOWN));
         this.backlog = new Backlog(run, subject, checks);
-        this.check = new Check();
+        this.check = isDescribed ? new ModelOutput(backlog, new ModelDescription(form, subject.backend)) : new Check();
         this.resumption = new Resumption(backlog);
         checks.add(check);
     }
 
-    static Judgement verify(Design design, Application form, Set<String> allowed) {
+    static Judgement judge(Call call, Design design, Application form, Set<String> allowed, Tally tally) {
         try (Progress silent = new Progress(List::of, line -> {})) {
-            ModelRun run = new ModelRun(design, form, new Policy(true, allowed), silent);
-            return run.judgementOf(run.verify());
+            ModelRun run = new ModelRun(
+                    design, form, call == Call.DESCRIBED, new Policy(call.isStrict(design.seed()), allowed), silent);
+            Judgement judgement = run.judgementOf(run.verify());
+            int faults = run.subject.backend.network.triggered();
+            if (judgement.passes() && faults == 0) {
+                throw new IllegalStateException("The verdict passes, but no fault has met the model");
+            }
+            tally.add(Tally.Count.TRIGGERED_FAULTS, faults);
+            return judgement;
         }
     }
 
@@ -83,8 +97,8 @@ final class ModelRun {
         List<Violation> last = check.finish(backlog.inputs(), Background.NONE).stream()
                 .filter(backlog.supervisor::isProven)
                 .toList();
-        if (design.seed() % ONE_IN == 0) {
-            check.requireSameResultFromHistory();
+        if (design.seed() % ONE_IN == 0 && check instanceof Check twins) {
+            twins.requireSameResultFromHistory();
         }
         return run.coverage.report("", subject.kills(), subject.kills(), resumption.all(last));
     }

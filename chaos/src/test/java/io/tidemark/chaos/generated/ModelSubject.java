@@ -44,6 +44,7 @@ class ModelSubject implements Subject, ApplicationUnderTest, Time {
 
     final Application form;
     private final Rounds rounds;
+    private final boolean isDescribed;
     private final List<Sample> samples = new ArrayList<>();
     private final PreparedRows prepared = new PreparedRows();
     private final Map<Step, ModelNetwork.Step> steps = new LinkedHashMap<>();
@@ -63,10 +64,15 @@ class ModelSubject implements Subject, ApplicationUnderTest, Time {
     private Optional<Snapshot> seen = Optional.empty();
 
     ModelSubject(Application form, long seed) {
+        this(form, seed, Rounds.ofSeed(seed).ofEqualLength(), false);
+    }
+
+    ModelSubject(Application form, long seed, Rounds rounds, boolean isDescribed) {
         this.form = form;
         this.backend = new ModelBackend(form, seed);
         this.oracle = new Oracle(form, backend.stores);
-        this.rounds = Rounds.ofSeed(seed).ofEqualLength();
+        this.rounds = rounds;
+        this.isDescribed = isDescribed;
         start();
     }
 
@@ -185,6 +191,14 @@ class ModelSubject implements Subject, ApplicationUnderTest, Time {
 
     @Override
     public List<Input> inputs() {
+        if (isDescribed) {
+            // Without a description, the checker decides the outcome of each input.
+            Set<Long> setAside = backend.reader.letters().keySet();
+            return samples.stream()
+                    .map(Sample::input)
+                    .map(input -> setAside.contains(input.number()) ? input.excused() : input)
+                    .toList();
+        }
         if (inputs.size() != samples.size()) {
             inputs = samples.stream().map(Sample::input).toList();
         }
@@ -212,7 +226,11 @@ class ModelSubject implements Subject, ApplicationUnderTest, Time {
 
     @Override
     public void sendBehind(List<String> keys) {
-        throw new AssertionError("Only a described output is probed");
+        if (!isDescribed) {
+            throw new AssertionError("Only a described output is probed");
+        }
+        // A round has all keys.
+        sendBatch();
     }
 
     @Override

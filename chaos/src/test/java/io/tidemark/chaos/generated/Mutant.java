@@ -79,7 +79,42 @@ enum Mutant {
             "SharedValue.learn(rules.values(), baseline)",
             "List.of()",
             JudgeProperties.Property.HARM_NEVER_PASSES,
-            12);
+            12),
+    VERDICT_ASSUMES_THAT_ALL_IS_HARMLESS(
+            "numbered/twins/Doubt",
+            "? hasSign : isAssumedHarmless)",
+            "? hasSign : true)",
+            JudgeProperties.Property.PLAIN_HARM_IS_BROKEN,
+            9,
+            Call.VERDICT),
+    VERDICT_HIDES_WHAT_IT_ASSUMES(
+            "numbered/twins/Doubt",
+            "return hasSign || !convicts(policy);",
+            "return hasSign;",
+            JudgeProperties.Property.HARM_NEVER_PASSES_WITHOUT_A_QUESTION,
+            2,
+            Call.VERDICT),
+    DESCRIBED_OUTPUT_MAY_REPEAT(
+            "numbered/described/Promise",
+            "same.size() > wanted && !allowsRepeats",
+            "false",
+            JudgeProperties.Property.PLAIN_HARM_IS_BROKEN,
+            1,
+            Call.DESCRIBED),
+    ALLOWED_REPEAT_IS_A_FINDING(
+            "numbered/described/Promise",
+            "wanted && !allowsRepeats",
+            "wanted",
+            JudgeProperties.Property.DESCRIBED_CORRECT_FORM_HOLDS,
+            28,
+            Call.DESCRIBED),
+    FINAL_VALUE_MAY_BE_WRONG(
+            "numbered/described/ExactlyOnceChecker",
+            "wrong -> add(values, wrong)",
+            "wrong -> {}",
+            JudgeProperties.Property.PLAIN_HARM_IS_BROKEN,
+            2,
+            Call.DESCRIBED);
 
     /** The file, below the package {@code io.tidemark.chaos} and without its extension. */
     final String source;
@@ -94,7 +129,14 @@ enum Mutant {
 
     final long seed;
 
+    final Call call;
+
     Mutant(String source, String snippet, String replacement, JudgeProperties.Property property, long seed) {
+        this(source, snippet, replacement, property, seed, Call.VERIFY);
+    }
+
+    Mutant(String source, String snippet, String replacement, JudgeProperties.Property property, long seed, Call call) {
+        this.call = call;
         this.source = source;
         this.snippet = snippet;
         this.replacement = replacement;

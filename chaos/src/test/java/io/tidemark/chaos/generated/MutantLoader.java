@@ -19,10 +19,17 @@ public final class MutantLoader extends URLClassLoader {
 
     /** Checks the properties for a seed, and returns the failure; empty if they hold. Its types are those of every loader. */
     public static final class Check implements LongFunction<String> {
+        private final Call call;
+
+        /** @param call the name of a {@link Call} */
+        public Check(String call) {
+            this.call = Call.valueOf(call);
+        }
+
         @Override
         public String apply(long seed) {
             try {
-                new JudgeProperties(Generator.design(seed), ModelRun::verify, new Tally()).check(true);
+                call.check(call.design(seed), new Tally());
                 return "";
             } catch (JudgeProperties.Violated e) {
                 return e.getMessage();
@@ -97,5 +104,11 @@ public final class MutantLoader extends URLClassLoader {
     /** Returns a check that runs the changed classes. */
     LongFunction<?> check(Class<? extends LongFunction<String>> type) throws ReflectiveOperationException {
         return (LongFunction<?>) loadClass(type.getName()).getConstructor().newInstance();
+    }
+
+    /** Returns a check of the properties of a call that runs the changed classes. */
+    LongFunction<?> check(Call call) throws ReflectiveOperationException {
+        return (LongFunction<?>)
+                loadClass(Check.class.getName()).getConstructor(String.class).newInstance(call.name());
     }
 }

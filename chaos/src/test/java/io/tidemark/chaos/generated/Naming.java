@@ -31,9 +31,15 @@ record Naming(
     /** Nothing in it says that the table is a log. */
     static final String PLAIN_LOG = "visit";
 
+    private static final String NEUTRAL_TABLE = "payment";
+
+    boolean isSuggestive() {
+        return !table.equals(NEUTRAL_TABLE);
+    }
+
     static Naming neutral(SplittableRandom random) {
         return new Naming(
-                "payment",
+                NEUTRAL_TABLE,
                 "bills",
                 "/charges",
                 "worth",

@@ -38,8 +38,21 @@ final class Seeds {
     /** @param soak the name under which {@code .ci/soak} repeats a seed */
     static void check(String soak, List<Long> seeds, int threads, Check check) throws InterruptedException {
         Tally tally = new Tally();
-        run(soak, seeds, threads, seed -> failureOf(seed, tally, check), tally);
-        tally.assertShares();
+        run(soak, seeds, threads, seed -> failureOf(Generator.design(seed), tally, check), tally);
+        tally.assertShares(Call.VERIFY);
+    }
+
+    /** Checks the properties of one call on models. */
+    static void checkModels(Call call, LongStream usual) throws InterruptedException {
+        Tally tally = new Tally();
+        run(
+                "judge-models",
+                chosenOr(usual),
+                Integer.getInteger("tidemark.judge.threads", 1),
+                seed -> failureOf(call.design(seed), tally, call::check),
+                tally);
+        tally.assertNotEmpty();
+        tally.assertShares(call);
     }
 
     /** Checks that the report of each seed equals the truth, and prints how many places have had each guarantee. */
@@ -83,15 +96,14 @@ final class Seeds {
         }
     }
 
-    private static String failureOf(long seed, Tally tally, Check check) {
-        Design design = Generator.design(seed);
+    private static String failureOf(Design design, Tally tally, Check check) {
         try {
             check.run(design, tally);
             return "";
         } catch (JudgeProperties.Violated e) {
             return e.getMessage();
         } catch (Exception | AssertionError e) {
-            return thrown(seed, e) + "\n  " + design;
+            return thrown(design.seed(), e) + "\n  " + design;
         }
     }
 

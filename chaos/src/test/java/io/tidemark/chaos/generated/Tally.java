@@ -3,17 +3,21 @@ package io.tidemark.chaos.generated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.chaos.Conclusion;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** Counts the results of many designs, so that properties cannot hold because nothing has happened. Thread-safe. */
 final class Tally {
+    private static final int MANY_FORMS = 20;
+
     private final Map<Count, Integer> counts = new EnumMap<>(Count.class);
     private final Map<String, Integer> databases = new TreeMap<>();
 
-    /** What is counted. All but the last two count the first verdict on a form, or the second if a wrong form did no harm in it. */
+    /** What is counted. All but the last three count the first verdict on a form, or the second if a wrong form did no harm in it. */
     enum Count {
         CORRECT_FORMS,
         CORRECT_AND_PASSED,
@@ -24,11 +28,16 @@ final class Tally {
         HARMED_AND_BROKEN,
         HARMED_AND_ASKED,
         VARIANTS,
-        VERDICTS
+        VERDICTS,
+        TRIGGERED_FAULTS
     }
 
-    synchronized void add(Count count) {
-        counts.merge(count, 1, Integer::sum);
+    void add(Count count) {
+        add(count, 1);
+    }
+
+    synchronized void add(Count count, int more) {
+        counts.merge(count, more, Integer::sum);
     }
 
     synchronized void addDatabase(String product) {
@@ -58,10 +67,21 @@ final class Tally {
     }
 
     /** Fails if faults rarely do harm, or if questions replace answers. */
-    void assertShares() {
+    void assertShares(Call call) {
         assertShare(Count.HARMED, Count.WRONG_FORMS, 0.9);
-        assertShare(Count.HARMED_AND_BROKEN, Count.HARMED, 0.6);
+        assertShare(Count.HARMED_AND_BROKEN, Count.HARMED, call.leastShareOfFindings());
         assertShare(Count.CORRECT_AND_PASSED, Count.CORRECT_FORMS, 0.35);
+    }
+
+    /** Fails if the models have shown nothing. Of a few seeds, none need pass at once or do harm. */
+    synchronized void assertNotEmpty() {
+        List<Count> needed = new ArrayList<>(List.of(Count.CORRECT_FORMS, Count.WRONG_FORMS, Count.TRIGGERED_FAULTS));
+        if (counts.getOrDefault(Count.WRONG_FORMS, 0) >= MANY_FORMS) {
+            needed.addAll(List.of(Count.CORRECT_AND_PASSED, Count.HARMED_AND_BROKEN));
+        }
+        needed.forEach(count -> assertThat(counts.getOrDefault(count, 0))
+                .as("%s, in %s", count, this)
+                .isPositive());
     }
 
     /** Fresh seeds must not fail by chance, so a share may be four standard deviations lower. */
