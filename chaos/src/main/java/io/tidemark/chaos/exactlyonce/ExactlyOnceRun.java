@@ -61,7 +61,7 @@ public final class ExactlyOnceRun implements AutoCloseable {
 
     /** Starts an instance again. Has no effect if it is running. */
     public ExactlyOnceRun start(int instance) {
-        run.session().instances().start(instance);
+        run.start(instance);
         return this;
     }
 
@@ -70,7 +70,7 @@ public final class ExactlyOnceRun implements AutoCloseable {
      * example because a paused broker does not answer its clients, is killed, as orchestrators do.
      */
     public ExactlyOnceRun stop(int instance) {
-        run.session().instances().stop(instance);
+        run.stop(instance);
         return this;
     }
 
@@ -87,7 +87,7 @@ public final class ExactlyOnceRun implements AutoCloseable {
      * is aborted 5 seconds after the new instance has initialized a transactional producer.
      */
     public ExactlyOnceRun kill(int instance) {
-        run.session().instances().kill(instance);
+        run.kill(instance);
         return this;
     }
 
@@ -113,7 +113,7 @@ public final class ExactlyOnceRun implements AutoCloseable {
 
     /** Adds a line to the timeline of events that findings show. */
     public ExactlyOnceRun note(String text) {
-        run.session().note(text);
+        run.note(text);
         return this;
     }
 

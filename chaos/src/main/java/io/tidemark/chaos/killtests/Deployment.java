@@ -2,10 +2,11 @@ package io.tidemark.chaos.killtests;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.engine.instances.Instances;
-import io.tidemark.chaos.engine.instances.Session;
 import io.tidemark.chaos.engine.instances.SupervisedWaits;
+import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.engine.traffic.WorkFilter;
 import io.tidemark.chaos.engine.waiting.Timeouts;
+import io.tidemark.chaos.gateway.Gateways;
 import io.tidemark.chaos.judge.run.Program;
 import io.tidemark.errors.Closing;
 import java.util.ArrayList;
@@ -13,9 +14,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The applications that a repeated test starts. Without a session, they connect directly. Thread-safe. */
+/** The applications that a repeated test starts. Until {@link #connect} is called, they connect directly. Thread-safe. */
 public final class Deployment implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Deployment.class);
 
     final Cluster cluster;
     private final List<Program> plain = new ArrayList<>();
@@ -38,18 +42,28 @@ public final class Deployment implements AutoCloseable {
         }
     }
 
-    /** Makes all instances that are started from now on connect through gateways, so that they can be killed. */
-    synchronized Session connect(String clientId) {
+    /**
+     * Makes all instances that are started from now on connect through gateways, so that they can be killed. Returns their traffic, whose
+     * gateways the caller closes.
+     */
+    synchronized Traffic connect(String clientId) {
         if (!plain.isEmpty()) {
             throw new IllegalStateException("The application was started before the test method, for example in"
                     + " @BeforeEach, so it cannot be killed: start it in the test method");
         }
-        Session session = new Session(
-                cluster,
+        Gateways gateways = new Gateways(cluster);
+        Traffic traffic = new Traffic(gateways, new WorkFilter(false, List.of(), clientId));
+        instances = new Instances(
                 new Instances.Setup(0, Timeouts.DEFAULT_PATIENCE, false, false, true),
-                new WorkFilter(false, List.of(), clientId));
-        instances = session.instances;
-        return session;
+                traffic,
+                text -> LOG.debug("{}", text));
+        gateways.intercept(traffic);
+        return traffic;
+    }
+
+    /** Returns the instances behind the gateways, after {@link #connect}. */
+    synchronized Instances instances() {
+        return Objects.requireNonNull(instances);
     }
 
     /** Starts an instance, also after {@link #close}. */

@@ -5,12 +5,14 @@ import io.tidemark.chaos.engine.TrialLoop;
 import io.tidemark.chaos.engine.injection.FaultInjector;
 import io.tidemark.chaos.engine.injection.Trial;
 import io.tidemark.chaos.engine.injection.Workload;
-import io.tidemark.chaos.engine.instances.Session;
+import io.tidemark.chaos.engine.instances.Instances;
 import io.tidemark.chaos.engine.instances.SupervisedWaits;
 import io.tidemark.chaos.engine.traffic.Timing;
+import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.engine.traffic.Trigger;
 import io.tidemark.chaos.engine.traffic.TriggeredRequest;
 import io.tidemark.chaos.engine.waiting.ApplicationWait;
+import io.tidemark.chaos.gateway.Gateways;
 import io.tidemark.chaos.judge.report.Moment;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.TrialResult.Outcome;
@@ -41,7 +43,8 @@ final class RepeatedRun implements TrialLoop.Run, Workload {
     private final Trial trial;
     private final RunWithoutKill expected;
     private final Deployment application;
-    private final Session session;
+    private final Traffic traffic;
+    private final Instances instances;
     private final TestRun.Body test;
     private final boolean areRecordsCompared;
     private final Interruption losses = new Interruption();
@@ -75,24 +78,26 @@ final class RepeatedRun implements TrialLoop.Run, Workload {
         this.test = test;
         this.areRecordsCompared = !expected.settings.sameRecords().isEmpty();
         this.result = trial.result(false, Outcome.SURVIVED, trial.name());
-        this.session = application.connect(expected.settings.clientId());
+        this.traffic = application.connect(expected.settings.clientId());
+        this.instances = application.instances();
     }
 
     /** Returns when the application has stopped. */
     void play() throws Throwable {
-        try (session;
+        Gateways gateways = traffic.gateways();
+        try (gateways;
                 application) {
             try {
                 TrialLoop.lead(this);
             } catch (TestFailure e) {
-                session.traffic.disarm();
+                traffic.disarm();
                 Throwable failure = Objects.requireNonNull(e.getCause());
                 if (hit().isPresent() && (!trial.isKill() || ended.isCompletedExceptionally())) {
                     awaitEnd(failure);
                 }
                 throw failure;
             } finally {
-                way = session.traffic.journal().traceOf("", -1, trial.name());
+                way = traffic.journal().traceOf("", -1, trial.name());
             }
         }
     }
@@ -109,8 +114,8 @@ final class RepeatedRun implements TrialLoop.Run, Workload {
     @Override
     public void begin() {
         Cluster cluster = application.cluster;
-        FaultInjector injector = new FaultInjector(
-                cluster, session.instances, session.traffic, new SupervisedWaits(cluster::requireNoHalt), this);
+        FaultInjector injector =
+                new FaultInjector(cluster, instances, traffic, new SupervisedWaits(cluster::requireNoHalt), this);
         trigger = Optional.of(injector.arm(trial, hit -> Deployment.inThread(() -> end(injector, hit))));
     }
 
@@ -138,7 +143,7 @@ final class RepeatedRun implements TrialLoop.Run, Workload {
     /** A kill that the test has not met comes while the application stops. */
     @Override
     public ApplicationWait nextWait() {
-        return expected.untilDone(session, !isStopped && (isFaultOver || !trial.isKill()));
+        return expected.untilDone(application.cluster, traffic, !isStopped && (isFaultOver || !trial.isKill()));
     }
 
     @Override
@@ -148,7 +153,7 @@ final class RepeatedRun implements TrialLoop.Run, Workload {
 
     @Override
     public void endFault() {
-        session.traffic.disarm();
+        traffic.disarm();
         isFaultOver = true;
         String request = Objects.requireNonNull(trial.request()).name();
         result = hit().isPresent()
@@ -173,10 +178,10 @@ final class RepeatedRun implements TrialLoop.Run, Workload {
         }
         hit().filter(any -> trial.isKill()
                         && expected.mayBeView
-                        && session.traffic.journal().hasCommits())
+                        && traffic.journal().hasCommits())
                 .ifPresent(hit -> lookForView(hit.instance()));
         if (result.wasInjected()) {
-            session.gateways.requireAlive();
+            traffic.gateways().requireAlive();
         }
     }
 
@@ -192,8 +197,8 @@ final class RepeatedRun implements TrialLoop.Run, Workload {
     private void lookForView(int instance) {
         application.startAgain(instance);
         SupervisedWaits waits = new SupervisedWaits(application.cluster::requireNoHalt);
-        waits.until(Timing.REBALANCE, () -> session.traffic.of(instance).group().hasPolled());
-        if (waits.until(Timing.MOMENT.multipliedBy(3), session.traffic.journal()::hasRedeliveredCommitted)) {
+        waits.until(Timing.REBALANCE, () -> traffic.of(instance).group().hasPolled());
+        if (waits.until(Timing.MOMENT.multipliedBy(3), traffic.journal()::hasRedeliveredCommitted)) {
             expected.mayBeView = false;
             expected.notShown = "";
         }
@@ -202,7 +207,7 @@ final class RepeatedRun implements TrialLoop.Run, Workload {
     private void end(FaultInjector injector, TriggeredRequest hit) {
         try {
             TrialResult end = injector.end(trial, hit, false);
-            session.instances.start(hit.instance());
+            instances.start(hit.instance());
             String why = "Cannot cause [" + trial.name() + "]: " + end.story();
             ended.complete(end.wasInjected() ? end : trial.result(false, end.outcome(), why));
         } catch (RuntimeException | Error e) {
@@ -219,8 +224,10 @@ final class RepeatedRun implements TrialLoop.Run, Workload {
      * time for its output, was closed cleanly, and the records are still not there. Each such test would wait until its timeout.
      */
     private void watchForLoss() {
-        expected.untilDone(session, true).awaitOr(losses::isClosed);
-        if (!losses.isClosed() && expected.isCommitted(session) && expected.isLacking(application.cluster)) {
+        expected.untilDone(application.cluster, traffic, true).awaitOr(losses::isClosed);
+        if (!losses.isClosed()
+                && expected.isCommitted(application.cluster, traffic)
+                && expected.isLacking(application.cluster)) {
             application.close();
             if (expected.isLacking(application.cluster)) {
                 losses.run();

@@ -2,11 +2,12 @@ package io.tidemark.chaos.killtests;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterSecrets;
-import io.tidemark.chaos.engine.instances.Session;
+import io.tidemark.chaos.engine.instances.Instances;
 import io.tidemark.chaos.engine.instances.SupervisedWaits;
 import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.engine.traffic.Trigger;
 import io.tidemark.chaos.engine.waiting.ApplicationWait;
+import io.tidemark.chaos.gateway.Gateways;
 import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.names.KnownNames;
 import io.tidemark.secrets.Secrets;
@@ -54,24 +55,26 @@ final class RunWithoutKill implements TestRun {
 
         Deployment application = sequence.application.apply(arguments);
         Cluster cluster = application.cluster;
-        Session session = application.connect(settings.clientId());
+        Traffic traffic = application.connect(settings.clientId());
+        Instances instances = application.instances();
+        Gateways gateways = traffic.gateways();
 
-        try (session;
+        try (gateways;
                 application) {
-            session.traffic.arm(new Trigger(plan, false, Trigger.Needs.NOTHING, never -> {}));
+            traffic.arm(new Trigger(plan, false, Trigger.Needs.NOTHING, never -> {}));
             long startNanos = SystemTime.nanos();
             test.run();
             duration = SystemTime.since(startNanos);
-            isProcess = IntStream.range(0, session.instances.stages()).anyMatch(session.instances::isProcess);
+            isProcess = IntStream.range(0, instances.stages()).anyMatch(instances::isProcess);
             // The test may end before the application has committed, which it then does while it stops.
             application.close();
-            session.gateways.requireAlive();
-            requireRequests(session);
-            notShown = isProcess ? "" : notShown(cluster, session.traffic);
+            gateways.requireAlive();
+            requireRequests(instances, gateways);
+            notShown = isProcess ? "" : notShown(cluster, traffic);
         }
         requireComparedTopics(cluster.topics());
         records = recordsIn(cluster);
-        progress = GroupProgress.of(cluster, session.traffic.groups()::commitsFor);
+        progress = GroupProgress.of(cluster, traffic.groups()::commitsFor);
         sequence.begin(this, ClusterSecrets.of(cluster));
         return "";
     }
@@ -109,12 +112,12 @@ final class RunWithoutKill implements TestRun {
         }
     }
 
-    private void requireRequests(Session session) {
-        if (session.instances.stages() == 0) {
+    private void requireRequests(Instances instances, Gateways gateways) {
+        if (instances.stages() == 0) {
             throw new IllegalStateException("The test has not started the application, so it cannot be killed. Start it"
                     + " with start(servers -> new Application(servers)) of the parameter TestedApplication");
         }
-        if (!session.gateways.isUsed()) {
+        if (!gateways.isUsed()) {
             throw new IllegalStateException("No client of the application has connected to the address that start(...)"
                     + " passes on, so it cannot be killed. Set it as bootstrap.servers of all its clients");
         }
@@ -137,19 +140,19 @@ final class RunWithoutKill implements TestRun {
     }
 
     /** Returns a wait until the application of a later run has finished. It ends at once unless it is needed and a topic is compared. */
-    ApplicationWait untilDone(Session later, boolean isNeeded) {
+    ApplicationWait untilDone(Cluster cluster, Traffic later, boolean isNeeded) {
         boolean waits = isNeeded && !settings.sameRecords().isEmpty();
         return new RepeatedTestWait(
-                new SupervisedWaits(later.cluster::requireNoHalt),
+                new SupervisedWaits(cluster::requireNoHalt),
                 PATIENCE,
                 duration,
-                () -> !waits || isCommitted(later),
-                () -> waits ? records.lackingIn(recordsIn(later.cluster)) : Set.of());
+                () -> !waits || isCommitted(cluster, later),
+                () -> waits ? records.lackingIn(recordsIn(cluster)) : Set.of());
     }
 
     /** Returns true if the application of a later run has committed as much as in this run. It may do so only when it is stopped. */
-    boolean isCommitted(Session later) {
-        return GroupProgress.backlog(progress, later.cluster, later.traffic.groups()::commitsFor)
+    boolean isCommitted(Cluster cluster, Traffic later) {
+        return GroupProgress.backlog(progress, cluster, later.groups()::commitsFor)
                 .isEmpty();
     }
 

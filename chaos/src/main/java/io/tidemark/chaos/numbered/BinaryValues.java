@@ -1,7 +1,7 @@
 package io.tidemark.chaos.numbered;
 
 import io.tidemark.chaos.engine.content.RecordDecoding;
-import io.tidemark.chaos.engine.instances.Session;
+import io.tidemark.chaos.engine.traffic.TopicTraffic;
 import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.Question;
 import java.util.Arrays;
@@ -13,13 +13,13 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 final class BinaryValues {
     final RecordDecoding decoding;
     private final Description test;
-    private final Session session;
+    private final TopicTraffic topics;
     private final SeededInput input;
     private final Description.Effects settings;
 
-    BinaryValues(Description test, Session session, SeededInput input, Description.Effects settings) {
+    BinaryValues(Description test, TopicTraffic topics, SeededInput input, Description.Effects settings) {
         this.test = test;
-        this.session = session;
+        this.topics = topics;
         this.input = input;
         this.settings = settings;
         this.decoding = new RecordDecoding(test.cluster().services().all(), settings.decoders(), this::topicOfInput);
@@ -45,8 +45,7 @@ final class BinaryValues {
 
     List<Question> questions() {
         return decoding.questions(topic -> !settings.allowances().ignores(topic + ".value")
-                && (test.inputs().contains(topic)
-                        || session.traffic.topics().written().containsKey(topic)));
+                && (test.inputs().contains(topic) || topics.written().containsKey(topic)));
     }
 
     /** Returns true if the run has to end, because a finding might only come from bytes that it cannot read. */

@@ -2,11 +2,12 @@ package io.tidemark.chaos.numbered;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tidemark.chaos.engine.instances.Session;
+import io.tidemark.chaos.engine.instances.Instances;
 import io.tidemark.chaos.engine.report.Progress;
 import io.tidemark.chaos.engine.traffic.Step;
 import io.tidemark.chaos.engine.traffic.Step.Role;
 import io.tidemark.chaos.engine.traffic.TopicTraffic;
+import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.engine.traffic.WorkCycle;
 import io.tidemark.chaos.engine.waiting.Timeouts;
 import io.tidemark.chaos.judge.report.Damage;
@@ -19,8 +20,10 @@ import io.tidemark.chaos.numbered.described.Observation.Content;
 import io.tidemark.chaos.numbered.described.Observation.Input;
 import io.tidemark.chaos.numbered.described.Observation.Output;
 import io.tidemark.chaos.numbered.described.Promise;
+import io.tidemark.chaos.numbered.recording.ApplicationUnderTest;
 import io.tidemark.chaos.numbered.trials.Backlog;
 import io.tidemark.chaos.numbered.trials.OutputCheck;
+import io.tidemark.chaos.numbered.trials.RunState;
 import io.tidemark.effects.Fields;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,8 +44,11 @@ final class DescribedOutput implements OutputCheck {
     private static final int MOST_NUMBERS = 20;
 
     private final Description test;
-    private final Session session;
+    private final Traffic traffic;
+    private final Instances instances;
     private final SeededInput input;
+    private final RunState run;
+    private final ApplicationUnderTest application;
     private final Backlog backlog;
     private final Description.Target target;
     private final OutputReader reader;
@@ -63,14 +69,26 @@ final class DescribedOutput implements OutputCheck {
     /** The wrong values that each key of an aggregation has come to rest at since then. */
     private final Map<String, Set<String>> wrongValues = new HashMap<>();
 
-    DescribedOutput(Description test, Session session, SeededInput input, Backlog backlog, Description.Target target) {
+    DescribedOutput(
+            Description test,
+            Traffic traffic,
+            Instances instances,
+            SeededInput input,
+            RunState run,
+            ApplicationUnderTest application,
+            Backlog backlog,
+            Description.Target target) {
         this.test = test;
-        this.session = session;
+        this.traffic = traffic;
+        this.instances = instances;
         this.input = input;
+        this.run = run;
+        this.application = application;
         this.backlog = backlog;
         this.target = target;
         this.reader = new OutputReader(test, target, input);
-        this.evidence = new OutputEvidence(test, session, input, backlog, target, () -> ofRun(reader.poll()));
+        this.evidence =
+                new OutputEvidence(test, traffic, instances, input, run, backlog, target, () -> ofRun(reader.poll()));
         this.promise = target.promise();
         this.isChecked = !target.isImplied();
     }
@@ -197,15 +215,15 @@ final class DescribedOutput implements OutputCheck {
                 test.outputs().size() > 1 ? target.name() : "",
                 some,
                 visible,
-                backlog.replayed,
-                session.traffic.groups().working().size() > test.stages().size(),
+                input.replayed(),
+                traffic.groups().working().size() > test.stages().size(),
                 background);
     }
 
     @Override
     public boolean isWrongForGood(Consumer<List<Input>> probe) {
-        Optional<Misreading.Sign> sign = backlog.application.isConsumed() ? misreading(false) : Optional.empty();
-        sign.ifPresent(seen -> backlog.run.progress.hint(Progress.Guess.UNRECOGNIZED_OUTPUT, seen::hint));
+        Optional<Misreading.Sign> sign = application.isConsumed() ? misreading(false) : Optional.empty();
+        sign.ifPresent(seen -> run.progress.hint(Progress.Guess.UNRECOGNIZED_OUTPUT, seen::hint));
         // An output that the test may be misreading proves nothing.
         return outstanding > 0
                 && sign.isEmpty()
@@ -220,8 +238,8 @@ final class DescribedOutput implements OutputCheck {
                 observation(inputs, Observation.Background.NONE),
                 target.topics().size() <= 1);
         probe.accept(open);
-        boolean mayBeReplayed =
-                promise.missing(inputs, visible).stream().anyMatch(one -> backlog.replayed.contains(one.number()));
+        boolean mayBeReplayed = promise.missing(inputs, visible).stream()
+                .anyMatch(one -> input.replayed().contains(one.number()));
         return open.isEmpty() && (!mayBeReplayed || backlog.isAllCommitted());
     }
 
@@ -229,11 +247,11 @@ final class DescribedOutput implements OutputCheck {
     private boolean staysWrong(FinalValues values, Consumer<List<Input>> probe) {
         List<FinalValues.WrongValue> wrong = values.wrongValues(inputs, visible);
         if (wrong.stream().allMatch(one -> values.countsAborted(inputs, one))
-                && backlog.application.readsUncommitted()
-                && backlog.application.isConsumed()) {
+                && application.readsUncommitted()
+                && application.isConsumed()) {
             return true;
         }
-        if (!promise.isOrdered() || !backlog.isAllCommitted() || !session.traffic.isAtRest() || laterRecordsCover()) {
+        if (!promise.isOrdered() || !backlog.isAllCommitted() || !traffic.isAtRest() || laterRecordsCover()) {
             return false;
         }
         for (FinalValues.WrongValue one : wrong) {
@@ -254,7 +272,7 @@ final class DescribedOutput implements OutputCheck {
     private Optional<Misreading.Sign> misreading(boolean isOver) {
         return outstanding == 0
                 ? Optional.empty()
-                : new Misreading(test, session, input, backlog, target, reader)
+                : new Misreading(test, traffic.topics(), input, run, backlog, target, reader)
                         .find(inputs, all, visible, outstanding, isOver);
     }
 
@@ -270,7 +288,7 @@ final class DescribedOutput implements OutputCheck {
 
     @Override
     public boolean leavesNoTrace() {
-        WorkCycle cycle = session.traffic.cycle(0);
+        WorkCycle cycle = traffic.cycle(0);
         List<String> topics = test.outputTopics();
         List<Step> writes =
                 cycle.outputs().filter(step -> !step.isCommitOfService()).toList();
@@ -300,11 +318,11 @@ final class DescribedOutput implements OutputCheck {
      * input without a fault. Only transactions promise that it has no repeats and keeps the order.
      */
     void endLearning(long firstNumber) {
-        TopicTraffic topics = session.traffic.topics();
+        TopicTraffic topics = traffic.topics();
         if (!isChecked && target.topics().stream().anyMatch(topics.written()::containsKey)) {
             List<Input> undisturbed =
                     inputs.stream().filter(one -> one.number() >= firstNumber).toList();
-            backlog.application.time().until(Timeouts.QUIET.plus(backlog.latency()), () -> {
+            application.time().until(Timeouts.QUIET.plus(backlog.latency()), () -> {
                 read();
                 return promise.missing(undisturbed, visible).isEmpty();
             });
@@ -338,13 +356,13 @@ final class DescribedOutput implements OutputCheck {
         requireRecognized();
         reader.failure()
                 .filter(failure -> outstanding > 0)
-                .ifPresent(failure -> backlog.run.coverage.suspect("the test's own function cannot read "
-                        + reader.unreadable() + " records, which may be the missing ones: " + failure));
+                .ifPresent(failure -> run.coverage.suspect("the test's own function cannot read " + reader.unreadable()
+                        + " records, which may be the missing ones: " + failure));
         reportLimits();
         if (!isChecked) {
             return List.of();
         }
-        if (test.selection().hasTrials() || session.instances.killsAtWork() > 0) {
+        if (test.selection().hasTrials() || instances.killsAtWork() > 0) {
             evidence.report(visible);
         }
         return ExactlyOnceChecker.check(
@@ -378,26 +396,26 @@ final class DescribedOutput implements OutputCheck {
     private void reportLimits() {
         String name = target.name();
         if (!isChecked) {
-            backlog.run.coverage.notChecked(
+            run.coverage.notChecked(
                     name,
                     "the test names this topic in addition to a sink, but even without a fault it did not"
                             + " get one record for each input. Describe it with expect(ExpectedOutput.inTopic(...))");
         } else if (target.isImplied()
                 && promise.allowsRepeats()
                 && !target.promise().allowsRepeats()) {
-            backlog.run.coverage.notChecked(
+            run.coverage.notChecked(
                     "repeats and order in " + name,
                     "the topic is written outside of a transaction, so only lost records"
                             + " count. To check repeats and order too, use expect(...)");
         }
         if (isChecked && !promise.isAggregation() && promise.outputs().isEmpty()) {
-            backlog.run.coverage.notChecked(
+            run.coverage.notChecked(
                     "the content of " + name,
                     "only the number of the input record in each output is compared. To"
                             + " check the values too, pass them to outputs(...)");
         }
         if (isChecked && laterRecordsCover() && test.inputRecords() != null && !test.hasAbortedInput()) {
-            backlog.run.coverage.notChecked(
+            run.coverage.notChecked(
                     "each loss in " + name,
                     "a later record with the same key overwrites the value, which can hide a"
                             + " lost record. Let inputRecord() return many different keys");

@@ -1,11 +1,11 @@
 package io.tidemark.chaos.numbered;
 
 import io.tidemark.chaos.engine.instances.Instances;
-import io.tidemark.chaos.engine.instances.Session;
 import io.tidemark.chaos.engine.instances.SourceCalls;
 import io.tidemark.chaos.engine.instances.StartedInstance;
 import io.tidemark.chaos.engine.traffic.Deliveries;
 import io.tidemark.chaos.engine.traffic.Journal;
+import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.engine.waiting.StallDiagnosis.Fact;
 import io.tidemark.chaos.engine.waiting.Timeouts;
 import io.tidemark.chaos.engine.waiting.Uncommitted;
@@ -22,17 +22,17 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Collects the evidence on an application whose output has stopped. */
-record Diagnostics(Description test, Session session, SeededInput input) {
+record Diagnostics(Description test, Traffic traffic, Instances instances, SeededInput input) {
     /** Once is a rebalance or a single retry. */
     private static final int REWINDS_OF_A_LOOP = 2;
 
     /** @param silence for how long no output has come */
     Set<Fact> diagnose(Duration silence) {
         return Map.of(
-                        Fact.DISTURBED, session.instances.hasDisturbed(),
-                        Fact.FINISHED, session.instances.hasFinishedJob(),
+                        Fact.DISTURBED, instances.hasDisturbed(),
+                        Fact.FINISHED, instances.hasFinishedJob(),
                         Fact.RESTART_HIDES_NOTHING, restartHidesNothing(silence),
-                        Fact.AT_REST, session.traffic.isAtRest(),
+                        Fact.AT_REST, traffic.isAtRest(),
                         Fact.UNRESPONSIVE, isUnresponsive())
                 .entrySet()
                 .stream()
@@ -43,8 +43,7 @@ record Diagnostics(Description test, Session session, SeededInput input) {
 
     /** It has to hold for all instances, because the restart of one makes the others rebalance. */
     private boolean restartHidesNothing(Duration silence) {
-        if (session.traffic
-                .gateways()
+        if (traffic.gateways()
                 .backOffs()
                 .filter(BackOffClock::awaitsLastAttempt)
                 .isPresent()) {
@@ -57,7 +56,7 @@ record Diagnostics(Description test, Session session, SeededInput input) {
         }
         Map<String, Long> committed = input.commits.committed();
         List<Input> inputs = input.acknowledged();
-        return session.traffic.deliveries().last().stream()
+        return traffic.deliveries().last().stream()
                 .flatMap(last -> uncommitted(last, committed, inputs, silence).stream())
                 .noneMatch(Uncommitted::mayBeDropped);
     }
@@ -66,7 +65,7 @@ record Diagnostics(Description test, Session session, SeededInput input) {
             Deliveries.Last last, Map<String, Long> committed, List<Input> inputs, Duration silence) {
         String partition = last.partition();
         String topic = partition.substring(0, partition.lastIndexOf('-'));
-        Journal journal = session.traffic.journal();
+        Journal journal = traffic.journal();
         if (test.inputs().contains(topic)) {
             return inputs.stream()
                     .filter(one -> one.fate() == InputFate.THERE && partition.equals(one.partition()))
@@ -86,7 +85,7 @@ record Diagnostics(Description test, Session session, SeededInput input) {
     }
 
     private Uncommitted uncommitted(Deliveries.Last last, long firstOffset, boolean isCirculating) {
-        Instances instances = session.instances;
+
         Optional<StartedInstance> holder = instances.running().stream()
                 .filter(started -> started.gateway() == last.gateway())
                 .findFirst();
@@ -101,16 +100,17 @@ record Diagnostics(Description test, Session session, SeededInput input) {
     }
 
     private boolean isUnresponsive() {
-        Instances instances = session.instances;
+
         return test.source() == null
                 && IntStream.range(0, instances.stages())
                         // An application in this JVM that has never connected has a wrong address.
-                        .filter(stage -> instances.isProcess(stage) || session.gateways.isUsed())
+                        .filter(stage ->
+                                instances.isProcess(stage) || traffic.gateways().isUsed())
                         .anyMatch(this::isUnresponsive);
     }
 
     private boolean isUnresponsive(int stage) {
-        Instances instances = session.instances;
+
         List<StartedInstance> alive = instances.running().stream()
                 .filter(started -> instances.instancesOf(stage).contains(started.instance()))
                 .filter(started -> !instances.hasLostItsConsumers(started))
@@ -118,7 +118,7 @@ record Diagnostics(Description test, Session session, SeededInput input) {
         return !alive.isEmpty()
                 && alive.stream()
                         .noneMatch(started ->
-                                session.traffic.of(started.instance()).group().isResponsive(Timeouts.RESPONSIVE))
+                                traffic.of(started.instance()).group().isResponsive(Timeouts.RESPONSIVE))
                 && !input.commits.haveReached(input.endOffsets());
     }
 }

@@ -3,7 +3,7 @@ package io.tidemark.chaos.numbered;
 import io.tidemark.chaos.engine.injection.Cure;
 import io.tidemark.chaos.engine.injection.StepFaults;
 import io.tidemark.chaos.engine.injection.Symptoms;
-import io.tidemark.chaos.engine.instances.Session;
+import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.judge.report.Cause;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Moment;
@@ -12,13 +12,14 @@ import io.tidemark.chaos.numbered.described.Observation.InputFate;
 import io.tidemark.chaos.numbered.trials.Backlog;
 import io.tidemark.chaos.numbered.trials.Causes;
 import io.tidemark.chaos.numbered.trials.OutputCheck;
+import io.tidemark.chaos.numbered.trials.RunState;
 
 /** Says why a described output is wrong before any fault. That is often a mistake in the test. */
-record EarlyCauses(Description test, Session session, SeededInput input, Backlog backlog) {
+record EarlyCauses(Description test, Traffic traffic, SeededInput input, RunState run, Backlog backlog, Causes causes) {
     /** Returns the cause of a violation that no trial has caused. */
     Cause of(Violation violation) {
-        Causes causes = new Causes(backlog);
-        if (violation.damage() == Damage.ABORTED_VISIBLE || backlog.run.hasFaults() || test.effects() != null) {
+
+        if (violation.damage() == Damage.ABORTED_VISIBLE || run.hasFaults() || test.effects() != null) {
             return causes.withoutTrial(violation);
         }
         if (violation.damage() == Damage.DUPLICATED && wasDeliveredAgain(violation.number())) {
@@ -51,7 +52,7 @@ record EarlyCauses(Description test, Session session, SeededInput input, Backlog
     }
 
     private String cureOfMissing(long number) {
-        if (test.source() != null || !session.gateways.isUsed()) {
+        if (test.source() != null || !traffic.gateways().isUsed()) {
             return "";
         }
         if (!input.traceOf(number, "").isEmpty()) {
@@ -59,7 +60,7 @@ record EarlyCauses(Description test, Session session, SeededInput input, Backlog
                     ? "if the application drops such records on purpose, say so with outputs(...)"
                     : "";
         }
-        return test.inputs().stream().noneMatch(session.traffic.topics()::isRead)
+        return test.inputs().stream().noneMatch(traffic.topics()::isRead)
                 ? "the application has never fetched from " + test.inputs()
                         + ". Pass the topic that it reads to from(...)"
                 : "the record was never delivered to the application. Set auto.offset.reset=earliest, so"

@@ -1,6 +1,7 @@
 package io.tidemark.chaos.numbered;
 
 import io.tidemark.chaos.engine.traffic.Traffic;
+import io.tidemark.chaos.judge.report.Coverage;
 import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.Violation;
 import io.tidemark.chaos.numbered.described.Observation;
@@ -9,21 +10,28 @@ import io.tidemark.chaos.numbered.described.Observation.Input;
 import io.tidemark.chaos.numbered.described.Observation.Output;
 import io.tidemark.chaos.numbered.described.TopicReader;
 import io.tidemark.chaos.numbered.readers.Places;
+import io.tidemark.chaos.numbered.recording.ApplicationUnderTest;
 import io.tidemark.chaos.numbered.trials.Backlog;
+import io.tidemark.chaos.numbered.trials.RunState;
+import io.tidemark.chaos.numbered.trials.Supervisor;
 import io.tidemark.chaos.numbered.trials.TwinCheck;
 import io.tidemark.chaos.numbered.twins.Rounds;
 import io.tidemark.chaos.numbered.twins.Write;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** Compares the twins of a real application. It adds what depends on its stores and its logs. */
 final class EffectsCheck extends TwinCheck {
-    private final LiveApplication application;
+    private final ApplicationUnderTest application;
     private final Description test;
     private final SeededInput input;
-    private final Backlog backlog;
+    private final Traffic traffic;
+    private final Coverage coverage;
+    private final Supplier<Rejection> rejections;
     private final Description.Effects settings;
     private final LiveSubject subject;
     private final Places reader;
@@ -31,13 +39,28 @@ final class EffectsCheck extends TwinCheck {
     private long changesAtLook = -1;
     private Optional<String> firstError = Optional.empty();
 
-    EffectsCheck(LiveApplication application, Backlog backlog, LiveSubject subject, Description.Effects settings) {
-        super(backlog, subject, settings.allowances());
-        this.application = application;
-        this.test = application.test();
-        this.input = application.input();
-        this.backlog = backlog;
-        this.settings = settings;
+    EffectsCheck(
+            Description test,
+            Traffic traffic,
+            SeededInput input,
+            RunState run,
+            Supervisor supervisor,
+            Backlog backlog,
+            LiveSubject subject,
+            Supplier<Rejection> rejections) {
+        super(
+                run,
+                supervisor,
+                backlog,
+                subject,
+                Objects.requireNonNull(test.effects()).allowances());
+        this.application = subject.application();
+        this.test = test;
+        this.input = input;
+        this.traffic = traffic;
+        this.coverage = run.coverage;
+        this.rejections = rejections;
+        this.settings = Objects.requireNonNull(test.effects());
         this.subject = subject;
         this.reader = subject.reader;
         this.firstFreeInInput = input.wasUsed(test.inputs()) ? afterEarlierInput() : 0;
@@ -67,7 +90,7 @@ final class EffectsCheck extends TwinCheck {
         }
         input.beginTrial("");
         reader.survey(true);
-        try (Rejection rejection = new Rejection(test, application.session(), input, application.fates(), backlog)) {
+        try (Rejection rejection = rejections.get()) {
             boolean hasEffects = recorder.warmUp(() -> {
                 rejection.checkDeadLetters();
                 rejection.check(false);
@@ -93,7 +116,7 @@ final class EffectsCheck extends TwinCheck {
      * write. Then only the next round shows that the application deletes the test's rows there, or changes it without naming it.
      */
     private void lookForFirstEffect() {
-        long changes = application.session().traffic.services().allChanges();
+        long changes = traffic.services().allChanges();
         boolean mayHaveWritten =
                 test.preparation() != null || (test.policy().has(Option.FINDS_SERVICES) && changes > 0);
         if (mayHaveWritten && changes != changesAtLook && count(false) == 0 && isPastInput()) {
@@ -152,7 +175,7 @@ final class EffectsCheck extends TwinCheck {
 
     @Override
     public boolean leavesNoTrace() {
-        Traffic traffic = application.session().traffic;
+
         return model().isPresent()
                 && traffic.topics().written().keySet().stream()
                         .noneMatch(topic -> traffic.topics().isRead(topic) || topic.endsWith("-changelog"))
@@ -167,8 +190,8 @@ final class EffectsCheck extends TwinCheck {
 
     @Override
     protected void reportLimits() {
-        subject.binary.questions().forEach(backlog.run.coverage::ask);
-        reader.report(backlog.run.coverage);
+        subject.binary.questions().forEach(coverage::ask);
+        reader.report(coverage);
     }
 
     @Override

@@ -1,9 +1,10 @@
 package io.tidemark.chaos.numbered;
 
-import io.tidemark.chaos.engine.instances.Session;
 import io.tidemark.chaos.engine.instances.SourceCalls;
+import io.tidemark.chaos.engine.traffic.TopicTraffic;
 import io.tidemark.chaos.judge.report.Coverage;
 import io.tidemark.chaos.numbered.described.DeadLetters;
+import io.tidemark.chaos.numbered.described.LongTransactions;
 import io.tidemark.chaos.numbered.described.Observation.Input;
 import io.tidemark.chaos.numbered.trials.OutputCheck;
 import io.tidemark.chaos.numbered.twins.Snapshot;
@@ -23,7 +24,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 final class InputFates implements DeadLetters.Input, AutoCloseable {
     final DeadLetters deadLetters;
     private final Description test;
-    private final Session session;
+
     private final SeededInput input;
     private final Time time;
     private final List<OutputCheck> checks;
@@ -31,15 +32,15 @@ final class InputFates implements DeadLetters.Input, AutoCloseable {
     private Set<Long> excused = Set.of();
     private boolean hasErrors;
 
-    InputFates(Description test, Session session, SeededInput input, Time time, List<OutputCheck> checks) {
+    InputFates(Description test, TopicTraffic topics, SeededInput input, Time time, List<OutputCheck> checks) {
         this.test = test;
-        this.session = session;
+
         this.input = input;
         this.time = time;
         this.checks = checks;
         this.deadLetters = new DeadLetters(
                 test.cluster(),
-                session.traffic.topics(),
+                topics,
                 Stream.concat(test.inputs().stream(), test.writtenTopics().stream())
                         .toList(),
                 this);
@@ -97,7 +98,7 @@ final class InputFates implements DeadLetters.Input, AutoCloseable {
     List<Input> read() {
         input.endTransactions();
         // A commit returns before all partitions have their markers.
-        time.until(test.patience(), () -> session.isNothingOpen(test.inputs()));
+        time.until(test.patience(), () -> LongTransactions.isNothingOpen(test.cluster(), test.inputs()));
         return input.judged(this::numbersIn);
     }
 

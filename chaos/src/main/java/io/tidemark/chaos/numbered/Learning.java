@@ -1,22 +1,25 @@
 package io.tidemark.chaos.numbered;
 
-import io.tidemark.chaos.engine.instances.Session;
 import io.tidemark.chaos.engine.plan.FaultSelection;
 import io.tidemark.chaos.engine.traffic.Timing;
+import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.judge.report.Cause;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.TrialResult.Outcome;
 import io.tidemark.chaos.judge.report.Violation;
 import io.tidemark.chaos.numbered.described.Promise;
+import io.tidemark.chaos.numbered.recording.ApplicationUnderTest;
 import io.tidemark.chaos.numbered.trials.Backlog;
 import io.tidemark.chaos.numbered.trials.Causes;
 import io.tidemark.chaos.numbered.trials.OutputCheck;
+import io.tidemark.chaos.numbered.trials.RunState;
 import io.tidemark.chaos.time.SystemTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /** Lets the application work without a fault. That shows mistakes in the test, the steps, and the way to each output. */
@@ -25,9 +28,10 @@ final class Learning {
     private static final int MOST_TO_LEARN = 26;
 
     private final Description test;
-    private final Session session;
+    private final Traffic traffic;
     private final SeededInput input;
-    private final InputFates fates;
+    private final RunState run;
+    private final ApplicationUnderTest application;
     private final Backlog backlog;
     private final Causes causes;
     private final EarlyCauses early;
@@ -36,43 +40,43 @@ final class Learning {
 
     Learning(
             Description test,
-            Session session,
+            Traffic traffic,
             SeededInput input,
-            InputFates fates,
+            RunState run,
+            ApplicationUnderTest application,
             Backlog backlog,
             TrialInput workload,
             List<DescribedOutput> described) {
         this.described = described;
         this.test = test;
-        this.session = session;
+        this.traffic = traffic;
         this.input = input;
-        this.fates = fates;
+        this.run = run;
+        this.application = application;
         this.backlog = backlog;
-        this.causes = new Causes(backlog);
-        this.early = new EarlyCauses(test, session, input, backlog);
+        this.causes = new Causes(run, application, backlog);
+        this.early = new EarlyCauses(test, traffic, input, run, backlog, causes);
         this.workload = workload;
     }
 
     /** Returns false if output stays missing. */
-    boolean run() {
+    boolean run(Supplier<Rejection> rejections) {
         input.beginTrial("");
         long first = input.nextNumber();
         // Without a description, the first records were those from which the effects were learned.
         boolean isComplete = test.effects() == null
-                ? learnFromFirstRecords()
-                : !backlog.run.isBroken() && tryAbortedInput() && learnSteps();
+                ? learnFromFirstRecords(rejections)
+                : !run.isBroken() && tryAbortedInput() && learnSteps();
         causes.blame(early::of);
         described.forEach(output -> output.endLearning(first));
-        if (test.effects() == null) {
-            fates.deadLetters.beginFaults();
-        }
+
         return isComplete || backlog.hasCaughtUp();
     }
 
-    private boolean learnFromFirstRecords() {
-        backlog.run.progress.doing("waiting for the first outputs");
+    private boolean learnFromFirstRecords(Supplier<Rejection> rejections) {
+        run.progress.doing("waiting for the first outputs");
         boolean isFirst = input.sent() == 0;
-        try (Rejection rejection = new Rejection(test, session, input, fates, backlog)) {
+        try (Rejection rejection = rejections.get()) {
             input.sendTogether(input.keys(SeededInput.ABORTED_BLOCK, TrialInput.KEYS));
             boolean isComplete = backlog.awaitEmptyOr(() -> {
                 if (isFirst) {
@@ -96,19 +100,19 @@ final class Learning {
 
     /** The steps are learned from here on. Committed records follow the aborted ones, and show that it has got past them. */
     private boolean tryAbortedInput() {
-        if (session.traffic.numbering().isNeeded() && !countRequestsOfOneRecord()) {
+        if (traffic.numbering().isNeeded() && !countRequestsOfOneRecord()) {
             return false;
         }
-        backlog.run.progress.doing("learning the steps of the application");
-        session.traffic.learn(true);
+        run.progress.doing("learning the steps of the application");
+        traffic.learn(true);
         FaultSelection selection = test.selection();
         boolean isAlone = selection.lastTrial().equals(FaultSelection.ABORTED_INPUT);
         boolean isUnpromised =
-                test.effects() != null && backlog.application.readsUncommitted() && !isAlone && test.hasAbortedInput();
+                test.effects() != null && application.readsUncommitted() && !isAlone && test.hasAbortedInput();
         if (!test.hasAbortedInput()) {
-            backlog.run.coverage.notTried(FaultSelection.ABORTED_INPUT, "left out by the test");
+            run.coverage.notTried(FaultSelection.ABORTED_INPUT, "left out by the test");
         } else if (isUnpromised) {
-            backlog.run.coverage.notTried(
+            run.coverage.notTried(
                     FaultSelection.ABORTED_INPUT,
                     "the application reads with isolation.level=read_uncommitted, which is"
                             + " right only if no producer of its input uses transactions");
@@ -118,7 +122,7 @@ final class Learning {
             return backlog.awaitEmpty();
         }
         long startNanos = SystemTime.nanos();
-        boolean wasBroken = backlog.run.isBroken();
+        boolean wasBroken = run.isBroken();
         input.sendAborted(workload.begin(FaultSelection.ABORTED_INPUT, false));
         if (backlog.any(OutputCheck::laterRecordsCover)) {
             workload.sendMore();
@@ -136,12 +140,11 @@ final class Learning {
                         label, Outcome.SURVIVED, "the test sent input in a transaction and aborted it", Duration.ZERO)
                 .since(startNanos);
         Predicate<Violation> isItsDamage = one -> one.damage() == Damage.ABORTED_VISIBLE
-                || (!wasBroken && one.damage() == Damage.WRONG_VALUE && backlog.application.readsUncommitted());
+                || (!wasBroken && one.damage() == Damage.WRONG_VALUE && application.readsUncommitted());
         List<Violation> wrong = blameWhileLearning(one -> isItsDamage.test(one)
                 ? Cause.of(result, List.of(), causes.cureOfAbortedInput(), test.seed(), result.name())
                 : early.of(one));
-        backlog.run.coverage.add(
-                wrong.stream().anyMatch(isItsDamage) ? result.with(Outcome.HARMED, result.story()) : result);
+        run.coverage.add(wrong.stream().anyMatch(isItsDamage) ? result.with(Outcome.HARMED, result.story()) : result);
         return isComplete;
     }
 
@@ -152,10 +155,11 @@ final class Learning {
         }
         input.sendBatch();
         boolean isComplete = backlog.measureLatency() && backlog.awaitEmpty();
-        session.traffic.learn(false);
+        traffic.learn(false);
         if (isComplete) {
-            backlog.run.progress.doing("finding the request that writes the output");
-            described.forEach(output -> output.evidence().probe(() -> sendUntilOutputIsDue(output.promise())));
+            run.progress.doing("finding the request that writes the output");
+            described.forEach(output ->
+                    output.evidence().probe(application.time(), () -> sendUntilOutputIsDue(output.promise())));
         }
         return isComplete && backlog.awaitEmpty();
     }
@@ -177,11 +181,11 @@ final class Learning {
     }
 
     private boolean countRequestsOfOneRecord() {
-        session.traffic.numbering().measure(true);
+        traffic.numbering().measure(true);
         input.sendTogether(input.keys(1, 1));
         boolean isComplete = backlog.awaitEmptyOr(() -> false);
-        backlog.application.time().until(Timing.MOMENT, session.traffic::isAtRest);
-        session.traffic.numbering().measure(false);
+        application.time().until(Timing.MOMENT, traffic::isAtRest);
+        traffic.numbering().measure(false);
         return isComplete;
     }
 }

@@ -1,42 +1,50 @@
 package io.tidemark.chaos.numbered;
 
 import io.tidemark.chaos.engine.instances.Bypasses;
-import io.tidemark.chaos.engine.instances.Session;
+import io.tidemark.chaos.engine.instances.Instances;
 import io.tidemark.chaos.engine.traffic.TopicTraffic;
+import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.engine.traffic.WorkCycle;
 import io.tidemark.chaos.judge.report.Coverage;
 import io.tidemark.chaos.judge.report.Policy.Option;
+import io.tidemark.chaos.numbered.described.DeadLetters;
 import io.tidemark.chaos.numbered.described.UndescribedWrites;
-import io.tidemark.chaos.numbered.trials.Backlog;
+import io.tidemark.chaos.numbered.trials.RunState;
 import java.util.List;
 import java.util.Optional;
 
 /** Reports the limits of a verdict that apply to its application. */
-record Limits(Description test, Session session, SeededInput input, InputFates fates, Backlog backlog) {
+record Limits(
+        Description test,
+        Traffic traffic,
+        Instances instances,
+        SeededInput input,
+        DeadLetters deadLetters,
+        RunState run) {
     private static final int MOST_NAMES = 5;
 
-    void report(List<DescribedOutput> described) {
-        Coverage coverage = backlog.run.coverage;
+    void report(List<DescribedOutput> described, List<WorkCycle> cycles) {
+        Coverage coverage = run.coverage;
         // The stages share one scope.
         test.stages().get(0).factory().report(coverage);
-        if (test.policy().has(Option.FINDS_SERVICES) && test.source() != null && !session.instances.isProcess(0)) {
+        if (test.policy().has(Option.FINDS_SERVICES) && test.source() != null && !instances.isProcess(0)) {
             coverage.notChecked(
                     Bypasses.SUBJECT, "they are not seen while the test's own thread runs code of the application");
         }
-        if (backlog.application.cycles().stream().anyMatch(cycle -> cycle.has(WorkCycle.Trait.TOO_MANY_STEPS))) {
+        if (cycles.stream().anyMatch(cycle -> cycle.has(WorkCycle.Trait.TOO_MANY_STEPS))) {
             coverage.notShown("the application sends too many different requests to try a fault at each. If it uses"
                     + " TLS for a service, switch that off, so that the proxy can recognize repeated statements");
         }
-        if (test.selection().hasTrials() || session.instances.killsAtWork() > 0) {
+        if (test.selection().hasTrials() || instances.killsAtWork() > 0) {
             test.chain().stream()
-                    .filter(topic -> !session.traffic.topics().written().containsKey(topic))
-                    .forEach(backlog.run::reportBypass);
+                    .filter(topic -> !traffic.topics().written().containsKey(topic))
+                    .forEach(run::reportBypass);
         }
         if (!described.isEmpty()) {
             askAboutTopics(described);
             askAboutServices(described);
         }
-        if (session.instances.kills() > 0 && !session.instances.isProcess(0)) {
+        if (instances.kills() > 0 && !instances.isProcess(0)) {
             coverage.notChecked(
                     "static fields and files",
                     "they survive a kill, because the application runs in the JVM of the"
@@ -50,7 +58,7 @@ record Limits(Description test, Session session, SeededInput input, InputFates f
                         + " toSink(...), so that the test checks both");
             }
         }));
-        List<String> left = session.instances.leftThreads().stream()
+        List<String> left = instances.leftThreads().stream()
                 .map(Thread::getName)
                 .distinct()
                 .sorted()
@@ -64,18 +72,18 @@ record Limits(Description test, Session session, SeededInput input, InputFates f
     }
 
     private void askAboutTopics(List<DescribedOutput> described) {
-        TopicTraffic topics = session.traffic.topics();
+        TopicTraffic topics = traffic.topics();
         topics.written().keySet().stream()
                 .filter(topic -> described.stream().noneMatch(output -> output.covers(topic))
                         && !test.chain().contains(topic)
-                        && !fates.deadLetters.isForDeadLetters(topic)
+                        && !deadLetters.isForDeadLetters(topic)
                         && !topics.isWrittenOnlyAtStart(topic))
                 .sorted()
                 .forEach(topic -> {
                     if (topics.isInternal(topic)) {
-                        backlog.run.coverage.internalTopic(topic);
+                        run.coverage.internalTopic(topic);
                     } else {
-                        backlog.run.coverage.ask(UndescribedWrites.ofTopic(topic, topics.isRead(topic)));
+                        run.coverage.ask(UndescribedWrites.ofTopic(topic, topics.isRead(topic)));
                     }
                 });
     }
@@ -86,6 +94,6 @@ record Limits(Description test, Session session, SeededInput input, InputFates f
                 .filter(OutputEvidence::comesFromService)
                 .map(OutputEvidence::service)
                 .toList();
-        UndescribedWrites.ofServices(session.traffic.services().writes(), sinks).forEach(backlog.run.coverage::ask);
+        UndescribedWrites.ofServices(traffic.services().writes(), sinks).forEach(run.coverage::ask);
     }
 }

@@ -1,13 +1,15 @@
 package io.tidemark.chaos.numbered;
 
+import io.tidemark.chaos.engine.instances.Instances;
 import io.tidemark.chaos.engine.instances.LoggedExceptions;
-import io.tidemark.chaos.engine.instances.Session;
 import io.tidemark.chaos.engine.instances.SourceCalls;
 import io.tidemark.chaos.engine.report.RunOutput;
+import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.engine.traffic.WorkCycle;
 import io.tidemark.chaos.engine.waiting.RecoveryDecision;
 import io.tidemark.chaos.engine.waiting.StallDiagnosis.Fact;
 import io.tidemark.chaos.judge.report.Policy.Option;
+import io.tidemark.chaos.numbered.described.LongTransactions;
 import io.tidemark.chaos.numbered.described.Observation.Input;
 import io.tidemark.chaos.numbered.recording.ApplicationUnderTest;
 import io.tidemark.chaos.time.Time;
@@ -17,15 +19,40 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Real instances behind their gateways, with the input of a run. */
-record LiveApplication(
-        Description test,
-        Session session,
-        SeededInput input,
-        InputFates fates,
-        Time time,
-        RunOutput output,
-        LoggedExceptions log)
-        implements ApplicationUnderTest {
+final class LiveApplication implements ApplicationUnderTest {
+    private final Description test;
+    private final Traffic traffic;
+    private final Instances instances;
+    private final SeededInput input;
+    private final InputFates fates;
+    private final Time time;
+    private final RunOutput output;
+    private final LoggedExceptions log;
+
+    LiveApplication(
+            Description test,
+            Traffic traffic,
+            Instances instances,
+            SeededInput input,
+            InputFates fates,
+            Time time,
+            RunOutput output,
+            LoggedExceptions log) {
+        this.test = test;
+        this.traffic = traffic;
+        this.instances = instances;
+        this.input = input;
+        this.fates = fates;
+        this.time = time;
+        this.output = output;
+        this.log = log;
+    }
+
+    @Override
+    public Time time() {
+        return time;
+    }
+
     @Override
     public List<Input> inputs() {
         return fates.now();
@@ -43,6 +70,11 @@ record LiveApplication(
             output.beginLog(trial);
             log.beginTrial();
         }
+    }
+
+    /** Returns the exception that the application has printed in this trial, if there is one. */
+    List<String> printed() {
+        return output.printedException().stream().toList();
     }
 
     @Override
@@ -67,14 +99,13 @@ record LiveApplication(
 
     @Override
     public boolean isDelivered() {
-        return input.source()
-                .map(SourceCalls::isIdle)
-                .orElseGet(() -> session.traffic.journal().hasDelivered(input.endOffsets()));
+        return input.source().map(SourceCalls::isIdle).orElseGet(() -> traffic.journal()
+                .hasDelivered(input.endOffsets()));
     }
 
     @Override
     public boolean isAtRest() {
-        return session.traffic.isAtRest();
+        return traffic.isAtRest();
     }
 
     @Override
@@ -90,8 +121,8 @@ record LiveApplication(
 
     @Override
     public boolean isBusy() {
-        return session.instances.running().stream()
-                .map(started -> session.traffic.of(started.instance()))
+        return instances.running().stream()
+                .map(started -> traffic.of(started.instance()))
                 .anyMatch(instance -> instance.hasFetched()
                         && !instance.group().isPolling()
                         && !instance.group().isJoining());
@@ -99,47 +130,45 @@ record LiveApplication(
 
     @Override
     public boolean areGroupsStable(boolean isPatient) {
-        return session.traffic.groups().areStable(session.instances::isAway, isPatient);
+        return traffic.groups().areStable(instances::isAway, isPatient);
     }
 
     @Override
     public long progress() {
-        return session.traffic.journal().progressUpTo(input.endOffsets());
+        return traffic.journal().progressUpTo(input.endOffsets());
     }
 
     @Override
     public int deliveries() {
-        return session.traffic.fetches();
+        return traffic.fetches();
     }
 
     @Override
     public long serviceRequests() {
-        return session.traffic.services().exchanges();
+        return traffic.services().exchanges();
     }
 
     @Override
     public int starts() {
-        return session.instances.starts();
+        return instances.starts();
     }
 
     @Override
     public boolean isDisturbed() {
-        return session.instances.hasDisturbed();
+        return instances.hasDisturbed();
     }
 
     @Override
     public boolean holdsOnlyMemoryAndFiles() {
-        return session.instances.stages() == 1
-                && session.instances.canKill(0)
-                && !session.instances.isProcess(0)
-                && session.isNothingOpen(test.outputTopics());
+        return instances.stages() == 1
+                && instances.canKill(0)
+                && !instances.isProcess(0)
+                && LongTransactions.isNothingOpen(test.cluster(), test.outputTopics());
     }
 
     @Override
     public List<WorkCycle> cycles() {
-        return IntStream.range(0, session.instances.stages())
-                .mapToObj(session.traffic::cycle)
-                .toList();
+        return IntStream.range(0, instances.stages()).mapToObj(traffic::cycle).toList();
     }
 
     @Override
@@ -149,21 +178,21 @@ record LiveApplication(
 
     @Override
     public Set<Fact> diagnose(Duration silence) {
-        return new Diagnostics(test, session, input).diagnose(silence);
+        return new Diagnostics(test, traffic, instances, input).diagnose(silence);
     }
 
     @Override
     public void restart(RecoveryDecision how) {
         switch (how) {
-            case RESTART_ALL -> session.instances.restartAll();
-            case RESTART_FINISHED -> session.instances.restartFinished();
-            default -> session.instances.restartDisturbed();
+            case RESTART_ALL -> instances.restartAll();
+            case RESTART_FINISHED -> instances.restartFinished();
+            default -> instances.restartDisturbed();
         }
     }
 
     @Override
     public void restartCleanly() {
-        session.instances.leave(0);
-        session.instances.start(0);
+        instances.leave(0);
+        instances.start(0);
     }
 }

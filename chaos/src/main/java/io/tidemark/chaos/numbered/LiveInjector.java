@@ -17,9 +17,9 @@ import io.tidemark.chaos.engine.waiting.OutputStatus;
 import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.TrialResult.Outcome;
-import io.tidemark.chaos.numbered.trials.Backlog;
 import io.tidemark.chaos.numbered.trials.Injector;
 import io.tidemark.chaos.numbered.trials.SupervisedCourse;
+import io.tidemark.chaos.numbered.trials.Supervisor;
 import io.tidemark.state.PartitionState;
 import io.tidemark.waiting.Deadline;
 import java.time.Duration;
@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,10 @@ final class LiveInjector implements Injector {
     private final LiveApplication application;
     private final Instances instances;
     private final Traffic traffic;
-    private final Backlog backlog;
+    private final Description test;
+    private final SeededInput input;
+    private final Supervisor supervisor;
+    private final Consumer<String> note;
     private final TrialInput workload;
     private final FaultInjector faultInjector;
     private final Set<String> replicated;
@@ -61,12 +65,23 @@ final class LiveInjector implements Injector {
     /** @param absence an instance that has left before the trial may have work that no other one can do */
     private record Armed(Trial trial, Trigger trigger, Deadline absence) {}
 
-    LiveInjector(LiveApplication application, Backlog backlog, TrialInput workload) {
-        Cluster cluster = application.test().cluster();
+    LiveInjector(
+            Description test,
+            LiveApplication application,
+            Traffic traffic,
+            Instances instances,
+            SeededInput input,
+            TrialInput workload,
+            Supervisor supervisor,
+            Consumer<String> note) {
+        Cluster cluster = test.cluster();
         this.application = application;
-        this.instances = application.session().instances;
-        this.traffic = application.session().traffic;
-        this.backlog = backlog;
+        this.instances = instances;
+        this.traffic = traffic;
+        this.test = test;
+        this.input = input;
+        this.supervisor = supervisor;
+        this.note = note;
         this.workload = workload;
         this.faultInjector = new FaultInjector(cluster, instances, traffic, application.time(), workload);
         this.replicated =
@@ -87,7 +102,7 @@ final class LiveInjector implements Injector {
                         instances.instancesOf(stage),
                         instances.hasHiddenWrites(stage),
                         replicated,
-                        application.test().policy().has(Option.FURTHER_TRIALS)))
+                        test.policy().has(Option.FURTHER_TRIALS)))
                 .toList();
     }
 
@@ -117,11 +132,8 @@ final class LiveInjector implements Injector {
         armed = new Armed(
                 trial,
                 trigger,
-                Deadline.after(application
-                        .test()
-                        .patience()
-                        .dividedBy(4)
-                        .plus(workload.slowness().multipliedBy(2))));
+                Deadline.after(
+                        test.patience().dividedBy(4).plus(workload.slowness().multipliedBy(2))));
     }
 
     @Override
@@ -130,12 +142,10 @@ final class LiveInjector implements Injector {
         if (!isFirst) {
             application.sendBatch();
         } else {
-            application
-                    .input()
-                    .sendTogether(
-                            traffic.numbering().needsSingleRecord(traffic.cycle(step.stage()), step)
-                                    ? keys.subList(0, 1)
-                                    : keys);
+            input.sendTogether(
+                    traffic.numbering().needsSingleRecord(traffic.cycle(step.stage()), step)
+                            ? keys.subList(0, 1)
+                            : keys);
         }
         armed().trigger().await(Timing.MOMENT);
     }
@@ -165,35 +175,31 @@ final class LiveInjector implements Injector {
                 .map(hit -> instances.disturb(hit.instance(), () -> faultInjector.end(trial, hit, isAtOutput)))
                 .orElseGet(() -> trial.missed(isAtOutput));
         if (!trial.isKill() && result.outcome() != Outcome.NOT_REACHED) {
-            application.session().note(result.story());
+            note.accept(result.story());
             if (!trial.fault().has(StepFault.Trait.COVERED_BY_LATER_INPUT)) {
                 workload.sendMore();
             }
         }
         instances.startAll();
-        printedBeforeRestart = instances.starts() == starts ? printed() : List.of();
+        printedBeforeRestart = instances.starts() == starts ? application.printed() : List.of();
         return result;
-    }
-
-    private List<String> printed() {
-        return application.output().printedException().stream().toList();
     }
 
     /** Calls the source meanwhile, as a health check does. Fails if not even a restart makes it accept records in time. */
     @Override
     public void awaitSource() {
-        application.input().source().ifPresent(calls -> {
-            new SupervisedCourse(backlog.supervisor, Duration.ZERO) {
+        input.source().ifPresent(calls -> {
+            new SupervisedCourse(supervisor, Duration.ZERO) {
                 @Override
                 protected OutputStatus look() {
                     if (calls.isIdle() && calls.isFailing()) {
                         time.pause(Timing.REACTION);
-                        application.input().sendTogether(application.input().keys(1, 1));
+                        input.sendTogether(input.keys(1, 1));
                     }
                     return new OutputStatus(calls.isIdle() && !calls.isFailing() ? 0 : 1, calls.accepted(), false);
                 }
             }.await();
-            calls.requireAccepting(application.test().patience());
+            calls.requireAccepting(test.patience());
         });
     }
 
@@ -205,7 +211,7 @@ final class LiveInjector implements Injector {
                 || instances.isProcess(armed().trial().step().stage());
         return new Ended(
                 armed().trigger().hit().map(TriggeredRequest::code).orElse(List.of()),
-                isTrusted ? printed() : printedBeforeRestart,
+                isTrusted ? application.printed() : printedBeforeRestart,
                 instances.restarts() > restarts);
     }
 

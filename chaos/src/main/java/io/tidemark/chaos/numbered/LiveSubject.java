@@ -1,8 +1,9 @@
 package io.tidemark.chaos.numbered;
 
 import io.tidemark.chaos.engine.content.RecordFields;
-import io.tidemark.chaos.engine.instances.Session;
+import io.tidemark.chaos.engine.instances.Instances;
 import io.tidemark.chaos.engine.plan.FaultSelection;
+import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.engine.traffic.Trigger;
 import io.tidemark.chaos.engine.traffic.TriggeredRequest;
 import io.tidemark.chaos.judge.effects.Place;
@@ -12,6 +13,7 @@ import io.tidemark.chaos.numbered.readers.Places;
 import io.tidemark.chaos.numbered.recording.ApplicationUnderTest;
 import io.tidemark.chaos.numbered.recording.Subject;
 import io.tidemark.chaos.numbered.trials.Backlog;
+import io.tidemark.chaos.numbered.trials.RunState;
 import io.tidemark.chaos.numbered.twins.Model;
 import io.tidemark.chaos.numbered.twins.PreparedRows;
 import io.tidemark.chaos.numbered.twins.Rounds;
@@ -24,6 +26,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -33,10 +36,13 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 final class LiveSubject implements Subject {
     final Places reader;
     final BinaryValues binary;
-    private final LiveApplication application;
+    private final ApplicationUnderTest application;
     private final Description test;
-    private final Session session;
+    private final Traffic traffic;
+    private final Instances instances;
     private final SeededInput input;
+    private final InputFates fates;
+    private final RunState run;
     private final Backlog backlog;
     private final PreparedRows prepared = new PreparedRows();
     private final long startNanos = SystemTime.nanos();
@@ -47,20 +53,27 @@ final class LiveSubject implements Subject {
     private boolean mustReadClosely;
     private Predicate<Place> isForeign = place -> false;
 
-    LiveSubject(LiveApplication application, Backlog backlog, Description.Effects settings) {
+    LiveSubject(
+            Description test,
+            ApplicationUnderTest application,
+            Traffic traffic,
+            Instances instances,
+            SeededInput input,
+            InputFates fates,
+            RunState run,
+            Backlog backlog) {
+        Description.Effects settings = Objects.requireNonNull(test.effects());
         this.application = application;
-        this.test = application.test();
-        this.session = application.session();
-        this.input = application.input();
+        this.test = test;
+        this.traffic = traffic;
+        this.instances = instances;
+        this.input = input;
+        this.fates = fates;
+        this.run = run;
         this.backlog = backlog;
-        this.binary = new BinaryValues(test, session, input, settings);
+        this.binary = new BinaryValues(test, traffic.topics(), input, settings);
         this.reader = new Places(
-                test.cluster(),
-                session.traffic,
-                settings.logins(),
-                settings.allowances(),
-                test.inputs(),
-                binary.decoding);
+                test.cluster(), traffic, settings.logins(), settings.allowances(), test.inputs(), binary.decoding);
         settings.readers().forEach(reader::add);
         if (test.policy().has(Option.READS_CONTENT)) {
             reader.splitBulkRequests(input::hasSent);
@@ -94,7 +107,7 @@ final class LiveSubject implements Subject {
         read.replaceAll((name, place) -> isForeign.test(place) ? before.getOrDefault(name, place) : place);
         places = mustReadClosely ? read : withoutTicks(read);
         mustReadClosely = false;
-        letters = application.fates().letters();
+        letters = fates.letters();
         return !places.equals(before) || !letters.equals(earlier);
     }
 
@@ -125,12 +138,7 @@ final class LiveSubject implements Subject {
 
     @Override
     public Snapshot last() {
-        return new Snapshot(
-                SystemTime.now().toEpochMilli(),
-                samples,
-                places,
-                letters,
-                application.fates().hasErrors());
+        return new Snapshot(SystemTime.now().toEpochMilli(), samples, places, letters, fates.hasErrors());
     }
 
     @Override
@@ -155,7 +163,7 @@ final class LiveSubject implements Subject {
         if (isFirst) {
             Optional.ofNullable(test.inputRecords())
                     .flatMap(Description.InputRecords::describe)
-                    .ifPresent(backlog.run.progress::say);
+                    .ifPresent(run.progress::say);
         }
     }
 
@@ -171,9 +179,9 @@ final class LiveSubject implements Subject {
 
     @Override
     public void learnAgain(Runnable work) {
-        session.traffic.learn(true);
+        traffic.learn(true);
         work.run();
-        session.traffic.learn(false);
+        traffic.learn(false);
     }
 
     @Override
@@ -183,7 +191,7 @@ final class LiveSubject implements Subject {
         Snapshot now = look();
         reader.readOthers().stream()
                 .filter(topic -> !model.numbersIn(topic, now).isEmpty())
-                .forEach(topic -> backlog.run.reportBypass(topic.name()));
+                .forEach(topic -> run.reportBypass(topic.name()));
     }
 
     @Override
@@ -193,19 +201,19 @@ final class LiveSubject implements Subject {
                 false,
                 Trigger.Needs.NEW_INPUT,
                 hit -> hit.exchange().hold());
-        session.traffic.arm(trigger);
+        traffic.arm(trigger);
         try {
             send(1);
             application.time().until(test.patience(), () -> trigger.hit().isPresent() || backlog.isAllCommitted());
         } finally {
-            session.traffic.disarm();
+            traffic.disarm();
         }
         return trigger.hit().map(Held::new);
     }
 
     @Override
     public void doing(String text) {
-        backlog.run.progress.doing(text);
+        run.progress.doing(text);
     }
 
     private final class Held implements HeldCommit {
@@ -217,18 +225,18 @@ final class LiveSubject implements Subject {
 
         @Override
         public void release() {
-            session.traffic.healAll();
+            traffic.healAll();
         }
 
         @Override
         public void lose() {
-            session.traffic.journal().onFault(hit.instance(), FaultSelection.SECOND_DELIVERY);
-            session.instances.disturb(hit.instance(), () -> {
-                session.instances.kill(hit.instance(), hit.point(), () -> true);
+            traffic.journal().onFault(hit.instance(), FaultSelection.SECOND_DELIVERY);
+            instances.disturb(hit.instance(), () -> {
+                instances.kill(hit.instance(), hit.point(), () -> true);
                 return "";
             });
-            session.traffic.healAll();
-            session.instances.startAll();
+            traffic.healAll();
+            instances.startAll();
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.tidemark.chaos.numbered;
 
 import io.tidemark.ClusterSecrets;
-import io.tidemark.chaos.engine.instances.Session;
+import io.tidemark.chaos.engine.traffic.TopicTraffic;
 import io.tidemark.chaos.numbered.described.FinalValues;
 import io.tidemark.chaos.numbered.described.Observation.Input;
 import io.tidemark.chaos.numbered.described.Observation.InputFate;
@@ -9,6 +9,7 @@ import io.tidemark.chaos.numbered.described.Observation.Output;
 import io.tidemark.chaos.numbered.described.OutputFormat;
 import io.tidemark.chaos.numbered.described.Promise;
 import io.tidemark.chaos.numbered.trials.Backlog;
+import io.tidemark.chaos.numbered.trials.RunState;
 import io.tidemark.html.Html;
 import java.util.List;
 import java.util.Optional;
@@ -19,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 /** Finds out that outputs are missing only because the test cannot read them. That is no finding on the application. */
 record Misreading(
         Description test,
-        Session session,
+        TopicTraffic topics,
         SeededInput input,
+        RunState run,
         Backlog backlog,
         Description.Target target,
         OutputReader reader) {
@@ -54,7 +56,7 @@ record Misreading(
         // The application may still be writing the outputs of earlier input, which this run cannot recognize either.
         boolean mayBeOfOthers = input.wasUsed(test.inputs());
         List<Output> written = reader.sinceStart(all);
-        if (backlog.run.hasFaults() || written.isEmpty() || failure != null || (mayBeOfOthers && !isOver)) {
+        if (run.hasFaults() || written.isEmpty() || failure != null || (mayBeOfOthers && !isOver)) {
             return Optional.empty();
         }
         FinalValues values = target.promise().aggregation().orElse(null);
@@ -74,8 +76,7 @@ record Misreading(
     }
 
     private boolean isOfApplication() {
-        return target.sink() != null
-                || target.topics().stream().anyMatch(session.traffic.topics().written()::containsKey);
+        return target.sink() != null || target.topics().stream().anyMatch(topics.written()::containsKey);
     }
 
     private Optional<Sign> inKeys(FinalValues values, List<Input> inputs, List<Output> written) {

@@ -1,11 +1,14 @@
 package io.tidemark.chaos.numbered;
 
-import io.tidemark.chaos.engine.instances.Session;
+import io.tidemark.chaos.engine.instances.Instances;
 import io.tidemark.chaos.engine.traffic.Step;
 import io.tidemark.chaos.engine.traffic.Step.Role;
+import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.numbered.described.Observation.Output;
 import io.tidemark.chaos.numbered.described.SinkProbe;
 import io.tidemark.chaos.numbered.trials.Backlog;
+import io.tidemark.chaos.numbered.trials.RunState;
+import io.tidemark.chaos.time.Time;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,8 +17,10 @@ import java.util.function.Supplier;
 /** Makes sure that the own writes of one output pass a gateway. Otherwise no fault meets them, and a verdict shows nothing. */
 final class OutputEvidence {
     private final Description test;
-    private final Session session;
+    private final Traffic traffic;
+    private final Instances instances;
     private final SeededInput input;
+    private final RunState run;
     private final Backlog backlog;
     private final Description.Target target;
     private final Supplier<List<Output>> contents;
@@ -24,14 +29,18 @@ final class OutputEvidence {
 
     OutputEvidence(
             Description test,
-            Session session,
+            Traffic traffic,
+            Instances instances,
             SeededInput input,
+            RunState run,
             Backlog backlog,
             Description.Target target,
             Supplier<List<Output>> contents) {
         this.test = test;
-        this.session = session;
+        this.traffic = traffic;
+        this.instances = instances;
         this.input = input;
+        this.run = run;
         this.backlog = backlog;
         this.target = target;
         this.contents = contents;
@@ -41,22 +50,21 @@ final class OutputEvidence {
     boolean needsProbe() {
         return target.sink() != null
                 || (!target.isImplied()
-                        && target.topics().stream()
-                                .noneMatch(session.traffic.topics().written()::containsKey)
-                        && !session.traffic.answeredOutputs().isEmpty());
+                        && target.topics().stream().noneMatch(traffic.topics().written()::containsKey)
+                        && !traffic.answeredOutputs().isEmpty());
     }
 
     /** @param send sends a few records; is called twice at most */
-    void probe(Runnable send) {
+    void probe(Time time, Runnable send) {
         boolean isSink = target.sink() != null;
-        if (needsProbe() && (!isSink || session.traffic.changesServices(session.instances.stages() - 1))) {
+        if (needsProbe() && (!isSink || traffic.changesServices(instances.stages() - 1))) {
             // A call of the test would wait for a request that the probe holds.
             input.source().ifPresent(source -> source.expectFaults(true));
-            write = new SinkProbe(session.traffic, backlog.application.time(), contents, !isSink)
+            write = new SinkProbe(traffic, time, contents, !isSink)
                     .find(send, () -> backlog.size() == 0, test.patience(), backlog.latency());
         }
         if (isSink && write.isEmpty()) {
-            session.instances.sinkIsHidden();
+            instances.sinkIsHidden();
         }
     }
 
@@ -77,34 +85,33 @@ final class OutputEvidence {
 
     /** Reports the writes that were out of reach. */
     void report(List<Output> visible) {
-        int last = session.instances.stages() - 1;
+        int last = instances.stages() - 1;
         if (target.sink() != null
                 && write.isEmpty()
-                && (session.instances.hasHiddenWrites(last) || !session.traffic.changesServices(last))) {
+                && (instances.hasHiddenWrites(last) || !traffic.changesServices(last))) {
             String why = "the application does not write its sink through instance.jdbcUrl() or instance.addressOf()";
-            if (session.instances.isProcess(last)) {
-                backlog.run.coverage.notTried("faults at each write to " + target.name(), why);
+            if (instances.isProcess(last)) {
+                run.coverage.notTried("faults at each write to " + target.name(), why);
             } else {
-                backlog.run.coverage.notShown(why
+                run.coverage.notShown(why
                         + ", so no fault can be injected into these writes. Connect every data source through one"
                         + " of these methods, or run the application with Pipeline.process(...)");
             }
         }
         countSends(visible);
         if (visible.isEmpty()) {
-            backlog.run.coverage.notShown(
-                    "no record came out" + (test.outputs().size() > 1 ? " in " + target.name() : ""));
+            run.coverage.notShown("no record came out" + (test.outputs().size() > 1 ? " in " + target.name() : ""));
         }
     }
 
     /** Compares the records that have passed the gateways with the output. Faults add refused and aborted ones. */
     void countSends(List<Output> visible) {
         if (write.isPresent() && target.sink() == null) {
-            backlog.run.coverage.notChecked(
+            run.coverage.notChecked(
                     "faults of the relay that publishes " + target.name(),
                     "the test does not start that relay, so it cannot kill or disturb it");
         } else {
-            bypassed(visible).forEach(backlog.run::reportBypass);
+            bypassed(visible).forEach(run::reportBypass);
         }
     }
 
@@ -113,7 +120,7 @@ final class OutputEvidence {
     }
 
     private List<String> bypassed(List<Output> visible) {
-        Map<String, Long> written = session.traffic.topics().written();
+        Map<String, Long> written = traffic.topics().written();
         // An aggregation cannot tell the records of this run from others.
         return target.topics().stream()
                 .filter(topic -> written.getOrDefault(topic, 0L)

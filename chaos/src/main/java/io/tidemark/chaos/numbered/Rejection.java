@@ -2,12 +2,15 @@ package io.tidemark.chaos.numbered;
 
 import io.tidemark.ClusterSecrets;
 import io.tidemark.chaos.engine.instances.ApplicationErrors;
-import io.tidemark.chaos.engine.instances.Session;
+import io.tidemark.chaos.engine.instances.Instances;
 import io.tidemark.chaos.engine.report.Progress.Guess;
 import io.tidemark.chaos.engine.traffic.Step;
+import io.tidemark.chaos.engine.traffic.Traffic;
+import io.tidemark.chaos.numbered.described.DeadLetters;
 import io.tidemark.chaos.numbered.described.Observation.InputFate;
 import io.tidemark.chaos.numbered.trials.Backlog;
 import io.tidemark.chaos.numbered.trials.OutputCheck;
+import io.tidemark.chaos.numbered.trials.RunState;
 import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.html.Html;
 import io.tidemark.logged.LoggedError;
@@ -29,21 +32,32 @@ final class Rejection implements AutoCloseable {
     private static final int LONGEST_QUOTE = 200;
 
     private final Description test;
-    private final Session session;
+    private final Traffic traffic;
+    private final Instances instances;
     private final SeededInput input;
-    private final InputFates fates;
+    private final DeadLetters deadLetters;
+    private final RunState run;
     private final Backlog backlog;
     private final ApplicationErrors errors;
     private @Nullable Long errorNanos;
     private @Nullable Long commitNanos;
 
-    Rejection(Description test, Session session, SeededInput input, InputFates fates, Backlog backlog) {
+    Rejection(
+            Description test,
+            Traffic traffic,
+            Instances instances,
+            SeededInput input,
+            DeadLetters deadLetters,
+            RunState run,
+            Backlog backlog) {
         this.test = test;
-        this.session = session;
+        this.traffic = traffic;
+        this.instances = instances;
         this.input = input;
-        this.fates = fates;
+        this.deadLetters = deadLetters;
+        this.run = run;
         this.backlog = backlog;
-        this.errors = new ApplicationErrors(session.instances);
+        this.errors = new ApplicationErrors(instances);
     }
 
     /**
@@ -57,16 +71,14 @@ final class Rejection implements AutoCloseable {
         if (backlog.size() == 0 || backlog.any(OutputCheck::hasOutput) || !hasGotARecord()) {
             return;
         }
-        boolean hasWritten = session.traffic.answeredOutputs().keySet().stream()
-                .anyMatch(
-                        step -> step.role() != Step.Role.PRODUCE || !fates.deadLetters.isForDeadLetters(step.target()));
+        boolean hasWritten = traffic.answeredOutputs().keySet().stream()
+                .anyMatch(step -> step.role() != Step.Role.PRODUCE || !deadLetters.isForDeadLetters(step.target()));
         boolean hasSkipped = hasCommittedAnExpectedRecord();
         errorNanos =
                 errorNanos == null && errors.first().isPresent() && (errors.isSevere() || (hasSkipped && !hasWritten))
                         ? (Long) SystemTime.nanos()
                         : errorNanos;
-        boolean mayWriteElsewhere =
-                !test.selection().mayKill() || session.instances.hasHiddenWrites(session.instances.stages() - 1);
+        boolean mayWriteElsewhere = !test.selection().mayKill() || instances.hasHiddenWrites(instances.stages() - 1);
         commitNanos = commitNanos == null && !hasWritten && !mayWriteElsewhere && backlog.isAllCommitted()
                 ? (Long) SystemTime.nanos()
                 : commitNanos;
@@ -83,12 +95,11 @@ final class Rejection implements AutoCloseable {
         }
         if ((errorNanos != null && SystemTime.hasPassed(AFTER_ERROR, errorNanos))
                 || (commitNanos != null && !hasWritten && SystemTime.hasPassed(AFTER_COMMIT, commitNanos))) {
-            backlog.run.progress.hint(
-                    Guess.REJECTED_INPUT, () -> "The application may not accept the input. " + explain(what));
+            run.progress.hint(Guess.REJECTED_INPUT, () -> "The application may not accept the input. " + explain(what));
         }
         if (isOver) {
             errors.first()
-                    .ifPresent(error -> backlog.run.coverage.suspect(
+                    .ifPresent(error -> run.coverage.suspect(
                             "at its first records, the application met " + LoggedError.quote(error)));
         }
     }
@@ -121,9 +132,7 @@ final class Rejection implements AutoCloseable {
     private boolean hasGotARecord() {
         return input.acknowledged().stream()
                 .anyMatch(one -> one.partition() != null
-                        && session.traffic
-                                .journal()
-                                .hasDelivered(Map.of(String.valueOf(one.partition()), one.offset() + 1)));
+                        && traffic.journal().hasDelivered(Map.of(String.valueOf(one.partition()), one.offset() + 1)));
     }
 
     private void fail(String what) {
@@ -137,8 +146,8 @@ final class Rejection implements AutoCloseable {
                 new TreeMap<>(input.records()).firstEntry().getValue();
         Optional<String> error = errors.first()
                 .map(LoggedError::quote)
-                .or(fates.deadLetters::firstCause)
-                .or(() -> session.instances.running().stream()
+                .or(deadLetters::firstCause)
+                .or(() -> instances.running().stream()
                         .map(started -> started.pipeline().lastOutput())
                         .filter(text -> !text.isEmpty())
                         .findFirst());

@@ -2,7 +2,7 @@ package io.tidemark.chaos.numbered;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tidemark.chaos.engine.instances.Session;
+import io.tidemark.chaos.engine.instances.Instances;
 import io.tidemark.chaos.engine.instances.SourceCalls;
 import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.judge.report.Moment;
@@ -24,11 +24,13 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
@@ -84,6 +86,7 @@ final class SeededInput implements AutoCloseable {
     private boolean hasUnknownOutcomes;
     private int ofOthers;
     private Consumer<Map<Long, List<ProducerRecord<byte[], byte[]>>>> onPrepared = made -> {};
+    private final Set<Long> replayed = new HashSet<>();
     private Optional<Model> model = Optional.empty();
 
     /** How many numbers will have been sent with the input that a trial sends alone; negative if it sends whole rounds. */
@@ -92,10 +95,10 @@ final class SeededInput implements AutoCloseable {
     /** True if the windows of a trial's input have yet to be closed. */
     private boolean hasOpenWindows;
 
-    SeededInput(Description test, Session session) {
+    SeededInput(Description test, Traffic traffic, Instances instances) {
         this.test = test;
-        this.running = session.instances::nextRunning;
-        this.traffic = session.traffic;
+        this.running = instances::nextRunning;
+        this.traffic = traffic;
         this.commits = new GroupCommits(test.cluster(), test.group(), test.inputs(), traffic.groups()::working);
         this.producer = new InputProducer(test.cluster());
         this.random = new SplittableRandom(test.seed());
@@ -104,8 +107,7 @@ final class SeededInput implements AutoCloseable {
         this.eventTime = Optional.ofNullable(test.effects())
                 .map(Description.Effects::windowStep)
                 .map(step -> new EventTime(test.cluster(), test.inputs(), step));
-        this.source = Optional.ofNullable(test.source())
-                .map(calls -> new SourceCalls(calls, session.traffic, session.instances));
+        this.source = Optional.ofNullable(test.source()).map(calls -> new SourceCalls(calls, traffic, instances));
         test.cluster()
                 .partitions()
                 .forEach(partition ->
@@ -179,6 +181,16 @@ final class SeededInput implements AutoCloseable {
 
     private long from(long number) {
         return rounds.map(all -> all.from(number)).orElse(number);
+    }
+
+    /** Lets a later record overtake those from a number on, if it is repeated after them. */
+    void allowReplayOrder(long firstNumber) {
+        records().keySet().stream().filter(number -> number >= firstNumber).forEach(replayed::add);
+    }
+
+    /** Returns the numbers that a later record may overtake, if it is repeated after them. */
+    Set<Long> replayed() {
+        return Collections.unmodifiableSet(replayed);
     }
 
     void skipTo(long number) {

@@ -1,7 +1,8 @@
 package io.tidemark.chaos.numbered;
 
 import io.tidemark.chaos.engine.content.RecordFields;
-import io.tidemark.chaos.engine.instances.Session;
+import io.tidemark.chaos.engine.instances.Instances;
+import io.tidemark.chaos.judge.report.Coverage;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Exhibit;
 import io.tidemark.chaos.judge.report.Mistake;
@@ -13,10 +14,10 @@ import io.tidemark.chaos.numbered.described.Observation;
 import io.tidemark.chaos.numbered.described.Observation.Event;
 import io.tidemark.chaos.numbered.described.Observation.Input;
 import io.tidemark.chaos.numbered.described.Observation.InputFate;
-import io.tidemark.chaos.numbered.trials.Backlog;
 import io.tidemark.chaos.numbered.trials.Causes;
 import io.tidemark.chaos.numbered.trials.OutputCheck;
 import io.tidemark.chaos.numbered.trials.Resumption;
+import io.tidemark.chaos.numbered.trials.Supervisor;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,19 +26,27 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the report of a run with numbered input, when its application has stopped. */
-record Summary(Description test, Session session, SeededInput input, Backlog backlog, List<OutputCheck> checks) {
-    Report of(List<Input> inputs, Resumption resumption, Runnable reportLimits) {
-        List<Event> events = session.events();
+record Summary(
+        Description test,
+        Instances instances,
+        SeededInput input,
+        Coverage coverage,
+        Supervisor supervisor,
+        Causes causes,
+        EarlyCauses early,
+        List<OutputCheck> checks) {
+    Report of(List<Input> inputs, List<Event> events, Resumption resumption, Runnable reportLimits) {
+
         Observation.Background background =
                 new Observation.Background(List.of(), input.commits.ofRun(), input.commits.committed(), events);
         Map<Violation, OutputCheck> found = new LinkedHashMap<>();
         checks.forEach(check -> check.finish(inputs, background).stream()
-                .filter(backlog.supervisor::isProven)
+                .filter(supervisor::isProven)
                 .forEach(one -> found.putIfAbsent(explained(one), check)));
         List<Violation> all = resumption.all(List.copyOf(found.keySet())).stream()
                 .sorted(Comparator.comparing(Violation::damage).thenComparing(Violation::number))
                 .toList();
-        List<TrialResult> trials = backlog.run.coverage.trials();
+        List<TrialResult> trials = coverage.trials();
         Map<Violation, Violation> examples = new HashMap<>();
         for (Mistake mistake : Mistake.allIn(all, trials)) {
             mistake.examples()
@@ -49,7 +58,7 @@ record Summary(Description test, Session session, SeededInput input, Backlog bac
         reportLimits.run();
         inputs.stream()
                 .filter(one -> one.fate() == InputFate.UNKNOWN)
-                .forEach(one -> backlog.run.coverage.unknown(
+                .forEach(one -> coverage.unknown(
                         "outcome of sending input [" + one.number() + "] unknown, and it is not in the input topic"));
         String title = "seed " + test.seed() + ", " + count(inputs, InputFate.THERE)
                 + " records to process and "
@@ -59,8 +68,7 @@ record Summary(Description test, Session session, SeededInput input, Backlog bac
                         : outputs(false) + " records came out and " + outputs(true) + " were aborted on the way, ")
                 + events.size() + " faults and other events"
                 + (input.ofOthers() == 0 ? "" : ", " + input.ofOthers() + " records of others in the input");
-        return backlog.run.coverage.report(
-                title, session.instances.kills(), session.instances.killsAtWork(), violations);
+        return coverage.report(title, instances.kills(), instances.killsAtWork(), violations);
     }
 
     /** A key that one of Kafka's serializers has made of a number is shown as that number. */
@@ -87,8 +95,7 @@ record Summary(Description test, Session session, SeededInput input, Backlog bac
     private Violation explained(Violation one) {
         return withReadableKey(one)
                 .explained(
-                        backlog.run.coverage.causeOf(one).orElseGet(() -> new Causes(backlog)
-                                .completed(new EarlyCauses(test, session, input, backlog).of(one), one, List.of())),
+                        coverage.causeOf(one).orElseGet(() -> causes.completed(early.of(one), one, List.of())),
                         List.of());
     }
 

@@ -74,7 +74,7 @@ final class TrialInput implements Workload {
     }
 
     boolean allowsReplayOrder() {
-        return backlog.replayed.contains(firstNumber);
+        return input.replayed().contains(firstNumber);
     }
 
     @Override
@@ -179,8 +179,6 @@ final class TrialInput implements Workload {
 
     @Override
     public void allowReplayOrder() {
-        input.records().keySet().stream()
-                .filter(number -> number >= firstNumber)
-                .forEach(backlog.replayed::add);
+        input.allowReplayOrder(firstNumber);
     }
 }

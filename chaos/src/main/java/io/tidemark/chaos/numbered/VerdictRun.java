@@ -5,11 +5,12 @@ import io.tidemark.ClusterSecrets;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.chaos.engine.instances.Instances;
 import io.tidemark.chaos.engine.instances.LoggedExceptions;
-import io.tidemark.chaos.engine.instances.Session;
 import io.tidemark.chaos.engine.instances.SupervisedWaits;
 import io.tidemark.chaos.engine.report.Progress;
 import io.tidemark.chaos.engine.report.RunOutput;
+import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.engine.traffic.WorkFilter;
+import io.tidemark.chaos.gateway.Gateways;
 import io.tidemark.chaos.gateway.OpenTransactions;
 import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.Report;
@@ -17,9 +18,12 @@ import io.tidemark.chaos.numbered.described.LongTransactions;
 import io.tidemark.chaos.numbered.described.Observation.Input;
 import io.tidemark.chaos.numbered.described.OutputFormat;
 import io.tidemark.chaos.numbered.trials.Backlog;
+import io.tidemark.chaos.numbered.trials.Causes;
+import io.tidemark.chaos.numbered.trials.Injector;
 import io.tidemark.chaos.numbered.trials.OutputCheck;
 import io.tidemark.chaos.numbered.trials.Resumption;
 import io.tidemark.chaos.numbered.trials.RunState;
+import io.tidemark.chaos.numbered.trials.Supervisor;
 import io.tidemark.chaos.numbered.trials.Trials;
 import io.tidemark.diagnosis.LastVerdict;
 import io.tidemark.requests.ClientFault;
@@ -42,7 +46,9 @@ public final class VerdictRun implements AutoCloseable {
     private static final Duration LONGEST_TRANSACTION = Duration.ofMinutes(15);
 
     private final Description test;
-    private final Session session;
+    private final RunEvents events;
+    private final Gateways gateways;
+    private final Traffic traffic;
     private final Instances instances;
     private final RunState run;
     private final SeededInput input;
@@ -53,6 +59,7 @@ public final class VerdictRun implements AutoCloseable {
     private final List<DescribedOutput> described;
     private final List<OutputCheck> checks = new ArrayList<>();
     private final InputFates fates;
+    private final Supervisor supervisor;
     private final Backlog backlog;
     private final Resumption resumption;
     private final Cluster cluster;
@@ -67,12 +74,15 @@ public final class VerdictRun implements AutoCloseable {
         this.isNoticedLate = test.seed() % 2 == 0;
         List<String> firstOutputs =
                 test.chain().isEmpty() ? test.outputTopics() : test.chain().subList(0, 1);
-        this.session = new Session(
-                cluster, test.setup(), test.source() == null ? WorkFilter.ALL : new WorkFilter(true, firstOutputs, ""));
-        this.instances = session.instances;
+        this.events = new RunEvents(cluster);
+        this.gateways = new Gateways(cluster);
+        this.traffic =
+                new Traffic(gateways, test.source() == null ? WorkFilter.ALL : new WorkFilter(true, firstOutputs, ""));
+        this.instances = new Instances(test.setup(), traffic, events::note);
+        gateways.intercept(traffic);
         this.output = new RunOutput(test.policy(), () -> ClusterSecrets.of(test.cluster()));
         this.logged = new LoggedExceptions(instances);
-        this.progress = new Progress(session.traffic::joining, output::print);
+        this.progress = new Progress(traffic::joining, output::print);
         if (test.policy().has(Option.KEEPS_LOGS)) {
             progress.beSparing();
         }
@@ -90,28 +100,34 @@ public final class VerdictRun implements AutoCloseable {
                 output);
         try {
             test.stages().forEach(stage -> instances.add(stage.instances(), stage.factory()));
-            this.input = new SeededInput(test, session);
-            this.fates = new InputFates(test, session, input, waits, checks);
-            this.application = new LiveApplication(test, session, input, fates, waits, output, logged);
-            this.backlog = new Backlog(run, application, checks);
-            this.resumption = new Resumption(backlog);
+            this.input = new SeededInput(test, traffic, instances);
+            this.fates = new InputFates(test, traffic.topics(), input, waits, checks);
+            this.application = new LiveApplication(test, traffic, instances, input, fates, waits, output, logged);
+            this.supervisor = new Supervisor(run, application);
+            this.backlog = new Backlog(run, application, supervisor, checks);
+            this.resumption = new Resumption(run, application, supervisor, backlog);
             this.described = test.outputs().stream()
-                    .map(target -> new DescribedOutput(test, session, input, backlog, target))
+                    .map(target ->
+                            new DescribedOutput(test, traffic, instances, input, run, application, backlog, target))
                     .toList();
-            Description.Effects effects = test.effects();
-            checks.addAll(
-                    effects == null
-                            ? described
-                            : List.of(new EffectsCheck(
-                                    application, backlog, new LiveSubject(application, backlog, effects), effects)));
+            checks.addAll(test.effects() == null ? described : List.of(effectsCheck()));
         } catch (RuntimeException | Error e) {
             output.close();
             progress.close();
-            session.close();
+            gateways.close();
             throw e;
         }
         input.beginAt(() ->
                 checks.stream().mapToLong(OutputCheck::firstFreeNumber).max().orElse(0));
+    }
+
+    private EffectsCheck effectsCheck() {
+        LiveSubject subject = new LiveSubject(test, application, traffic, instances, input, fates, run, backlog);
+        return new EffectsCheck(test, traffic, input, run, supervisor, backlog, subject, this::watchRejection);
+    }
+
+    private Rejection watchRejection() {
+        return new Rejection(test, traffic, instances, input, fates.deadLetters, run, backlog);
     }
 
     private void supervise() {
@@ -126,21 +142,34 @@ public final class VerdictRun implements AutoCloseable {
                 || (test.effects() != null && !application.isDelivered())
                 // A job may end with records that it has fetched ahead.
                 || (backlog.any(OutputCheck::isLearning)
-                        && session.traffic.journal().hasCommits()
+                        && traffic.journal().hasCommits()
                         && !backlog.isAllCommitted());
     }
 
-    public Session session() {
-        return session;
+    public void start(int instance) {
+        instances.start(instance);
+    }
+
+    public void stop(int instance) {
+        instances.stop(instance);
+    }
+
+    public void kill(int instance) {
+        instances.kill(instance);
+    }
+
+    /** Adds a line to the timeline of events that findings show. */
+    public void note(String text) {
+        events.note(text);
     }
 
     public void begin() {
         if (test.policy().has(Option.SHORT_WAITS)) {
-            session.gateways.shortenWaits();
+            gateways.shortenWaits();
         }
         instances.startAll();
         if (test.effects() != null) {
-            session.gateways.shortenFetches();
+            gateways.shortenFetches();
         }
         checks.forEach(OutputCheck::open);
         if (test.hasScript()) {
@@ -220,7 +249,7 @@ public final class VerdictRun implements AutoCloseable {
      * @param testName the class and the method of the test
      */
     public Report finish(String testName) {
-        if (test.hasScript() && (input.sent() > 0 || session.hasFaults())) {
+        if (test.hasScript() && (input.sent() > 0 || instances.kills() > 0 || events.hasFaultOfCluster())) {
             run.beginFaults();
         }
         List.copyOf(killedBrokers).forEach(this::restartBroker);
@@ -228,14 +257,14 @@ public final class VerdictRun implements AutoCloseable {
         boolean isComplete = true;
 
         if (test.selection().hasTrials()) {
-            session.gateways.shortenFetches();
+            gateways.shortenFetches();
             isComplete = runTrials() && checks.stream().allMatch(OutputCheck::runOwnTrials);
         } else {
             Stream.of(ClientFault.values())
                     .forEach(kind -> run.coverage.notTried(kind.name(), "kills(0) turns all trials off"));
             if (instances.killsAtWork() > 0 && test.records() - input.sent() >= 2 * TrialInput.KEYS) {
                 described.forEach(output -> output.evidence()
-                        .probe(() -> input.sendTogether(input.keys(TrialInput.KEYS, TrialInput.KEYS))));
+                        .probe(waits, () -> input.sendTogether(input.keys(TrialInput.KEYS, TrialInput.KEYS))));
             }
         }
         application.beginLog("after the trials");
@@ -243,7 +272,7 @@ public final class VerdictRun implements AutoCloseable {
             progress.doing("processing the rest of the input");
             input.send(test.records());
         }
-        if (!Trials.awaitEnd(backlog, resumption, isComplete)) {
+        if (!resumption.awaitEnd(isComplete)) {
             // Stopping the application ends them.
             LongTransactions.in(cluster, test.writtenTopics(), test.patience().dividedBy(2))
                     .forEach(open -> run.coverage.suspect("an open transaction hid its own and all later records from"
@@ -252,14 +281,19 @@ public final class VerdictRun implements AutoCloseable {
         progress.doing("stopping the application and reading its output");
         instances.stopAll();
         instances.abandonTransactions();
-        session.gateways.requireAlive();
+        gateways.requireAlive();
         List<Input> inputs = fates.read();
         endTransactions();
         backlog.size();
-        Report report = new Summary(test, session, input, backlog, checks)
-                .of(fates.finish(inputs, run.coverage), resumption, () -> new Limits(
-                                test, session, input, fates, backlog)
-                        .report(described));
+        Causes causes = new Causes(run, application, backlog);
+        EarlyCauses early = new EarlyCauses(test, traffic, input, run, backlog, causes);
+        Limits limits = new Limits(test, traffic, instances, input, fates.deadLetters, run);
+        Report report = new Summary(test, instances, input, run.coverage, supervisor, causes, early, checks)
+                .of(
+                        fates.finish(inputs, run.coverage),
+                        events.all(),
+                        resumption,
+                        () -> limits.report(described, application.cycles()));
         published = Optional.of(output.publish(testName, report));
         return published.get();
     }
@@ -267,9 +301,15 @@ public final class VerdictRun implements AutoCloseable {
     /** Returns false if the trials have ended because output stays missing. */
     private boolean runTrials() {
         TrialInput workload = new TrialInput(test, input, backlog);
-        boolean isComplete =
-                resumption.goOn(new Learning(test, session, input, fates, backlog, workload, described).run());
-        Trials trials = new Trials(backlog, new LiveInjector(application, backlog, workload), resumption);
+        boolean hasLearned = new Learning(test, traffic, input, run, application, backlog, workload, described)
+                .run(this::watchRejection);
+        if (test.effects() == null) {
+            fates.deadLetters.beginFaults();
+        }
+        boolean isComplete = resumption.goOn(hasLearned);
+        Injector injector =
+                new LiveInjector(test, application, traffic, instances, input, workload, supervisor, events::note);
+        Trials trials = new Trials(run, application, supervisor, backlog, injector, resumption);
         input.source().ifPresent(source -> source.expectFaults(true));
         isComplete = isComplete && trials.run();
         input.source().ifPresent(source -> source.expectFaults(false));
@@ -284,16 +324,16 @@ public final class VerdictRun implements AutoCloseable {
     private void endTransactions() {
         if (!waits.until(SETTLING, this::isNothingOpen)) {
             cluster.clock().advance(LONGEST_TRANSACTION);
-            session.note("advancing the clock until open transactions time out");
+            events.note("advancing the clock until open transactions time out");
             if (!waits.until(test.patience(), this::isNothingOpen)) {
-                session.note("transactions are still open");
+                events.note("transactions are still open");
             }
         }
     }
 
     private boolean isNothingOpen() {
         return Stream.of(test.outputTopics(), test.inputs(), List.of(InternalTopics.CONSUMER_OFFSETS))
-                .allMatch(session::isNothingOpen);
+                .allMatch(topics -> LongTransactions.isNothingOpen(cluster, topics));
     }
 
     /** Kills the instances that are still running, and restarts the brokers that this run has killed. */
@@ -304,7 +344,7 @@ public final class VerdictRun implements AutoCloseable {
                 logged;
                 fates;
                 input;
-                session;
+                gateways;
                 progress) {
             try {
                 instances.close();

@@ -1,6 +1,6 @@
 /**
- * Internal: connects a real application to a run, and makes its report. A {@link io.tidemark.chaos.engine.instances.Session} has the instances
- * and their gateways. {@link io.tidemark.chaos.numbered.VerdictRun} gives them numbered input, whose
+ * Internal: connects a real application to a run, and makes its report.
+ * {@link io.tidemark.chaos.numbered.VerdictRun} starts the instances behind their gateways and gives them numbered input, whose
  * {@linkplain io.tidemark.chaos.numbered.trials trials} are pure code. The numbered verdict is finished: it gets only fixes of wrong results.
  * Used by the test's thread, unless a class says otherwise.
  */

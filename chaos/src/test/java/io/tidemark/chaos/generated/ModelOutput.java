@@ -10,6 +10,7 @@ import io.tidemark.chaos.numbered.described.Observation.Background;
 import io.tidemark.chaos.numbered.described.Observation.Input;
 import io.tidemark.chaos.numbered.described.Observation.Output;
 import io.tidemark.chaos.numbered.described.Promise;
+import io.tidemark.chaos.numbered.recording.ApplicationUnderTest;
 import io.tidemark.chaos.numbered.trials.Backlog;
 import io.tidemark.chaos.numbered.trials.OutputCheck;
 import java.util.HashMap;
@@ -26,6 +27,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 final class ModelOutput implements OutputCheck {
     private static final int MOST_WRONG_VALUES = 3;
 
+    private final ApplicationUnderTest application;
     private final Backlog backlog;
     private final ModelDescription description;
     private final Promise promise;
@@ -36,7 +38,8 @@ final class ModelOutput implements OutputCheck {
     private Set<Long> writtenOff = Set.of();
     private int outstanding;
 
-    ModelOutput(Backlog backlog, ModelDescription description) {
+    ModelOutput(ApplicationUnderTest application, Backlog backlog, ModelDescription description) {
+        this.application = application;
         this.backlog = backlog;
         this.description = description;
         this.promise = description.promise();
@@ -124,7 +127,7 @@ final class ModelOutput implements OutputCheck {
     }
 
     private boolean staysWrong(FinalValues values, Consumer<List<Input>> probe) {
-        if (!backlog.isAllCommitted() || !backlog.application.isAtRest() || laterRecordsCover()) {
+        if (!backlog.isAllCommitted() || !application.isAtRest() || laterRecordsCover()) {
             return false;
         }
         for (FinalValues.WrongValue one : values.wrongValues(inputs, visible)) {

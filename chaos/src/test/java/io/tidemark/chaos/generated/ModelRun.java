@@ -14,6 +14,7 @@ import io.tidemark.chaos.numbered.trials.Causes;
 import io.tidemark.chaos.numbered.trials.OutputCheck;
 import io.tidemark.chaos.numbered.trials.Resumption;
 import io.tidemark.chaos.numbered.trials.RunState;
+import io.tidemark.chaos.numbered.trials.Supervisor;
 import io.tidemark.chaos.numbered.trials.Trials;
 import io.tidemark.chaos.numbered.trials.TwinCheck;
 import io.tidemark.chaos.numbered.twins.Allowances;
@@ -39,6 +40,7 @@ final class ModelRun {
     private final ModelSubject subject;
     private final Allowances allowances;
     private final RunState run;
+    private final Supervisor supervisor;
     private final Backlog backlog;
     private final OutputCheck check;
     private final Resumption resumption;
@@ -60,9 +62,12 @@ final class ModelRun {
                         policy, selection, Timeouts.DEFAULT_PATIENCE, design.seed(), isDescribed, false, false),
                 progress,
                 new RunOutput(Policy.LENIENT, () -> Secrets.UNKNOWN));
-        this.backlog = new Backlog(run, subject, checks);
-        this.check = isDescribed ? new ModelOutput(backlog, new ModelDescription(form, subject.backend)) : new Check();
-        this.resumption = new Resumption(backlog);
+        this.supervisor = new Supervisor(run, subject);
+        this.backlog = new Backlog(run, subject, supervisor, checks);
+        this.check = isDescribed
+                ? new ModelOutput(subject, backlog, new ModelDescription(form, subject.backend))
+                : new Check();
+        this.resumption = new Resumption(run, subject, supervisor, backlog);
         checks.add(check);
     }
 
@@ -87,15 +92,16 @@ final class ModelRun {
             subject.sendBatch();
             isComplete = backlog.measureLatency() && backlog.awaitEmpty();
         }
-        Causes causes = new Causes(backlog);
+        Causes causes = new Causes(run, subject, backlog);
         causes.blame(causes::withoutTrial);
-        Trials trials = new Trials(backlog, new ModelInjector(subject, backlog, design.seed()), resumption);
+        Trials trials = new Trials(
+                run, subject, supervisor, backlog, new ModelInjector(subject, backlog, design.seed()), resumption);
         isComplete = resumption.goOn(isComplete || backlog.hasCaughtUp()) && trials.run() && check.runOwnTrials();
-        Trials.awaitEnd(backlog, resumption, isComplete);
+        resumption.awaitEnd(isComplete);
         subject.stop();
         backlog.size();
         List<Violation> last = check.finish(backlog.inputs(), Background.NONE).stream()
-                .filter(backlog.supervisor::isProven)
+                .filter(supervisor::isProven)
                 .toList();
         if (design.seed() % ONE_IN == 0 && check instanceof Check twins) {
             twins.requireSameResultFromHistory();
@@ -137,7 +143,12 @@ final class ModelRun {
 
     private final class Check extends TwinCheck {
         Check() {
-            super(ModelRun.this.backlog, ModelRun.this.subject, allowances);
+            super(
+                    ModelRun.this.run,
+                    ModelRun.this.supervisor,
+                    ModelRun.this.backlog,
+                    ModelRun.this.subject,
+                    allowances);
         }
 
         void requireSameResultFromHistory() {

@@ -12,6 +12,14 @@ import java.util.List;
 public final class LongTransactions {
     private LongTransactions() {}
 
+    /** Returns true if these topics have no open transaction. */
+    public static boolean isNothingOpen(Cluster cluster, List<String> topics) {
+        return cluster.partitionsNow().stream()
+                .filter(partition -> topics.contains(partition.topic()))
+                .allMatch(partition -> partition.highWatermark().isPresent()
+                        && partition.highWatermark().equals(partition.lastStableOffset()));
+    }
+
     /** Returns the transactions with a partition of these topics that are open for longer than this, by the cluster's clock. */
     public static List<TransactionSnapshot> in(Cluster cluster, List<String> topics, Duration age) {
         List<String> heldBack = cluster.partitionsNow().stream()

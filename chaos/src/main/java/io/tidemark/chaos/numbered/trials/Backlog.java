@@ -11,7 +11,6 @@ import io.tidemark.chaos.numbered.described.Observation.InputFate;
 import io.tidemark.chaos.numbered.recording.ApplicationUnderTest;
 import io.tidemark.chaos.numbered.recording.ApplicationUnderTest.Commits;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -28,12 +27,9 @@ public final class Backlog {
 
     private static final int MOST_PROBED_KEYS = 50;
 
-    /** The numbers that a later record may overtake, if it is repeated after them. */
-    public final Set<Long> replayed = new HashSet<>();
-
-    public final RunState run;
-    public final ApplicationUnderTest application;
-    public final Supervisor supervisor;
+    private final RunState run;
+    private final ApplicationUnderTest application;
+    private final Supervisor supervisor;
     private final List<OutputCheck> checks;
     private List<Input> inputs = List.of();
     private int size;
@@ -44,11 +40,11 @@ public final class Backlog {
     private Duration latency = Duration.ZERO;
 
     /** @param checks one for each output; they may be added later, because they need the backlog */
-    public Backlog(RunState run, ApplicationUnderTest application, List<OutputCheck> checks) {
+    public Backlog(RunState run, ApplicationUnderTest application, Supervisor supervisor, List<OutputCheck> checks) {
         this.run = run;
         this.application = application;
         this.checks = checks;
-        this.supervisor = new Supervisor(run, application);
+        this.supervisor = supervisor;
     }
 
     /** Waits for the output of the records that were just sent, and keeps the time. Returns false if it stays missing. */
@@ -169,6 +165,24 @@ public final class Backlog {
     public boolean awaitEmptyOr(BooleanSupplier condition) {
         return untilEmptyFor(Duration.ZERO).awaitOr(condition) != ApplicationWait.End.UNFINISHED
                 || condition.getAsBoolean();
+    }
+
+    /**
+     * Waits for the last output.
+     *
+     * @param isComplete false if output has stayed missing already
+     * @return false if output stays missing
+     */
+    boolean awaitEnd(boolean isComplete) {
+        boolean hasAll = isComplete && awaitEmpty();
+        if (hasAll && application.commits() == Commits.SOME) {
+            ApplicationWait.awaitWithin(application.time(), Timeouts.QUIET.plus(latency), this::isAllCommitted);
+        }
+        if (isComplete) {
+            supervisor.conclude(hasAll);
+        }
+        confirm();
+        return hasAll;
     }
 
     /** The output during one wait. */

@@ -7,12 +7,23 @@ import io.tidemark.chaos.judge.report.Cause;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.Violation;
+import io.tidemark.chaos.numbered.recording.ApplicationUnderTest;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Gives each violation its cause. */
-public record Causes(Backlog backlog) {
+public final class Causes {
+    private final RunState run;
+    private final ApplicationUnderTest application;
+    private final Backlog backlog;
+
+    public Causes(RunState run, ApplicationUnderTest application, Backlog backlog) {
+        this.run = run;
+        this.application = application;
+        this.backlog = backlog;
+    }
+
     /** Records the cause of each violation that is new, and returns all that the output has now. */
     public List<Violation> blame(Function<Violation, Cause> cause) {
         return blame(violation -> true, cause);
@@ -22,19 +33,19 @@ public record Causes(Backlog backlog) {
     public List<Violation> blame(Predicate<Violation> which, Function<Violation, Cause> cause) {
         backlog.confirm();
         List<Violation> wrong = backlog.violations();
-        List<String> logged = backlog.application.logged();
+        List<String> logged = application.logged();
         wrong.stream()
                 .filter(which)
-                .forEach(one -> backlog.run.coverage.blame(one, () -> completed(cause.apply(one), one, logged)));
+                .forEach(one -> run.coverage.blame(one, () -> completed(cause.apply(one), one, logged)));
         if (!wrong.isEmpty()) {
-            backlog.run.markBroken();
+            run.markBroken();
         }
         return wrong;
     }
 
     /** Adds the log and the mistake to a cause, if the run tells mistakes apart. Between the trials, a restart or a rebalance acts as a kill. */
     public Cause completed(Cause cause, Violation violation, List<String> logged) {
-        if (!backlog.run.has(Option.FINDS_ALL_CAUSES)) {
+        if (!run.has(Option.FINDS_ALL_CAUSES)) {
             return cause.with(List.of(), "");
         }
         return cause.with(
@@ -43,7 +54,7 @@ public record Causes(Backlog backlog) {
     }
 
     public Symptoms symptomsOf(Violation violation) {
-        return Symptoms.of(violation, backlog.application.cycles().get(0));
+        return Symptoms.of(violation, application.cycles().get(0));
     }
 
     /** Returns the cause of a violation that has appeared apart from the faults of the trials. */
@@ -51,13 +62,13 @@ public record Causes(Backlog backlog) {
         if (violation.damage() == Damage.ABORTED_VISIBLE) {
             return Cause.withoutTrial("", cureOfAbortedInput());
         }
-        boolean hasTrials = backlog.run.terms.selection().hasTrials();
+        boolean hasTrials = run.terms.selection().hasTrials();
         return Cause.withoutTrial(
                 hasTrials ? "appeared between the trials" : "",
-                hasTrials && backlog.run.hasFaults() ? StepFaults.kill(true).cure(symptomsOf(violation)) : "");
+                hasTrials && run.hasFaults() ? StepFaults.kill(true).cure(symptomsOf(violation)) : "");
     }
 
     public String cureOfAbortedInput() {
-        return backlog.application.readsUncommitted() ? Cure.READ_COMMITTED.text("", false) : "";
+        return application.readsUncommitted() ? Cure.READ_COMMITTED.text("", false) : "";
     }
 }

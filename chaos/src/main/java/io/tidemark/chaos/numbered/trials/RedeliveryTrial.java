@@ -7,20 +7,21 @@ import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.Question;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.TrialResult.Outcome;
+import io.tidemark.chaos.numbered.recording.ApplicationUnderTest;
 import io.tidemark.chaos.numbered.recording.Recorder;
 import io.tidemark.chaos.numbered.recording.SecondDelivery;
 import io.tidemark.requests.ClientFault;
 import java.util.List;
 
 /** Runs the trial in which an input is compared with itself, after the trials of the plan, if the application needs it. */
-record RedeliveryTrial(Backlog backlog) {
+record RedeliveryTrial(RunState run, ApplicationUnderTest application, Backlog backlog) {
     private static final String CURE =
             "let a repeated record change nothing: skip it if its id is stored, also in an upsert";
 
     /** Returns false if output stays missing. */
     boolean run(Recorder recorder) {
-        RunState run = backlog.run;
-        Causes causes = new Causes(backlog);
+
+        Causes causes = new Causes(run, application, backlog);
         SecondDelivery trial = new SecondDelivery(recorder);
         FaultSelection selection = run.terms.selection();
         boolean isNamed = selection.lastTrial().equals(FaultSelection.SECOND_DELIVERY);
@@ -35,7 +36,7 @@ record RedeliveryTrial(Backlog backlog) {
             return true;
         }
         if (run.terms.hasSource()
-                || backlog.application.cycles().get(0).steps().stream().noneMatch(Step::isCommit)) {
+                || application.cycles().get(0).steps().stream().noneMatch(Step::isCommit)) {
             run.coverage.notTried(
                     FaultSelection.SECOND_DELIVERY, "needs an application that commits its offsets to Kafka");
             return true;
@@ -50,10 +51,10 @@ record RedeliveryTrial(Backlog backlog) {
                             "May it go unchecked?")));
             return true;
         }
-        long startMs = backlog.application.time().nowMs();
+        long startMs = application.time().nowMs();
         run.progress.doing(FaultSelection.SECOND_DELIVERY);
         run.beginFaults();
-        backlog.application.beginTrial(FaultSelection.SECOND_DELIVERY);
+        application.beginTrial(FaultSelection.SECOND_DELIVERY);
         boolean isInjected = trial.run() > 0;
         backlog.size();
         backlog.compare();
@@ -69,7 +70,7 @@ record RedeliveryTrial(Backlog backlog) {
                 isInjected
                         ? "an instance was killed before it committed a single record, and the rows were read before and after that record came again"
                         : "no single record has changed such a field before its commit",
-                backlog.application.time().since(startMs));
+                application.time().since(startMs));
         boolean isHarmed = !causes.blame(one -> isInjected
                         ? Cause.of(result, List.of(), CURE, run.terms.seed(), result.name())
                         : causes.withoutTrial(one))

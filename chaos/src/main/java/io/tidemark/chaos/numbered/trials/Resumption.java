@@ -5,6 +5,7 @@ import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.Violation;
 import io.tidemark.chaos.numbered.described.Observation;
+import io.tidemark.chaos.numbered.recording.ApplicationUnderTest;
 import io.tidemark.names.RunProperties;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +27,8 @@ public final class Resumption {
     private static final String ENDED = "the run had already ended";
 
     private final RunState run;
+    private final ApplicationUnderTest application;
+    private final Supervisor supervisor;
     private final Backlog backlog;
     private final boolean stopsBySetting;
     private final List<Harm> harms = new ArrayList<>();
@@ -44,8 +47,10 @@ public final class Resumption {
         }
     }
 
-    public Resumption(Backlog backlog) {
-        this.run = backlog.run;
+    public Resumption(RunState run, ApplicationUnderTest application, Supervisor supervisor, Backlog backlog) {
+        this.run = run;
+        this.application = application;
+        this.supervisor = supervisor;
         this.backlog = backlog;
         this.stopsBySetting = RunProperties.isTrue(STOP);
     }
@@ -84,7 +89,7 @@ public final class Resumption {
                 + " had findings");
         found.stream().filter(one -> !one.isOfOneInput()).forEach(run.coverage::forget);
         Duration rest = writeOff() ? run.terms.patience() : Duration.ZERO;
-        harms.add(new Harm(found, backlog.application.time().nowMs(), rest));
+        harms.add(new Harm(found, application.time().nowMs(), rest));
         run.resume();
         // The first records may still show what the fault has made the application forget.
         if (works() || (backlog.isPastInput() && works())) {
@@ -132,9 +137,9 @@ public final class Resumption {
     }
 
     private boolean works() {
-        backlog.application.sendBatch();
+        application.sendBatch();
         boolean isRight = backlog.awaitEmpty() && backlog.violations().isEmpty();
-        backlog.supervisor.conclude(false);
+        supervisor.conclude(false);
         if (!isRight) {
             writeOff();
         }
@@ -146,11 +151,23 @@ public final class Resumption {
         return run.hasResumed() && run.hasGivenUp() ? run.whyGivenUp() : whyEnded.isEmpty() ? ENDED : whyEnded;
     }
 
+    /**
+     * Waits for the last output, and for what has been written off.
+     *
+     * @param isComplete false if output has stayed missing already
+     * @return false if output stays missing
+     */
+    public boolean awaitEnd(boolean isComplete) {
+        boolean hasAll = backlog.awaitEnd(isComplete);
+        awaitLateOutput();
+        return hasAll;
+    }
+
     /** Waits until each cause has a violation that no patience could mend, or has none left. */
-    void awaitLateOutput() {
+    private void awaitLateOutput() {
         if (!harms.isEmpty()) {
             run.progress.doing("giving missing output the rest of its patience(...)");
-            backlog.application.time().until(this::isEachCauseProven);
+            application.time().until(this::isEachCauseProven);
         }
     }
 
@@ -162,7 +179,7 @@ public final class Resumption {
                     .filter(one -> lacking.contains(one.number()))
                     .forEach(one -> proven.merge(
                             one.cause().mistake(),
-                            backlog.application.time().hasPassed(harm.rest(), harm.sinceMs()),
+                            application.time().hasPassed(harm.rest(), harm.sinceMs()),
                             Boolean::logicalOr));
         }
         return !proven.containsValue(false);

@@ -42,7 +42,7 @@ public final class Supervisor {
         static final Fault NONE = new Fault("a silence between the trials", false, () -> {});
     }
 
-    Supervisor(RunState run, ApplicationUnderTest application) {
+    public Supervisor(RunState run, ApplicationUnderTest application) {
         this.run = run;
         this.application = application;
     }

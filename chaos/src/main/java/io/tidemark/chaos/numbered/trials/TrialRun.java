@@ -35,6 +35,7 @@ final class TrialRun implements TrialLoop.Run {
     boolean wasReached = true;
     boolean mustBeRepeated;
 
+    private final RunState run;
     private final Backlog backlog;
     private final ApplicationUnderTest application;
     private final Injector injector;
@@ -47,23 +48,31 @@ final class TrialRun implements TrialLoop.Run {
     private @Nullable TrialResult ended;
     private int tries;
 
-    /** @param firstTrial the earliest trial that a running instance has lived through */
+    /**
+     * One run of a trial.
+     *
+     * @param holdsBack true if it goes without further records
+     * @param firstTrial the earliest trial that a running instance has lived through
+     */
+    record Attempt(Trial trial, boolean holdsBack, boolean isRepetition, String firstTrial) {}
+
     TrialRun(
+            RunState run,
+            ApplicationUnderTest application,
+            Supervisor supervisor,
             Backlog backlog,
             Injector injector,
-            Trial trial,
-            boolean holdsBack,
-            boolean isRepetition,
-            String firstTrial) {
+            Attempt attempt) {
+        this.run = run;
         this.backlog = backlog;
-        this.application = backlog.application;
-        this.supervisor = backlog.supervisor;
-        this.causes = new Causes(backlog);
+        this.application = application;
+        this.supervisor = supervisor;
+        this.causes = new Causes(run, application, backlog);
         this.injector = injector;
-        this.trial = trial;
-        this.holdsBack = holdsBack;
-        this.isRepetition = isRepetition;
-        this.firstTrial = firstTrial;
+        this.trial = attempt.trial();
+        this.holdsBack = attempt.holdsBack();
+        this.isRepetition = attempt.isRepetition();
+        this.firstTrial = attempt.firstTrial();
         this.startMs = application.time().nowMs();
         this.isRare = cycle().isPeriodic(trial.step());
     }
@@ -74,7 +83,7 @@ final class TrialRun implements TrialLoop.Run {
 
     @Override
     public void begin() {
-        backlog.run.beginFaults();
+        run.beginFaults();
         if (!trial.isKill()) {
             application.beginErrors();
         }
@@ -208,7 +217,7 @@ final class TrialRun implements TrialLoop.Run {
         String cure = one.damage() == Damage.ABORTED_VISIBLE
                 ? causes.cureOfAbortedInput()
                 : trial.fault().cure(symptoms);
-        return Cause.of(result, seen.code(), cure, backlog.run.terms.seed(), firstTrial)
+        return Cause.of(result, seen.code(), cure, run.terms.seed(), firstTrial)
                 .with(seen.printed(), trial.fault().mistake(symptoms));
     }
 
@@ -219,7 +228,7 @@ final class TrialRun implements TrialLoop.Run {
             record(result, Outcome.OVERLAPPED, "a producer that kept repeating TXN_OFFSET_COMMIT");
             return;
         }
-        backlog.run.coverage.ask(new Question(
+        run.coverage.ask(new Question(
                 "a stuck producer after " + trial.name(),
                 "After " + trial.name()
                         + ", a producer kept repeating TXN_OFFSET_COMMIT, as a race in kafka-clients 4.4.0 makes it do. The output came from new clients, which also get back records that the application has dropped. To avoid the race, check the results of the sends before sendOffsetsToTransaction()",
@@ -228,7 +237,7 @@ final class TrialRun implements TrialLoop.Run {
     }
 
     private void record(TrialResult result, Outcome outcome, String whyRepeated) {
-        backlog.run.coverage.add(result.with(
+        run.coverage.add(result.with(
                 outcome, result.story() + (whyRepeated.isEmpty() ? "" : "; repeated because of " + whyRepeated)));
     }
 }

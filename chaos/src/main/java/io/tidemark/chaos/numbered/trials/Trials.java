@@ -6,8 +6,6 @@ import io.tidemark.chaos.engine.plan.TrialPlan;
 import io.tidemark.chaos.engine.report.FailedTrials;
 import io.tidemark.chaos.engine.traffic.Timing;
 import io.tidemark.chaos.engine.traffic.WorkCycle;
-import io.tidemark.chaos.engine.waiting.ApplicationWait;
-import io.tidemark.chaos.engine.waiting.Timeouts;
 import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.TrialResult.Outcome;
@@ -37,6 +35,8 @@ public final class Trials implements TrialLoop.RunSequence {
 
     public final TrialPlan plan;
     private final RunState run;
+    private final ApplicationUnderTest application;
+    private final Supervisor supervisor;
     private final Backlog backlog;
     private final Injector injector;
     private final Resumption resumption;
@@ -50,8 +50,16 @@ public final class Trials implements TrialLoop.RunSequence {
     private boolean isAheadOfTurn;
     private int attemptsLeft;
 
-    public Trials(Backlog backlog, Injector injector, Resumption resumption) {
-        this.run = backlog.run;
+    public Trials(
+            RunState run,
+            ApplicationUnderTest application,
+            Supervisor supervisor,
+            Backlog backlog,
+            Injector injector,
+            Resumption resumption) {
+        this.run = run;
+        this.application = application;
+        this.supervisor = supervisor;
         this.backlog = backlog;
         this.injector = injector;
         this.resumption = resumption;
@@ -61,8 +69,8 @@ public final class Trials implements TrialLoop.RunSequence {
     /** Runs the trials, when the undisturbed input has come out. Returns false if they have ended because output stays missing. */
     public boolean run() {
         isComplete = true;
-        backlog.supervisor.commitsAll =
-                backlog.application.cycles().get(0).has(WorkCycle.Trait.COMMITS_PROMPTLY) && backlog.isAllCommitted();
+        supervisor.commitsAll =
+                application.cycles().get(0).has(WorkCycle.Trait.COMMITS_PROMPTLY) && backlog.isAllCommitted();
         runFailedFirst();
         TrialLoop.run(this);
         return isComplete;
@@ -94,7 +102,7 @@ public final class Trials implements TrialLoop.RunSequence {
             return next;
         }
         run.progress.doing("waiting for a periodic commit");
-        backlog.application.time().until(Timing.COMMIT_INTERVAL, () -> !plan.mayLackPeriodicCommit());
+        application.time().until(Timing.COMMIT_INTERVAL, () -> !plan.mayLackPeriodicCommit());
         return plan.next(false);
     }
 
@@ -132,7 +140,13 @@ public final class Trials implements TrialLoop.RunSequence {
         // An instance that started during the last trial has only got what that one had left.
         running.forEach(started -> firstTrials.putIfAbsent(started, names.size() - 1));
         int first = firstTrials.values().stream().min(Comparator.naturalOrder()).orElse(names.size() - 1);
-        last = new TrialRun(backlog, injector, trial, holdsBack, isRepetition, names.get(first));
+        last = new TrialRun(
+                run,
+                application,
+                supervisor,
+                backlog,
+                injector,
+                new TrialRun.Attempt(trial, holdsBack, isRepetition, names.get(first)));
         return last;
     }
 
@@ -170,25 +184,5 @@ public final class Trials implements TrialLoop.RunSequence {
             run.tell("of " + outcomes.size() + " trials that failed last time, "
                     + Collections.frequency(outcomes, Outcome.HARMED) + " failed again");
         }
-    }
-
-    /**
-     * Waits for the last output, and for what has been written off.
-     *
-     * @param isComplete false if output has stayed missing already
-     * @return false if output stays missing
-     */
-    public static boolean awaitEnd(Backlog backlog, Resumption resumption, boolean isComplete) {
-        boolean hasAll = isComplete && backlog.awaitEmpty();
-        if (hasAll && backlog.application.commits() == ApplicationUnderTest.Commits.SOME) {
-            ApplicationWait.awaitWithin(
-                    backlog.application.time(), Timeouts.QUIET.plus(backlog.latency()), backlog::isAllCommitted);
-        }
-        if (isComplete) {
-            backlog.supervisor.conclude(hasAll);
-        }
-        backlog.confirm();
-        resumption.awaitLateOutput();
-        return hasAll;
     }
 }

@@ -39,6 +39,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 public class TwinCheck implements OutputCheck {
     protected final Recorder recorder;
     private final RunState run;
+    private final Supervisor supervisor;
     private final Backlog backlog;
     private final Subject subject;
     private final Confirmation confirmation;
@@ -50,8 +51,9 @@ public class TwinCheck implements OutputCheck {
     /** True if the trials could show nothing. */
     private boolean hasGivenUp;
 
-    public TwinCheck(Backlog backlog, Subject subject, Allowances allowances) {
-        this.run = backlog.run;
+    public TwinCheck(RunState run, Supervisor supervisor, Backlog backlog, Subject subject, Allowances allowances) {
+        this.run = run;
+        this.supervisor = supervisor;
         this.backlog = backlog;
         this.subject = subject;
         this.recorder = new Recorder(subject, allowances, run.terms.policy(), run.terms.patience());
@@ -151,7 +153,7 @@ public class TwinCheck implements OutputCheck {
 
     @Override
     public boolean runOwnTrials() {
-        return model().isEmpty() || new RedeliveryTrial(backlog).run(recorder);
+        return model().isEmpty() || new RedeliveryTrial(run, subject.application(), backlog).run(recorder);
     }
 
     @Override
@@ -244,7 +246,7 @@ public class TwinCheck implements OutputCheck {
 
     private boolean isDisturbed() {
         return run.hasFaults()
-                || (backlog.application.readsUncommitted()
+                || (subject.application().readsUncommitted()
                         && backlog.inputs().stream().anyMatch(input -> input.fate() == InputFate.ABORTED));
     }
 
@@ -304,7 +306,7 @@ public class TwinCheck implements OutputCheck {
     private List<Violation> violations(Observation.Background background) {
         return assessment.findings().stream()
                 // What is only missing proves nothing if the application has not had its turn.
-                .filter(one -> one.isFinal() || !backlog.supervisor.isUnproven())
+                .filter(one -> one.isFinal() || !supervisor.isUnproven())
                 .map(translation(background)::of)
                 .toList();
     }
