@@ -36,6 +36,10 @@ final class ModelDescription {
                 .contains(form.work());
     }
 
+    List<String> topics() {
+        return form.store() == Store.TOPIC ? List.of(form.target()) : List.of();
+    }
+
     Promise promise() {
         if (hasFinalValues(form)) {
             return new Promise(Map.of(), null, false, true, this::finalValues);
