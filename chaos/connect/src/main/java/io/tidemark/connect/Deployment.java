@@ -1,12 +1,9 @@
 package io.tidemark.connect;
 
 import io.tidemark.Cluster;
-import io.tidemark.chaos.gateway.Gateway;
-import io.tidemark.chaos.gateway.Gateways;
-import java.util.List;
+import io.tidemark.chaos.frameworks.ProcessGateways;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -16,15 +13,14 @@ import java.util.stream.IntStream;
 final class Deployment implements AutoCloseable {
     private final Cluster cluster;
     private final Workers workers;
-    private final Gateways gateways;
-    private final Map<Integer, Gateway> gatewayByWorker = new TreeMap<>();
+    private final ProcessGateways gateways;
     private boolean isClosed;
 
     /** Starts all workers at the same time, and waits for them. */
     Deployment(Cluster cluster, Connect settings) {
         this.cluster = cluster;
         this.workers = new Workers(new WorkerSetup(cluster, settings));
-        this.gateways = new Gateways(cluster);
+        this.gateways = new ProcessGateways(cluster);
         try {
             IntStream.range(0, settings.workers).forEach(this::launch);
             IntStream.range(0, settings.workers).forEach(workers::awaitStart);
@@ -39,10 +35,8 @@ final class Deployment implements AutoCloseable {
     }
 
     private void launch(int worker) {
-        Gateway gateway = gateways.open(worker);
-        gatewayByWorker.put(worker, gateway);
         Map<String, String> clientConfig = new TreeMap<>(cluster.clientConfig());
-        clientConfig.put("bootstrap.servers", gateway.bootstrapServers());
+        clientConfig.put("bootstrap.servers", gateways.open(worker));
         workers.launch(worker, clientConfig, Map.of());
     }
 
@@ -56,27 +50,17 @@ final class Deployment implements AutoCloseable {
     }
 
     synchronized void restartEnded() {
-        List.copyOf(gatewayByWorker.keySet()).forEach(this::restart);
+        gateways.processes().forEach(this::restart);
     }
 
     /** Ends the group memberships and transactions of a worker that has ended, as their timeouts would later. */
     synchronized void endSessions(int worker) {
-        onGateway(worker, gateway -> {
-            gateway.cut();
-            gateway.endSessions();
-        });
+        gateways.endSessions(worker);
     }
 
     synchronized void cut(int worker, boolean isCut) {
         workers.get(worker).onCut(isCut);
-        onGateway(worker, gateway -> gateway.reachable(!isCut));
-    }
-
-    private void onGateway(int worker, Consumer<Gateway> action) {
-        Gateway gateway = gatewayByWorker.get(worker);
-        if (!isClosed && gateway != null) {
-            gateways.run(() -> action.accept(gateway));
-        }
+        gateways.reachable(worker, !isCut);
     }
 
     /** Kills the workers: a clean shutdown would wait for brokers that a test has left down. */
@@ -86,8 +70,8 @@ final class Deployment implements AutoCloseable {
             return;
         }
         try {
-            gatewayByWorker.keySet().forEach(workers::kill);
-            gatewayByWorker.keySet().forEach(worker -> onGateway(worker, Gateway::cut));
+            gateways.processes().forEach(workers::kill);
+            gateways.processes().forEach(gateways::cut);
         } finally {
             isClosed = true;
             gateways.close();

@@ -1,9 +1,9 @@
 package io.tidemark.connect;
 
-import io.tidemark.chaos.engine.instances.LocalUrls;
-import io.tidemark.chaos.engine.instances.RoutedConfig;
 import io.tidemark.chaos.exactlyonce.Pipeline;
-import io.tidemark.chaos.judge.run.RunScope;
+import io.tidemark.chaos.frameworks.InstanceContext;
+import io.tidemark.chaos.frameworks.ServiceUrls;
+import io.tidemark.chaos.frameworks.SharedRun;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -25,10 +25,10 @@ final class SinkAddresses {
 
     /** Returns the rerouted settings; none for a source connector or without the defaults of {@code verify()}. */
     static Map<String, String> of(Map<String, String> config, Pipeline.Instance instance) {
-        RoutedConfig.Routes routes = RoutedConfig.routesOf(instance.clientConfig());
+        InstanceContext outside = InstanceContext.of(instance);
         Map<String, String> routed = new TreeMap<>();
         boolean isSink = config.containsKey("topics") || config.containsKey("topics.regex");
-        if (!isSink || routes.scope().filter(RunScope::findsServices).isEmpty()) {
+        if (!isSink || outside.run().filter(SharedRun::findsServices).isEmpty()) {
             return routed;
         }
         config.forEach((key, value) -> {
@@ -36,23 +36,23 @@ final class SinkAddresses {
             if (value.contains("${") || key.matches("(key|value|header)\\.converter\\..*")) {
                 return;
             }
-            String name = LocalUrls.nameOf(key);
+            String name = ServiceUrls.nameOf(key);
             if (value.startsWith("jdbc:")) {
                 String database = name.equals("connection") ? "database" : name;
                 try {
                     String url = instance.jdbcUrl(database, value);
                     routed.put(key, url);
-                    routes.onDatabase(
+                    outside.onDatabase(
                             database,
                             url,
                             config.getOrDefault(name + ".user", config.get(name + ".username")),
                             config.get(name + ".password"));
                 } catch (IllegalArgumentException withoutAddress) {
                     // The verdict says that it is not behind the proxy, if it needs its rows.
-                    routes.onDatabase(database, value, null, null);
+                    outside.onDatabase(database, value, null, null);
                 }
-            } else if (LocalUrls.isService(value)) {
-                routed.put(key, LocalUrls.rerouted(value, (host, port) -> instance.addressOf(name, host, port)));
+            } else if (ServiceUrls.isService(value)) {
+                routed.put(key, ServiceUrls.rerouted(value, (host, port) -> instance.addressOf(name, host, port)));
             }
         });
         return routed;

@@ -1,7 +1,7 @@
 package io.tidemark.spring;
 
-import io.tidemark.chaos.judge.report.Coverage;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -41,13 +41,13 @@ record AssumedField(String type, String name, String unseen) {
                     "changes by SQL scripts at each start"));
 
     /** Reports nothing if the application does not have the class. */
-    void reportIfMissing(Coverage coverage) {
+    void reportIfMissing(BiConsumer<String, String> notChecked) {
         String className = "org.springframework." + type;
         if (ByName.isPresent(className)
                 && ReflectionUtils.findField(
                                 ClassUtils.resolveClassName(className, ByName.class.getClassLoader()), name)
                         == null) {
-            coverage.notChecked(
+            notChecked.accept(
                     unseen,
                     "this version of " + className + " has no field " + name + ", through which Tidemark finds them");
         }

@@ -1,7 +1,7 @@
 package io.tidemark.spring;
 
-import io.tidemark.chaos.engine.instances.RoutedConfig;
 import io.tidemark.chaos.exactlyonce.Pipeline;
+import io.tidemark.chaos.frameworks.InstanceContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -118,7 +118,7 @@ final class KafkaRoutes {
         if (colon < 1
                 || !portsOfTest.contains(port)
                 || isOwn(address)
-                || RoutedConfig.routesOf(instance.clientConfig()).isOfCluster(Integer.parseInt(port))) {
+                || InstanceContext.of(instance).isOfCluster(Integer.parseInt(port))) {
             return false;
         }
         return listening.computeIfAbsent(address, first -> {

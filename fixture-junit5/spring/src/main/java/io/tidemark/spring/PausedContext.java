@@ -1,6 +1,6 @@
 package io.tidemark.spring;
 
-import io.tidemark.chaos.engine.instances.SupervisedWaits;
+import io.tidemark.waiting.Wait;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -88,6 +88,15 @@ final class PausedContext implements AutoCloseable {
                 .anyMatch(type -> type.getName().startsWith("org.springframework."));
     }
 
+    private static boolean isDoneInTime(CompletableFuture<?> stopped) {
+        try {
+            return Wait.upTo(PATIENCE, "the pipeline").untilInterruptibly(stopped::isDone);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("Interrupted while waiting for the pipeline", e);
+        }
+    }
+
     private void stop(String name, Lifecycle worker) {
         if (!worker.isRunning()) {
             return;
@@ -96,7 +105,7 @@ final class PausedContext implements AutoCloseable {
         if (worker instanceof SmartLifecycle smart) {
             CompletableFuture<Boolean> stopped = new CompletableFuture<>();
             smart.stop(() -> stopped.complete(true));
-            if (!new SupervisedWaits(() -> {}).until(PATIENCE, stopped::isDone)) {
+            if (!isDoneInTime(stopped)) {
                 throw new IllegalStateException(
                         "The bean [" + name + "] of the test's context has not stopped within " + PATIENCE.toSeconds()
                                 + " s, so it would work beside the instances. Let its work end before the verdict");

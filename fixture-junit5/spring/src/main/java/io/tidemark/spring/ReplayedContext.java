@@ -3,14 +3,9 @@ package io.tidemark.spring;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tidemark.chaos.exactlyonce.TestReplays;
-import io.tidemark.chaos.gateway.redis.RedisLogin;
-import io.tidemark.chaos.judge.replay.ReplayedApplication;
-import io.tidemark.chaos.judge.restore.SavedStores;
-import io.tidemark.chaos.judge.run.DatabaseLogins;
-import io.tidemark.chaos.judge.run.Program;
-import io.tidemark.chaos.judge.run.RunScope;
-import io.tidemark.chaos.replay.loop.CannotReplay;
+import io.tidemark.chaos.exactlyonce.Pipeline;
+import io.tidemark.chaos.frameworks.SharedRun;
+import io.tidemark.chaos.frameworks.TestApplication;
 import java.net.InetSocketAddress;
 import java.sql.Driver;
 import java.sql.DriverManager;
@@ -27,11 +22,11 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** The context of a running Spring test, from whose configuration a replay starts instances. */
-record ReplayedContext(Class<?> testClass, ConfigurableApplicationContext context) implements ReplayedApplication {
+record ReplayedContext(Class<?> testClass, ConfigurableApplicationContext context) implements TestApplication {
     /** A property that only the instances of a replay have. */
     static final String MARK = "tidemark.replayed";
 
-    static ReplayedApplication of(Class<?> testClass) {
+    static TestApplication of(Class<?> testClass) {
         return new ReplayedContext(testClass, TestSetup.contextOf(testClass));
     }
 
@@ -43,19 +38,17 @@ record ReplayedContext(Class<?> testClass, ConfigurableApplicationContext contex
 
     /** It takes no connection from a pool, which the application may need. */
     @Override
-    public void addStoresTo(SavedStores stores) {
+    public void addStoresTo(Stores stores) {
         for (String bean : context.getBeanNamesForType(DataSource.class, false, false)) {
             ServiceBeans.forEachLogin(
                     context,
                     bean,
                     unwrapped(context.getBeanFactory().getSingleton(bean)),
-                    (name, login) -> stores.addDatabase(
-                            name, DatabaseLogins.byUrl(login.url(), login.user(), login.password())));
+                    (name, login) -> stores.addDatabase(name, login.url(), login.user(), login.password()));
         }
         Map<String, Object> beans = ByName.singletonsOf(context);
-        if (stores.names().isEmpty() && beans.values().stream().anyMatch(ReplayedContext::isOfR2dbc)) {
-            stores.addDatabase(
-                    context.getEnvironment().getProperty("spring.datasource.name", "database"), loginOfR2dbc(beans));
+        if (stores.isEmpty() && beans.values().stream().anyMatch(ReplayedContext::isOfR2dbc)) {
+            addR2dbc(context.getEnvironment().getProperty("spring.datasource.name", "database"), beans, stores);
         }
         beans.forEach((name, bean) -> {
             if (ByName.interfacesOf(bean).contains("RedisConnectionFactory")) {
@@ -80,8 +73,8 @@ record ReplayedContext(Class<?> testClass, ConfigurableApplicationContext contex
                 .anyMatch(type -> type.getName().equals("io.r2dbc.spi.ConnectionFactory"));
     }
 
-    /** Returns a login with JDBC to the database that Spring Boot reaches with R2DBC. */
-    private static DatabaseLogins.Login loginOfR2dbc(Map<String, Object> beans) {
+    /** Adds, with a login for JDBC, the database that Spring Boot reaches with R2DBC. */
+    private static void addR2dbc(String name, Map<String, Object> beans, Stores stores) {
         Object options = beans.values().stream()
                 .filter(bean -> ByName.interfacesOf(bean).contains("R2dbcConnectionDetails"))
                 .flatMap(details -> Stream.ofNullable(ByName.read(details, "getConnectionFactoryOptions")))
@@ -94,10 +87,11 @@ record ReplayedContext(Class<?> testClass, ConfigurableApplicationContext contex
                     + "://" + optionOf(options, "host") + (port == null ? "" : ":" + port) + "/"
                     + optionOf(options, "database");
             if (DriverManager.drivers().anyMatch(jdbc -> accepts(jdbc, url))) {
-                return DatabaseLogins.byUrl(url, optionOf(options, "user"), optionOf(options, "password"));
+                stores.addDatabase(name, url, optionOf(options, "user"), optionOf(options, "password"));
+                return;
             }
         }
-        throw new CannotReplay(
+        throw stores.refusal(
                 "its application uses R2DBC, and a replay needs JDBC and a TCP port to read, disturb and undo a"
                         + " database. Give the test a database server, and add its JDBC driver to the test class path");
     }
@@ -117,21 +111,20 @@ record ReplayedContext(Class<?> testClass, ConfigurableApplicationContext contex
         return Objects.toString(ByName.call(options, "getValue", Objects.requireNonNull(option)), null);
     }
 
-    private static void addRedis(String name, Object factory, SavedStores stores) {
+    private static void addRedis(String name, Object factory, Stores stores) {
         Object server = ServiceBeans.redisServerOf(factory);
         if (server == null
                 || !(ByName.read(server, "getHostName") instanceof String host)
                 || !(ByName.read(server, "getPort") instanceof Integer port)
                 || !(ByName.read(server, "getDatabase") instanceof Integer database)) {
-            throw new CannotReplay("[" + name + "] is no single Redis server, so its changes could not be undone");
+            throw stores.refusal("[" + name + "] is no single Redis server, so its changes could not be undone");
         }
         stores.addRedis(
                 name,
                 new InetSocketAddress(host, port),
-                new RedisLogin(
-                        asBytes(ByName.read(server, "getUsername")),
-                        asBytes(ByName.read(factory, "getPassword")),
-                        database));
+                asBytes(ByName.read(server, "getUsername")),
+                asBytes(ByName.read(factory, "getPassword")),
+                database);
     }
 
     private static String asBytes(@Nullable Object text) {
@@ -139,17 +132,12 @@ record ReplayedContext(Class<?> testClass, ConfigurableApplicationContext contex
     }
 
     @Override
-    public void pause(RunScope scope) {
+    public void pause(SharedRun scope) {
         SpringBootPipeline.setupOf(testClass, context, Map.of(), scope).pause();
     }
 
     @Override
-    public boolean resumes() {
-        return true;
-    }
-
-    @Override
-    public List<Program.Factory> factories(RunScope scope, DatabaseLogins logins) {
-        return List.of(TestReplays.programsOf(SpringBootPipeline.ofTest(testClass, MARK + "=true"), scope, logins));
+    public Pipeline.Factory pipelines() {
+        return SpringBootPipeline.ofTest(testClass, MARK + "=true");
     }
 }

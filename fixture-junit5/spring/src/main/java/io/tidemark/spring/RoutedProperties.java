@@ -1,6 +1,6 @@
 package io.tidemark.spring;
 
-import io.tidemark.chaos.engine.instances.LocalUrls;
+import io.tidemark.chaos.frameworks.ServiceUrls;
 import java.net.URL;
 import java.util.AbstractMap;
 import java.util.HashMap;
@@ -98,7 +98,7 @@ final class RoutedProperties {
                                 .filter(key -> uniform(key).matches("(management|otel).*"))
                                 .map(key -> environment.resolvePlaceholders(String.valueOf(listed.getProperty(key))))
                         : Stream.empty())
-                .flatMap(url -> LocalUrls.portOf(url.strip()).stream());
+                .flatMap(url -> ServiceUrls.portOf(url.strip()).stream());
     }
 
     private void request(String name, String list) {
@@ -190,8 +190,8 @@ final class RoutedProperties {
                     && mayHaveService(source, key.toString())
                     && !requested.containsKey(uniform(key.toString()))) {
                 String url = withoutViews.resolvePlaceholders(value.toString()).strip();
-                if (LocalUrls.isService(url)) {
-                    return services.reroutedIfPossible(LocalUrls.nameOf(key.toString()), url);
+                if (ServiceUrls.isService(url)) {
+                    return services.reroutedIfPossible(ServiceUrls.nameOf(key.toString()), url);
                 }
             }
             return value != null && mayHaveAddress(key.toString()) ? rerouted(key.toString(), value) : value;

@@ -1,6 +1,6 @@
 package io.tidemark.spring;
 
-import io.tidemark.chaos.engine.instances.RoutedConfig;
+import io.tidemark.chaos.frameworks.InstanceContext;
 import java.net.InetSocketAddress;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -66,13 +66,13 @@ final class ServiceBeans {
     }
 
     /** Tells the test the URL and the login of each data source that a context has created. */
-    static void announce(ConfigurableApplicationContext context, RoutedConfig.Routes routes) {
+    static void announce(ConfigurableApplicationContext context, InstanceContext outside) {
         for (String bean : context.getBeanNamesForType(DataSource.class, false, false)) {
             forEachLogin(
                     context,
                     bean,
                     context.getBeanFactory().getSingleton(bean),
-                    (name, login) -> routes.onDatabase(name, login.url(), login.user(), login.password()));
+                    (name, login) -> outside.onDatabase(name, login.url(), login.user(), login.password()));
         }
     }
 

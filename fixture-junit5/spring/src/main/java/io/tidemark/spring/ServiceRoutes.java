@@ -1,7 +1,6 @@
 package io.tidemark.spring;
 
-import io.tidemark.chaos.engine.instances.H2Server;
-import io.tidemark.chaos.gateway.sql.JdbcUrl;
+import io.tidemark.chaos.frameworks.ServiceUrls;
 import java.net.InetSocketAddress;
 import java.net.URL;
 import java.util.ArrayList;
@@ -81,11 +80,11 @@ final class ServiceRoutes {
             return other;
         };
         String other = isDatabaseUrl(text)
-                ? JdbcUrl.rerouted(name, text, route)
+                ? ServiceUrls.reroutedJdbc(name, text, route)
                 : NEXT_URL.splitAsStream(text.strip())
                         .map(url -> reroutedUrl(name, url, route))
                         .collect(Collectors.joining(","));
-        return !changes.contains(true) ? text : avoidsTls.test(name) ? JdbcUrl.withoutOptionalTls(other) : other;
+        return !changes.contains(true) ? text : avoidsTls.test(name) ? ServiceUrls.withoutOptionalTls(other) : other;
     }
 
     private static String reroutedUrl(String name, String url, BiFunction<String, Integer, InetSocketAddress> route) {
@@ -117,7 +116,7 @@ final class ServiceRoutes {
 
     /** An application may use a service that has no TCP address, such as an embedded database. */
     String reroutedIfPossible(String name, String text) {
-        if (findsServices && H2Server.isEmbedded(text)) {
+        if (findsServices && ServiceUrls.isEmbeddedH2(text)) {
             // Its data source is rerouted later, because Spring Boot derives the driver and the user from this URL.
             return text;
         }

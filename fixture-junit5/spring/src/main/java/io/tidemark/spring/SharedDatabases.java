@@ -1,7 +1,7 @@
 package io.tidemark.spring;
 
-import io.tidemark.chaos.engine.instances.H2Server;
-import io.tidemark.chaos.judge.run.RunScope;
+import io.tidemark.chaos.frameworks.ServiceUrls;
+import io.tidemark.chaos.frameworks.SharedRun;
 import io.tidemark.errors.Closing;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -19,10 +19,10 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
 
 /** Gives all starts of one application the same databases, also if these are embedded. Thread-safe. */
-final class SharedDatabases implements RunScope.Part {
+final class SharedDatabases implements SharedRun.Part {
     private static final String EMBEDDED = "org.springframework.jdbc.datasource.embedded.EmbeddedDatabase";
 
-    private final RunScope scope;
+    private final SharedRun scope;
     /** The first URL of each data source without an address. A later start may have drawn another name for its database. */
     private final Map<String, String> urls = new ConcurrentHashMap<>();
     /** The beans that create a database when they are built, and shut it down when they are destroyed. */
@@ -32,7 +32,7 @@ final class SharedDatabases implements RunScope.Part {
     private volatile boolean hasSchema;
     private volatile boolean startsEmpty;
 
-    SharedDatabases(RunScope scope) {
+    SharedDatabases(SharedRun scope) {
         this.scope = scope;
     }
 
@@ -95,7 +95,7 @@ final class SharedDatabases implements RunScope.Part {
     /** Puts the shutdown of a database off until the run ends. */
     private void adopt(String name, Object database, String url, ServiceBeans.Login user) {
         Object factory = ByName.field(database, "this$0");
-        if (factory != null && H2Server.isEmbedded(url)) {
+        if (factory != null && ServiceUrls.isEmbeddedH2(url)) {
             ServiceBeans.Login login = new ServiceBeans.Login(url, user.user(), user.password());
             ByName.setField(factory, "dataSource", null);
             built.put(name, login);
@@ -110,9 +110,9 @@ final class SharedDatabases implements RunScope.Part {
 
     /** Returns the URL that a data source is to use, before it is rerouted. */
     String urlOf(String name, ServiceBeans.Login login) {
-        if (H2Server.isEmbedded(login.url())) {
+        if (ServiceUrls.isEmbeddedH2(login.url())) {
             String first = urls.computeIfAbsent(name, unused -> keptOpen(name, login));
-            return H2Server.serve(scope, first);
+            return scope.serveH2(first);
         }
         if (login.url().contains(":mem") && !login.url().contains("//")) {
             // A database of another kind is new at each start, unless the test's context keeps it.

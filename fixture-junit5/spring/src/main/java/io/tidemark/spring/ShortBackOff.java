@@ -1,6 +1,7 @@
 package io.tidemark.spring;
 
-import io.tidemark.chaos.gateway.BackOffClock;
+import io.tidemark.chaos.frameworks.InstanceContext;
+import io.tidemark.chaos.frameworks.InstanceContext.RetryPauses;
 import java.util.Set;
 import org.springframework.kafka.support.ExponentialBackOffWithMaxRetries;
 import org.springframework.util.backoff.BackOff;
@@ -8,8 +9,8 @@ import org.springframework.util.backoff.BackOffExecution;
 import org.springframework.util.backoff.ExponentialBackOff;
 import org.springframework.util.backoff.FixedBackOff;
 
-/** A back-off with the same number of attempts, whose pauses a {@link BackOffClock} may shorten. */
-record ShortBackOff(BackOff intended, BackOffClock clock) implements BackOff {
+/** A back-off with the same number of attempts, whose pauses an outage may shorten. */
+record ShortBackOff(BackOff intended, RetryPauses shortened) implements BackOff {
     /** These read no clock. */
     private static final Set<Class<?>> KNOWN =
             Set.of(FixedBackOff.class, ExponentialBackOff.class, ExponentialBackOffWithMaxRetries.class);
@@ -17,7 +18,7 @@ record ShortBackOff(BackOff intended, BackOffClock clock) implements BackOff {
     private static final String FIELD = "backOff";
 
     /** Replaces the back-off of the object at a path of fields. If this version of Spring has none there, the pauses stay. */
-    static void install(Object container, String path, BackOffClock clock) {
+    static void install(Object container, String path, RetryPauses shortened) {
         Object retrier = ByName.fieldAt(container, path.split("\\."));
         if (retrier == null || !(ByName.field(retrier, FIELD) instanceof BackOff found)) {
             return;
@@ -27,14 +28,14 @@ record ShortBackOff(BackOff intended, BackOffClock clock) implements BackOff {
         Object handler = ByName.field(retrier, "backOffHandler");
         if (KNOWN.contains(intended.getClass())
                 && (handler == null || handler.getClass().getName().endsWith("DefaultBackOffHandler"))) {
-            ByName.setField(retrier, FIELD, new ShortBackOff(intended, clock));
+            ByName.setField(retrier, FIELD, new ShortBackOff(intended, shortened));
         }
     }
 
     @Override
     public BackOffExecution start() {
         BackOffExecution pauses = intended.start();
-        BackOffClock.Retry retry = clock.retry();
+        InstanceContext.Retry retry = shortened.retry();
         return new BackOffExecution() {
             private long nextMs = pauses.nextBackOff();
 

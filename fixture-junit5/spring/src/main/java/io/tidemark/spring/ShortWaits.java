@@ -1,6 +1,6 @@
 package io.tidemark.spring;
 
-import io.tidemark.chaos.gateway.BackOffClock;
+import io.tidemark.chaos.frameworks.InstanceContext.RetryPauses;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,7 @@ import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 
 /** Shortens the heartbeats, back-offs and commit intervals of an instance, before its listeners start. Configured intervals stay. */
-record ShortWaits(BackOffClock clock, ConfigurableListableBeanFactory beans) implements BeforeListeners {
+record ShortWaits(RetryPauses shortened, ConfigurableListableBeanFactory beans) implements BeforeListeners {
     /** The property that switches this off. */
     static final String PROPERTY = "tidemark.short-waits";
 
@@ -45,7 +45,7 @@ record ShortWaits(BackOffClock clock, ConfigurableListableBeanFactory beans) imp
                 .forEach(container -> {
                     shortenHeartbeats(container);
                     if (!hasTimers) {
-                        RETRIERS.forEach(path -> ShortBackOff.install(container, path, clock));
+                        RETRIERS.forEach(path -> ShortBackOff.install(container, path, shortened));
                     }
                 });
         if (ByName.isPresent("org.apache.kafka.streams.KafkaStreams")) {

@@ -1,12 +1,11 @@
 package io.tidemark.spring;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.chaos.engine.instances.Bypasses;
-import io.tidemark.chaos.engine.instances.RoutedConfig;
-import io.tidemark.chaos.engine.instances.Serializers;
 import io.tidemark.chaos.exactlyonce.Pipeline;
 import io.tidemark.chaos.exactlyonce.RunningApplication;
-import io.tidemark.chaos.judge.run.RunScope;
+import io.tidemark.chaos.frameworks.InstanceContext;
+import io.tidemark.chaos.frameworks.Serializers;
+import io.tidemark.chaos.frameworks.SharedRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -129,31 +128,29 @@ public final class SpringBootPipeline implements Pipeline, RunningApplication {
 
     @Override
     public void start() {
-        RoutedConfig.Routes routes = RoutedConfig.routesOf(instance.clientConfig());
+        InstanceContext outside = InstanceContext.of(instance);
         Path state = newFolder();
         try {
             ConfigurableApplicationContext context = test == null
-                    ? startApplication(routes.scope(), state)
+                    ? startApplication(outside.run(), state)
                     : startLike(
                             test,
-                            routes.scope()
+                            outside.run()
                                     .orElseThrow(
                                             () -> new IllegalStateException(
                                                     "SpringBootPipeline.ofTest needs an instance from ExactlyOnce or TestedApplication")),
                             state);
             running = new Running(context, StoppedListeners.in(context), state);
-            ServiceBeans.announce(context, routes);
-            routes.scope().flatMap(Bypasses::of).ifPresent(watch -> RoutedProperties.telemetryPorts(
-                            context.getEnvironment())
-                    .forEach(watch::onTelemetry));
+            ServiceBeans.announce(context, outside);
+            outside.onTelemetry(() -> RoutedProperties.telemetryPorts(context.getEnvironment()));
         } catch (RuntimeException | Error e) {
             FileSystemUtils.deleteRecursively(state.toFile());
             throw e;
         }
     }
 
-    private ConfigurableApplicationContext startApplication(Optional<RunScope> run, Path state) {
-        SharedDatabases databases = run.filter(RunScope::findsServices)
+    private ConfigurableApplicationContext startApplication(Optional<SharedRun> run, Path state) {
+        SharedDatabases databases = run.filter(SharedRun::findsServices)
                 .map(scope -> scope.part(
                         SharedDatabases.class,
                         List.of(application, instance.input()),
@@ -175,12 +172,12 @@ public final class SpringBootPipeline implements Pipeline, RunningApplication {
 
     /** Returns what all instances of a test share in a run. */
     static TestSetup setupOf(
-            Class<?> testClass, ConfigurableApplicationContext own, Map<String, String> properties, RunScope scope) {
+            Class<?> testClass, ConfigurableApplicationContext own, Map<String, String> properties, SharedRun scope) {
         String shared = properties.getOrDefault(SHARED, own.getEnvironment().getProperty(SHARED, ""));
         return scope.part(TestSetup.class, testClass, () -> new TestSetup(testClass, own, scope.cluster(), shared));
     }
 
-    private ConfigurableApplicationContext startLike(OfTest test, RunScope scope, Path state) {
+    private ConfigurableApplicationContext startLike(OfTest test, SharedRun scope, Path state) {
         TestSetup setup = setupOf(application, test.context(), properties, scope);
         SharedDatabases databases =
                 scope.part(SharedDatabases.class, application, () -> new SharedDatabases(scope).of(test.context()));

@@ -23,7 +23,7 @@ public final class SpringReplays implements TestReplays.Framework {
     @Override
     public Optional<ReplayedApplication> applicationOf(Object test) {
         return SpringContexts.isSpringTest(test.getClass())
-                ? Optional.of(ReplayedContext.of(test.getClass()))
+                ? Optional.of(ReplayedContext.of(test.getClass()).asReplayed())
                 : Optional.empty();
     }
 }

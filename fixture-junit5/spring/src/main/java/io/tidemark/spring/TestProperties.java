@@ -1,7 +1,7 @@
 package io.tidemark.spring;
 
-import io.tidemark.chaos.engine.instances.RoutedConfig;
 import io.tidemark.chaos.exactlyonce.Pipeline;
+import io.tidemark.chaos.frameworks.InstanceContext;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,16 +37,16 @@ final class TestProperties {
 
     /** Returns them with the address of the instance's gateway in place of that of the cluster. */
     Map<String, Object> of(Pipeline.Instance instance) {
-        RoutedConfig.Routes routes = RoutedConfig.routesOf(instance.clientConfig());
+        InstanceContext outside = InstanceContext.of(instance);
         Map<String, Object> routed = new LinkedHashMap<>(values);
         routed.replaceAll((key, value) ->
-                key.equals(EMBEDDED_BROKERS) || isCluster(value, routes) ? instance.bootstrapServers() : value);
+                key.equals(EMBEDDED_BROKERS) || isCluster(value, outside) ? instance.bootstrapServers() : value);
         return routed;
     }
 
-    private static boolean isCluster(Object value, RoutedConfig.Routes routes) {
+    private static boolean isCluster(Object value, InstanceContext outside) {
         return KafkaRoutes.addressesIn(value).stream()
                 .allMatch(address -> address.matches("[\\w.-]+:\\d{1,5}")
-                        && routes.isOfCluster(Integer.parseInt(address.substring(address.indexOf(':') + 1))));
+                        && outside.isOfCluster(Integer.parseInt(address.substring(address.indexOf(':') + 1))));
     }
 }

@@ -2,9 +2,7 @@ package io.tidemark.spring;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.exactlyonce.Pipeline;
-import io.tidemark.chaos.judge.report.Coverage;
-import io.tidemark.chaos.judge.report.Question;
-import io.tidemark.chaos.judge.run.RunScope;
+import io.tidemark.chaos.frameworks.SharedRun;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.secrets.Secrets;
 import io.tidemark.state.GroupState;
@@ -36,7 +34,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /** Starts contexts from the configuration of a Spring test, whose own context is paused until the run ends. Thread-safe. */
-final class TestSetup implements RunScope.Part {
+final class TestSetup implements SharedRun.Part {
     private static final Logger LOG = LoggerFactory.getLogger(TestSetup.class);
 
     /** They start servers or compute properties, which the instances take from the test's context. */
@@ -208,14 +206,14 @@ final class TestSetup implements RunScope.Part {
     }
 
     @Override
-    public void report(Coverage coverage) {
-        AssumedField.ALL.forEach(field -> field.reportIfMissing(coverage));
-        mockCalls.forEach(method -> coverage.ask(new Question(
+    public void report(SharedRun.Limits limits) {
+        AssumedField.ALL.forEach(field -> field.reportIfMissing(limits::notChecked));
+        mockCalls.forEach(method -> limits.ask(
                 "calls of the mock " + method,
                 "The application calls " + method
                         + " on a mock. No fault reaches these calls, and they are not compared."
                         + " To check them, let the real bean call a stub server",
-                "Is it harmless if a fault loses or repeats a call of " + method + "?")));
+                "Is it harmless if a fault loses or repeats a call of " + method + "?"));
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.tidemark.spring;
 
-import io.tidemark.chaos.engine.instances.RoutedConfig;
 import io.tidemark.chaos.exactlyonce.Pipeline;
+import io.tidemark.chaos.frameworks.InstanceContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -48,19 +48,19 @@ final class Wiring implements BeanPostProcessor, PriorityOrdered {
             Set<String> direct = directAddresses(environment);
             String databaseName = environment.getProperty("spring.datasource.name", "database");
             KafkaRoutes kafka = new KafkaRoutes(instance, testProperties, direct);
-            ServiceRoutes services = new ServiceRoutes(
-                    router, direct, databases != null, RoutedConfig.routesOf(instance.clientConfig())::avoidsTls);
+            ServiceRoutes services =
+                    new ServiceRoutes(router, direct, databases != null, InstanceContext.of(instance)::avoidsTls);
             new RoutedProperties(environment, kafka, services).reroute(databaseName);
             KafkaBeans kafkaBeans = null;
             if (ByName.isPresent("org.springframework.kafka.core.KafkaAdmin")) {
                 kafkaBeans = new KafkaBeans(kafka, environment);
                 kafkaBeans.watchBinders(beans);
                 beans.registerSingleton(ListenerAddresses.class.getName(), new ListenerAddresses(kafka, beans));
-                RoutedConfig.routesOf(instance.clientConfig())
-                        .backOffs()
-                        .filter(clock -> environment.getProperty(ShortWaits.PROPERTY, Boolean.class, true))
-                        .ifPresent(clock ->
-                                beans.registerSingleton(ShortWaits.class.getName(), new ShortWaits(clock, beans)));
+                InstanceContext.of(instance)
+                        .retryPauses()
+                        .filter(pauses -> environment.getProperty(ShortWaits.PROPERTY, Boolean.class, true))
+                        .ifPresent(pauses ->
+                                beans.registerSingleton(ShortWaits.class.getName(), new ShortWaits(pauses, beans)));
             }
             beans.registerSingleton(
                     Wiring.class.getName(),

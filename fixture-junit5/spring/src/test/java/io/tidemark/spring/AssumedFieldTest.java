@@ -32,7 +32,7 @@ class AssumedFieldTest {
 
     private static List<Gap> gapsOf(List<AssumedField> fields) {
         Coverage coverage = new Coverage();
-        fields.forEach(field -> field.reportIfMissing(coverage));
+        fields.forEach(field -> field.reportIfMissing(coverage::notChecked));
         return coverage.report("", 0, 0, List.of()).gaps();
     }
 }

@@ -2,7 +2,6 @@ package io.tidemark.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.chaos.gateway.BackOffClock;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
@@ -59,7 +58,7 @@ class ShortWaitsTest {
     private static Properties shorten(ConcurrentMessageListenerContainer<?, ?> container) {
         DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
         beans.registerSingleton("listener", container);
-        new ShortWaits(new BackOffClock(() -> 0), beans).start();
+        new ShortWaits(() -> (intendedMs, isLast) -> intendedMs, beans).start();
         return container.getContainerProperties().getKafkaConsumerProperties();
     }
 }

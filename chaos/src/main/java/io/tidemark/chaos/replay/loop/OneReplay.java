@@ -22,8 +22,16 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One replay, from the start of the application to its end. An application that has become idle after a fault, while something is
- * missing, is restarted once.
+ * One replay, from the start of the application to its end. {@link TrialLoop} calls its methods, and {@link EndOfReplay} waits after
+ * the last portion of the input. That wait ends in one of three ways:
+ *
+ * <ul>
+ *   <li>The application has committed its input, nothing is missing, and it has been quiet for a moment.
+ *   <li>Something is missing and the application is idle. After a fault it is first restarted, once, and waited for again.
+ *   <li>The application keeps working for longer than {@link LearnedWaits#limitMs} without completing anything.
+ * </ul>
+ *
+ * The output is compared in each case. But if input is left uncommitted, the replay is {@link Ending#UNFINISHED} and proves no loss.
  */
 abstract class OneReplay implements TrialLoop.Run {
     /** Longer than the default of {@code auto.commit.interval.ms}. */
@@ -46,18 +54,13 @@ abstract class OneReplay implements TrialLoop.Run {
     private final Optional<String> faultKind;
     private final Function<Outcome, Set<String>> awaited;
     private final boolean isFirst;
-    private ReplayDriver.Status seen = new ReplayDriver.Status(false, false, Set.of(), 0, 0);
-    private boolean hasMoreInput;
-    private boolean isCaughtUp;
-    private boolean hasFaultEnded;
-    private boolean hasRestarted;
-    private boolean wasStalled;
-    private long beginMs;
-    private long movedMs;
-    private long requestMs;
-    private long caughtUpMs;
+    private final ProgressTimer progress;
+    private ReplayState state = ReplayState.SENDING;
 
-    /** @param awaited returns a text for each thing in an outcome that is worth a long wait */
+    /**
+     * @param awaited returns a text for each difference in an outcome that a later write could still mend, and that is worth a long wait
+     * @param isFirst true for the first replay of a burst, which finds out what the application leaves uncommitted
+     */
     OneReplay(
             ReplayDriver driver,
             Time time,
@@ -71,6 +74,7 @@ abstract class OneReplay implements TrialLoop.Run {
         this.faultKind = fault.map(Fault::kind);
         this.awaited = awaited;
         this.isFirst = isFirst;
+        this.progress = new ProgressTimer(time, learned.lastingBacklog);
     }
 
     /** Gets the result of the run. */
@@ -79,7 +83,7 @@ abstract class OneReplay implements TrialLoop.Run {
     /** The application may first have to finish the records of earlier tests. */
     @Override
     public void begin() {
-        if (new Pause(true).await() != ApplicationWait.End.FINISHED) {
+        if (new BeforePortion(true).await() != ApplicationWait.End.FINISHED) {
             throw new CannotReplay("the application has not asked for records within " + learned.patienceMs / 1000
                     + " s of its start. Its log should say why");
         }
@@ -88,108 +92,96 @@ abstract class OneReplay implements TrialLoop.Run {
 
     @Override
     public void send() {
-        hasMoreInput = driver.send();
+        if (!driver.send()) {
+            state = state.afterLastPortion();
+        }
     }
 
     @Override
     public boolean hasMoreInput() {
-        return hasMoreInput;
+        return state.hasMoreInput();
     }
 
     @Override
     public ApplicationWait nextWait() {
-        beginWait();
-        return hasMoreInput ? new Pause(false) : new Settling();
+        progress.reset();
+        return state.hasMoreInput() ? new BeforePortion(false) : new EndOfReplay();
     }
 
     @Override
     public boolean isFaultDue() {
-        return seen.hasFaultBegun() && !hasFaultEnded;
+        return progress.status().hasFaultBegun() && !state.hasFaultEnded();
     }
 
     @Override
     public void endFault() {
-        hasFaultEnded = true;
-        driver.endFault(
-                () -> isCaughtUp(driver.look()) && awaited.apply(driver.read()).isEmpty());
+        state = state.afterFault();
+        driver.endFault(() -> progress.isCaughtUp(driver.look())
+                && awaited.apply(driver.read()).isEmpty());
     }
 
     @Override
     public void close(ApplicationWait.End end) {
-        if (!isCaughtUp && !isFirst) {
+        if (hasInputLeft()) {
             learned.hasBeenStuck = true;
             onEnd(Ending.UNFINISHED);
             return;
         }
         if (faultKind.isEmpty()) {
-            learned.durationMs = Math.max(learned.durationMs, movedMs - beginMs);
-            learned.tailMs = Math.max(learned.tailMs, movedMs - caughtUpMs);
+            learned.durationMs = Math.max(learned.durationMs, progress.durationMs());
+            learned.tailMs = Math.max(learned.tailMs, progress.tailMs());
         }
         if (isFirst) {
-            learned.lastingBacklog.addAll(seen.backlog());
+            learned.lastingBacklog.addAll(progress.status().backlog());
         }
-        faultKind.filter(kind -> wasStalled).ifPresent(learned.stallingFaults::add);
-        onEnd(wasStalled ? Ending.RESTARTED : Ending.FINISHED);
+        if (state == ReplayState.RESTARTED_WITH_INPUT_LEFT) {
+            faultKind.ifPresent(learned.stallingFaults::add);
+            onEnd(Ending.RESTARTED);
+        } else {
+            onEnd(Ending.FINISHED);
+        }
     }
 
-    private void beginWait() {
-        beginMs = time.nowMs();
-        movedMs = beginMs;
-        requestMs = beginMs;
-        isCaughtUp = false;
+    /** What the first replay leaves uncommitted is the application's normal state. */
+    private boolean hasInputLeft() {
+        return !progress.isCaughtUp() && !isFirst;
     }
 
-    /** Looks at the application. Returns true if it has got on with its work. */
-    private boolean hasMoved() {
-        ReplayDriver.Status before = seen;
-        boolean wasCaughtUp = isCaughtUp;
-        seen = driver.look();
-        isCaughtUp = isCaughtUp(seen);
-        // An instance that is starting or rebalancing has not had its turn.
-        boolean hasMoved = seen.work() != before.work() || isCaughtUp != wasCaughtUp || !seen.isReady();
-        movedMs = hasMoved ? time.nowMs() : movedMs;
-        caughtUpMs = isCaughtUp && wasCaughtUp ? caughtUpMs : time.nowMs();
-        requestMs = seen.requests() == before.requests() ? requestMs : time.nowMs();
-        return hasMoved;
-    }
-
-    private boolean isCaughtUp(ReplayDriver.Status look) {
-        return look.isReady() && learned.lastingBacklog.containsAll(look.backlog());
-    }
-
-    /** The wait before a portion of the input. */
-    private final class Pause extends ApplicationWait {
+    /** The wait before a portion of the input. Nothing is missing in it, so it ends after a quiet time. */
+    private final class BeforePortion extends ApplicationWait {
         private final boolean isAtStart;
 
-        Pause(boolean isAtStart) {
+        BeforePortion(boolean isAtStart) {
             super(OneReplay.this.time, Duration.ofMillis(learned.patienceMs));
             this.isAtStart = isAtStart;
         }
 
         @Override
         protected OutputStatus look() {
-            return new OutputStatus(0, 0, hasMoved());
+            return new OutputStatus(0, 0, progress.onStatus(driver.look()));
         }
 
         /** After a fault the next portion waits a moment, or a rebalance could drop it together with the earlier ones. */
         @Override
         protected Duration quiet() {
             if (isAtStart) {
-                return Duration.ofMillis(isCaughtUp ? 0 : COMMIT_MS);
+                return Duration.ofMillis(progress.isCaughtUp() ? 0 : COMMIT_MS);
             }
-            return Duration.ofMillis(
-                    hasFaultEnded ? LearnedWaits.MOMENT_MS : isCaughtUp ? learned.quietMs() : PORTION_MS);
+            if (state.hasFaultEnded()) {
+                return Duration.ofMillis(LearnedWaits.MOMENT_MS);
+            }
+            return Duration.ofMillis(progress.isCaughtUp() ? learned.quietMs() : PORTION_MS);
         }
     }
 
-    /** The wait after the last portion. */
-    private final class Settling extends ApplicationWait {
-        private Set<String> open = Set.of();
+    /** The wait after the last portion. Uncommitted input is missing in it, and so is each awaited difference. */
+    private final class EndOfReplay extends ApplicationWait {
+        private Set<String> differences = Set.of();
         private @Nullable Outcome lastRead;
         private long readMs;
         private boolean hasJustRead;
 
-        Settling() {
+        EndOfReplay() {
             super(
                     OneReplay.this.time,
                     new Timeouts(
@@ -203,80 +195,88 @@ abstract class OneReplay implements TrialLoop.Run {
 
         @Override
         protected OutputStatus look() {
-            boolean wasCaughtUp = isCaughtUp;
-            boolean hasMoved = hasMoved();
-            Set<String> before = open;
+            boolean wasCaughtUp = progress.isCaughtUp();
+            boolean hasProgress = progress.onStatus(driver.look());
             // The look that sees the last commit reads nothing, so that a slow reading falls into the quiet time.
             hasJustRead = !isFaultDue()
                     && !isAtWork()
-                    && wasCaughtUp == isCaughtUp
+                    && wasCaughtUp == progress.isCaughtUp()
                     && (lastRead == null || time.hasPassed(BETWEEN_READINGS, readMs));
-            if (hasJustRead) {
-                readMs = time.nowMs();
-                Outcome outcome = driver.read();
-                open = outcome.equals(lastRead) ? open : awaited.apply(outcome);
-                lastRead = outcome;
-                movedMs = open.equals(before) ? movedMs : readMs;
+            boolean hasOtherDifferences = hasJustRead && readOutput();
+            return new OutputStatus(
+                    differences.size() + (hasInputLeft() ? 1 : 0), 0, hasProgress || hasOtherDifferences);
+        }
+
+        /** Returns true if the awaited differences have changed. */
+        private boolean readOutput() {
+            Set<String> before = differences;
+            readMs = time.nowMs();
+            Outcome outcome = driver.read();
+            differences = outcome.equals(lastRead) ? before : awaited.apply(outcome);
+            lastRead = outcome;
+            if (differences.equals(before)) {
+                return false;
             }
-            return new OutputStatus(open.size() + (isCaughtUp || isFirst ? 0 : 1), 0, hasMoved || !open.equals(before));
+            progress.onOutput(readMs);
+            return true;
         }
 
         private boolean isAtWork() {
-            return !isCaughtUp && !isFirst && time.nowMs() - movedMs < RESTART_MS;
+            return hasInputLeft() && progress.silenceMs() < RESTART_MS;
         }
 
+        /** The first way to end: nothing is missing, and nothing has changed for this time. */
         @Override
         protected Duration quiet() {
+            if (!isFirst) {
+                return Duration.ofMillis(learned.quietMs());
+            }
             // The requests of the test's own run are not known, so nothing is missing while they are still to come.
-            long firstMs = Math.max(
-                    isCaughtUp ? LATE_REQUEST_MS : COMMIT_MS,
-                    time.nowMs() - requestMs < LATE_REQUEST_MS ? learned.idleMs() : 0);
-            return Duration.ofMillis(isFirst ? firstMs : learned.quietMs());
+            return Duration.ofMillis(Math.max(
+                    progress.isCaughtUp() ? LATE_REQUEST_MS : COMMIT_MS,
+                    progress.sinceRequestMs() < LATE_REQUEST_MS ? learned.idleMs() : 0));
         }
 
         @Override
         protected boolean isAtRest() {
-            return hasJustRead && readMs - movedMs >= quiet().toMillis();
+            return hasJustRead && progress.silenceUntilMs(readMs) >= quiet().toMillis();
         }
 
+        /** The second way to end: something is missing, the application is idle, and no restart is left to try. */
         @Override
         protected boolean cannotComplete(Recovery soFar) {
-            return !mayRestart() && isIdle();
-        }
-
-        private boolean mayRestart() {
-            return hasFaultEnded && !hasRestarted;
+            return !state.mayRestart() && isIdle();
         }
 
         private boolean isIdle() {
-            long silenceMs = time.nowMs() - movedMs;
-            if (isAtWork() || isFaultDue() || (hasRestarted && !isCaughtUp)) {
+            if (isAtWork() || isFaultDue() || (state.hasRestarted() && !progress.isCaughtUp())) {
                 return false;
             }
-            if (!isCaughtUp
+            if (!progress.isCaughtUp()
                     && faultKind.filter(learned.stallingFaults::contains).isPresent()) {
-                return silenceMs >= RESTART_MS + learned.durationMs;
+                return progress.silenceMs() >= RESTART_MS + learned.durationMs;
             }
             // A poller may find its work much later, for example when a lease has run out.
-            return Math.min(silenceMs, time.nowMs() - requestMs)
-                    >= (hasRestarted ? RESTART_MS + 2 * learned.tailMs : learned.idleMs());
+            return Math.min(progress.silenceMs(), progress.sinceRequestMs())
+                    >= (state.hasRestarted() ? RESTART_MS + 2 * learned.tailMs : learned.idleMs());
         }
 
+        /** {@link Recovery} orders the restart of a disturbed application when it is no longer active, or at the time limit. */
         @Override
         protected StallDiagnosis diagnose(Duration silence) {
-            return !mayRestart()
-                    ? StallDiagnosis.of()
-                    : isIdle() ? StallDiagnosis.of(Fact.DISTURBED) : StallDiagnosis.of(Fact.DISTURBED, Fact.ACTIVE);
+            if (!state.mayRestart()) {
+                return StallDiagnosis.of();
+            }
+            return isIdle() ? StallDiagnosis.of(Fact.DISTURBED) : StallDiagnosis.of(Fact.DISTURBED, Fact.ACTIVE);
         }
 
         /** A restart brings out what the application keeps in a file or a table. It also brings back records that it has dropped. */
         @Override
         protected void carryOut(RecoveryDecision decision) {
             if (decision == RecoveryDecision.RESTART_IN_DOUBT) {
-                hasRestarted = true;
-                wasStalled = !isCaughtUp;
+                state = state.afterRestart(progress.isCaughtUp());
                 driver.restart();
-                beginWait();
+                progress.reset();
             }
         }
     }

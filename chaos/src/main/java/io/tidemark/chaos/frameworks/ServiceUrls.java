@@ -1,5 +1,7 @@
-package io.tidemark.chaos.engine.instances;
+package io.tidemark.chaos.frameworks;
 
+import io.tidemark.chaos.engine.instances.H2Server;
+import io.tidemark.chaos.gateway.sql.JdbcUrl;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -9,12 +11,12 @@ import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Recognizes the services on this machine among the settings of an application. */
-public final class LocalUrls {
+/** Recognizes the addresses of services among the settings of an application, and replaces them. */
+public final class ServiceUrls {
     private static final Pattern LOCAL = Pattern.compile(
             "(?:http|redis|mongodb|amqp)://(?:[^/?#@]*@)?(?<host>localhost|127\\.0\\.0\\.1|\\[::1]):(?<port>\\d{1,5})(?:[/?#][^,\\s]*)?");
 
-    private LocalUrls() {}
+    private ServiceUrls() {}
 
     /**
      * Returns true for an unencrypted URL on this machine whose port is in use. Any other local URL is data, such as a link
@@ -55,5 +57,23 @@ public final class LocalUrls {
     /** Returns the name of the service whose address a setting has: {@code payments} for {@code payments.base-url}. */
     public static String nameOf(String key) {
         return key.replaceFirst("(?i)(?<=.)[._-]((jdbc|base)[._-]?)?ur[il]$", "");
+    }
+
+    /**
+     * Returns a JDBC URL with other hosts and ports.
+     *
+     * @throws IllegalArgumentException if it has none
+     */
+    public static String reroutedJdbc(String name, String url, BiFunction<String, Integer, InetSocketAddress> route) {
+        return JdbcUrl.rerouted(name, url, route);
+    }
+
+    /** Turns TLS off in a JDBC URL if the driver would use it only because the server offers it. */
+    public static String withoutOptionalTls(String url) {
+        return JdbcUrl.withoutOptionalTls(url);
+    }
+
+    public static boolean isEmbeddedH2(String url) {
+        return H2Server.isEmbedded(url);
     }
 }

@@ -1,4 +1,4 @@
-package io.tidemark.chaos.engine.instances;
+package io.tidemark.chaos.frameworks;
 
 import org.apache.kafka.common.header.Headers;
 

@@ -1,0 +1,69 @@
+package io.tidemark.chaos.frameworks;
+
+import io.tidemark.chaos.engine.instances.Bypasses;
+import io.tidemark.chaos.engine.instances.RoutedConfig;
+import io.tidemark.chaos.exactlyonce.Pipeline;
+import io.tidemark.chaos.gateway.BackOffClock;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What a verdict or a replay tells the framework of one instance, and wants to know from it. Thread-safe. */
+public final class InstanceContext {
+    private final RoutedConfig.Routes routes;
+
+    /** Shortens the pauses between the attempts at a record, during an outage. */
+    public interface RetryPauses {
+        /** Begins the retries of one record or batch in the calling thread. */
+        Retry retry();
+    }
+
+    /** The pauses of one thread between its attempts at one record or batch. */
+    public interface Retry {
+        /** Returns how long the thread is to pause. */
+        long pauseMs(long intendedMs, boolean isBeforeLastAttempt);
+    }
+
+    private InstanceContext(RoutedConfig.Routes routes) {
+        this.routes = routes;
+    }
+
+    public static InstanceContext of(Pipeline.Instance instance) {
+        return new InstanceContext(RoutedConfig.routesOf(instance.clientConfig()));
+    }
+
+    /** Returns nothing if a test has created the instance by hand. */
+    public Optional<SharedRun> run() {
+        return routes.scope().map(SharedRun::new);
+    }
+
+    /** Returns true if a node of the test's cluster listens at this port. */
+    public boolean isOfCluster(int port) {
+        return routes.isOfCluster(port);
+    }
+
+    /** Returns true if the instance should not use TLS to this database unless its URL asks for that. */
+    public boolean avoidsTls(String database) {
+        return routes.avoidsTls(database);
+    }
+
+    /** Returns nothing if the instance keeps its own timing. */
+    public Optional<RetryPauses> retryPauses() {
+        return routes.backOffs().map(InstanceContext::pausesOf);
+    }
+
+    private static RetryPauses pausesOf(BackOffClock clock) {
+        return () -> clock.retry()::pauseMs;
+    }
+
+    /** Notes a database of the instance, whose URL has the address that the instance uses. */
+    public void onDatabase(String name, String url, @Nullable String user, @Nullable String password) {
+        routes.onDatabase(name, url, user, password);
+    }
+
+    /** @param ports finds the ports that get metrics or traces past the proxy. It is called only if such connections are watched */
+    public void onTelemetry(Supplier<Stream<Integer>> ports) {
+        routes.scope().flatMap(Bypasses::of).ifPresent(watch -> ports.get().forEach(watch::onTelemetry));
+    }
+}

@@ -1,0 +1,14 @@
+/**
+ * Internal: all that the modules for Spring and Kafka Connect may use of {@code tidemark-chaos}, beside its API.
+ *
+ * <ul>
+ *   <li>A pipeline of a framework asks the {@link io.tidemark.chaos.frameworks.InstanceContext} of its instance, and finds the addresses
+ *       in its settings with {@link io.tidemark.chaos.frameworks.ServiceUrls}.
+ *   <li>A framework offers the application of a test to replays as a {@link io.tidemark.chaos.frameworks.TestApplication}.
+ *   <li>Processes that no verdict starts get their gateways from {@link io.tidemark.chaos.frameworks.ProcessGateways}.
+ * </ul>
+ */
+@NullMarked
+package io.tidemark.chaos.frameworks;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,99 @@
+package io.tidemark.chaos.replay.loop;
+
+import io.tidemark.chaos.replay.loop.ReplayDriver.Status;
+import io.tidemark.chaos.time.Time;
+import java.util.Set;
+
+/** Measures for how long an application has made no progress, from the statuses that it is given. */
+final class ProgressTimer {
+    private final Time time;
+    private final Set<String> lastingBacklog;
+    private Status status = new Status(false, false, Set.of(), 0, 0);
+    private Input input = new Pending();
+    private long beginMs;
+    private long lastProgressMs;
+    private long lastRequestMs;
+
+    /** What has become of the input that was sent so far. */
+    private sealed interface Input {}
+
+    /** A record is not fetched or not committed, a transaction is open, or an instance is not ready. */
+    private record Pending() implements Input {}
+
+    private record CaughtUp(long sinceMs) implements Input {}
+
+    /** @param lastingBacklog the backlog that the application also leaves without a fault */
+    ProgressTimer(Time time, Set<String> lastingBacklog) {
+        this.time = time;
+        this.lastingBacklog = lastingBacklog;
+    }
+
+    /** Begins anew, after a portion of input, a fault or a restart. */
+    void reset() {
+        beginMs = time.nowMs();
+        lastProgressMs = beginMs;
+        lastRequestMs = beginMs;
+        input = new Pending();
+    }
+
+    /** Returns true if the application has made progress since the last status. */
+    boolean onStatus(Status now) {
+        boolean hasInputChanged = isCaughtUp(now) != isCaughtUp();
+        // An instance that is starting or rebalancing has not had its turn.
+        boolean hasProgress = now.work() != status.work() || hasInputChanged || !now.isReady();
+        if (hasProgress) {
+            lastProgressMs = time.nowMs();
+        }
+        if (hasInputChanged) {
+            input = isCaughtUp() ? new Pending() : new CaughtUp(time.nowMs());
+        }
+        if (now.requests() != status.requests()) {
+            lastRequestMs = time.nowMs();
+        }
+        status = now;
+        return hasProgress;
+    }
+
+    /** Notes that a reading of the output, which began at this time, has found other things missing than the one before. */
+    void onOutput(long readMs) {
+        lastProgressMs = readMs;
+    }
+
+    /** Returns the last status. */
+    Status status() {
+        return status;
+    }
+
+    /** Returns true if the application is ready, and has fetched and committed all input so far. */
+    boolean isCaughtUp() {
+        return input instanceof CaughtUp;
+    }
+
+    boolean isCaughtUp(Status other) {
+        return other.isReady() && lastingBacklog.containsAll(other.backlog());
+    }
+
+    /** Returns the time from the last progress to this one. */
+    long silenceUntilMs(long timeMs) {
+        return timeMs - lastProgressMs;
+    }
+
+    long silenceMs() {
+        return silenceUntilMs(time.nowMs());
+    }
+
+    /** Returns the time since the last request to another service than Kafka, including those of an idle poller. */
+    long sinceRequestMs() {
+        return time.nowMs() - lastRequestMs;
+    }
+
+    /** Returns the time from the reset to the last progress. */
+    long durationMs() {
+        return lastProgressMs - beginMs;
+    }
+
+    /** Returns the time by which the last progress has followed the commit of the input. */
+    long tailMs() {
+        return input instanceof CaughtUp caughtUp ? lastProgressMs - caughtUp.sinceMs() : 0;
+    }
+}

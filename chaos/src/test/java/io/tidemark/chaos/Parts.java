@@ -1,0 +1,104 @@
+package io.tidemark.chaos;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static java.util.Map.entry;
+
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.lang.ArchCondition;
+import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.ConditionEvents;
+import com.tngtech.archunit.lang.SimpleConditionEvent;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The table of the parts of this module in ARCHITECTURE.md as data, and its rule. Change both together. */
+final class Parts {
+    private enum Part {
+        CLOCK,
+        FAULTS(CLOCK),
+        PROXY(CLOCK),
+        ENGINE(CLOCK, FAULTS, PROXY),
+        STORES(CLOCK, PROXY, ENGINE),
+        REPLAY(CLOCK, FAULTS, PROXY, ENGINE, STORES),
+        NUMBERED_VERDICT(CLOCK, FAULTS, PROXY, ENGINE),
+        KILL_TESTS(CLOCK, FAULTS, PROXY, ENGINE),
+        ENTRY_POINTS(CLOCK, FAULTS, PROXY, ENGINE, STORES, REPLAY, NUMBERED_VERDICT, KILL_TESTS);
+
+        @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable.
+        private final Set<Part> mayUse;
+
+        Part(Part... mayUse) {
+            this.mayUse = Set.of(mayUse);
+        }
+    }
+
+    /** The part of each package. A subpackage belongs to its parent, except those of the root. */
+    private static final Map<String, Part> TABLE = Map.ofEntries(
+            entry("time", Part.CLOCK),
+            entry("", Part.FAULTS),
+            entry("schedule", Part.FAULTS),
+            entry("history", Part.FAULTS),
+            entry("gateway", Part.PROXY),
+            entry("engine", Part.ENGINE),
+            entry("judge.effects", Part.ENGINE),
+            entry("judge.observe", Part.ENGINE),
+            entry("judge.report", Part.ENGINE),
+            entry("judge.run", Part.ENGINE),
+            entry("stores", Part.STORES),
+            entry("judge.restore", Part.STORES),
+            entry("replay", Part.REPLAY),
+            entry("judge.exact", Part.REPLAY),
+            entry("judge.replay", Part.REPLAY),
+            entry("numbered", Part.NUMBERED_VERDICT),
+            entry("killtests", Part.KILL_TESTS),
+            entry("exactlyonce", Part.ENTRY_POINTS),
+            entry("frameworks", Part.ENTRY_POINTS));
+
+    private final String root;
+
+    /** @param root the package to which the names of the table are relative */
+    Parts(String root) {
+        this.root = root;
+    }
+
+    ArchRule rule() {
+        return classes()
+                .should(new ArchCondition<JavaClass>("use only the parts that the table allows") {
+                    @Override
+                    public void check(JavaClass type, ConditionEvents events) {
+                        checkClass(type, events);
+                    }
+                })
+                .because(
+                        "whoever changes one product must not have to read another; move what both need to the engine instead");
+    }
+
+    private void checkClass(JavaClass type, ConditionEvents events) {
+        Optional<Part> from = partOf(type);
+        if (from.isEmpty()) {
+            events.add(SimpleConditionEvent.violated(
+                    type,
+                    type.getName()
+                            + " is in a package that the table does not have: add it here and in ARCHITECTURE.md"));
+            return;
+        }
+        for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
+            partOf(dependency.getTargetClass().getBaseComponentType())
+                    .filter(to -> to != from.get() && !from.get().mayUse.contains(to))
+                    .ifPresent(to -> events.add(SimpleConditionEvent.violated(
+                            dependency, from.get() + " uses " + to + ": " + dependency.getDescription())));
+        }
+    }
+
+    private Optional<Part> partOf(JavaClass type) {
+        String name = type.getPackageName() + ".";
+        return TABLE.entrySet().stream()
+                .filter(row -> row.getKey().isEmpty()
+                        ? name.equals(root + ".")
+                        : name.startsWith(root + "." + row.getKey() + "."))
+                .map(Map.Entry::getValue)
+                .findFirst();
+    }
+}
