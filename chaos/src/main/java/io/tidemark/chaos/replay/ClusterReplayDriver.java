@@ -21,17 +21,20 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Replays one burst of input on copies of the cluster. */
+/**
+ * Replays one burst of input on copies of the cluster. Each replay calls {@link #open}, {@link #begin}, {@link #send} for each portion,
+ * and {@link #close}. {@link BurstFaults} chooses and injects the faults, and the {@link OutcomeReader} reads what the application has written.
+ */
 final class ClusterReplayDriver implements ReplayDriver {
     /** Asking the coordinators takes time, so a look repeats the last backlog within this time unless something has happened. */
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(40);
 
-    final BurstFaults trials;
+    final BurstFaults faults;
     private final ReplayEnvironment environment;
     private final Burst burst;
     private final ClusterCopies copies;
     private final OutcomeReader outcomes;
-    private final StoreChanges tables;
+    private final StoreChanges storeChanges;
     private final Lag lag = new Lag();
     private @Nullable RunningCopy run;
     private Optional<Traffic> lastTraffic = Optional.empty();
@@ -50,14 +53,14 @@ final class ClusterReplayDriver implements ReplayDriver {
             ReplayEnvironment environment,
             Burst burst,
             ClusterCopies copies,
-            StoreChanges tables,
+            StoreChanges storeChanges,
             Predicate<Object> isRepetition) {
         this.environment = environment;
         this.burst = burst;
         this.copies = copies;
-        this.tables = tables;
+        this.storeChanges = storeChanges;
         this.outcomes = new OutcomeReader(environment.cluster().services().all(), environment.stores(), burst);
-        this.trials = new BurstFaults(burst, environment.factories().size(), isRepetition, this::send);
+        this.faults = new BurstFaults(burst, environment.factories().size(), isRepetition, this::send);
     }
 
     /** The application reads none of the records of the burst. */
@@ -85,18 +88,18 @@ final class ClusterReplayDriver implements ReplayDriver {
 
     @Override
     public Outcome original() {
-        return original.orElseGet(() -> outcomes.ofOwnRun(tables));
+        return original.orElseGet(() -> outcomes.ofOwnRun(storeChanges));
     }
 
     @Override
     public Optional<Fault> nextFault() {
-        return trials.next(lastTraffic.orElseThrow());
+        return faults.next(lastTraffic.orElseThrow());
     }
 
     @Override
     public void open(Pace pace, Optional<Fault> fault) {
         isUndisturbed = fault.isEmpty();
-        portions = trials.splitsInput() ? burst.firstAndRest() : burst.portions(pace);
+        portions = faults.splitsInput() ? burst.firstAndRest() : burst.portions(pace);
         open(fault.map(Fault::name).orElse("without a fault"));
     }
 
@@ -118,9 +121,9 @@ final class ClusterReplayDriver implements ReplayDriver {
         work = -1;
         List<Integer> first = environment.factories().stream()
                 .map(factory -> opened.instances.add(
-                        trials.needsPeer() ? 2 : 1, new RestartingFactory(factory, opened, tables)))
+                        faults.needsPeer() ? 2 : 1, new RestartingFactory(factory, opened, storeChanges)))
                 .toList();
-        tables.follow(opened.traffic);
+        storeChanges.follow(opened.traffic);
         first.forEach(opened.instances::start);
     }
 
@@ -145,13 +148,13 @@ final class ClusterReplayDriver implements ReplayDriver {
             lookNanos = SystemTime.nanos();
         }
         work = done;
-        trials.onLook(traffic);
+        faults.onLook(traffic);
         boolean isReady = now.instances.running().stream()
                         .anyMatch(started ->
                                 traffic.of(started.instance()).group().hasPolled())
                 && traffic.groups().areStable(now.instances::isAway, true);
         return new Status(
-                isReady, trials.hasBegun(), backlog, work, traffic.services().exchanges());
+                isReady, faults.hasBegun(), backlog, work, traffic.services().exchanges());
     }
 
     private Set<String> backlogOf(RunningCopy now) {
@@ -168,13 +171,13 @@ final class ClusterReplayDriver implements ReplayDriver {
         RunningCopy now = run();
         environment.guard().beforeInput();
         requirePrepared(false);
-        tables.begin(burst.start().stores(), now.traffic.fetches() > 0);
+        storeChanges.begin(burst.start().stores(), now.traffic.fetches() > 0);
         if (isUndisturbed) {
             environment.guard().onInputWithoutFault();
         }
         now.beginOutcome();
         firstCall = now.traffic.services().callCount();
-        trials.begin(now);
+        faults.begin(now);
     }
 
     @Override
@@ -183,7 +186,7 @@ final class ClusterReplayDriver implements ReplayDriver {
             // The fault has asked for the last portion already.
             return false;
         }
-        if (portions.size() == 1 && trials.awaitsFirstCommit()) {
+        if (portions.size() == 1 && faults.awaitsFirstCommit()) {
             return true;
         }
         List<Sent> portion = isFirst ? burst.discover(this::isInput) : portions.removeFirst();
@@ -192,7 +195,7 @@ final class ClusterReplayDriver implements ReplayDriver {
         }
 
         run().send(portion);
-        trials.onInput();
+        faults.onInput();
         work = -1;
         return isFirst ? burst.hasCandidates() : !portions.isEmpty();
     }
@@ -207,7 +210,7 @@ final class ClusterReplayDriver implements ReplayDriver {
 
     @Override
     public void endFault(BooleanSupplier isAllOut) {
-        trials.endFault(run(), isAllOut);
+        faults.endFault(run(), isAllOut);
         work = -1;
     }
 
@@ -219,24 +222,24 @@ final class ClusterReplayDriver implements ReplayDriver {
 
     @Override
     public Outcome read() {
-        return outcomes.of(run(), tables.changes(), firstCall, isUndisturbed);
+        return outcomes.of(run(), storeChanges.changes(), firstCall, isUndisturbed);
     }
 
     @Override
     public End close() {
         RunningCopy now = run();
-        boolean wasInjected = trials.end(now);
+        boolean wasInjected = faults.end(now);
         now.instances.stopAll();
         now.traffic.gateways().requireAlive();
         requirePrepared(true);
         now.waits.until(Timing.MOMENT, () -> now.logs.partitions().stream()
                 .allMatch(partition -> partition.highWatermark().equals(partition.lastStableOffset())));
-        Outcome outcome = outcomes.of(now, tables.finalChanges(), firstCall, isUndisturbed);
+        Outcome outcome = outcomes.of(now, storeChanges.finalChanges(), firstCall, isUndisturbed);
         environment.stores().requireNoOtherWriter();
         if (isFirst) {
             isFirst = false;
             burst.settle(this::isInput);
-            original = Optional.of(outcomes.ofOwnRun(tables, outcome));
+            original = Optional.of(outcomes.ofOwnRun(storeChanges, outcome));
         }
         abandon();
         return new End(outcome, wasInjected);

@@ -62,7 +62,7 @@ final class TestReplay {
     private final List<ReplayedApplication> applications;
     private final Map<Object, String> firstTests;
     private final RunOutput output;
-    private final StoreChanges tables;
+    private final StoreChanges storeChanges;
     private final SupervisedWaits waits;
     private final List<BurstResult> results = new ArrayList<>();
 
@@ -79,7 +79,7 @@ final class TestReplay {
         this.applications = applications;
         this.firstTests = firstTests;
         this.output = output;
-        this.tables = new StoreChanges(own.stores);
+        this.storeChanges = new StoreChanges(own.stores);
         this.waits = new SupervisedWaits(cluster::requireNoHalt);
     }
 
@@ -196,7 +196,7 @@ final class TestReplay {
     private Predicate<String> play(String name, Burst burst, ClusterCopies copies, ReplayEnvironment environment) {
         Set<String> ignored = test.demands().map(Demands::ignoring).orElse(Set.of());
         AtomicReference<Object> shape = new AtomicReference<>("");
-        ClusterReplayDriver driver = new ClusterReplayDriver(environment, burst, copies, tables, steps -> {
+        ClusterReplayDriver driver = new ClusterReplayDriver(environment, burst, copies, storeChanges, steps -> {
             shape.set(List.of(
                     applications.stream().map(ReplayedApplication::identity).toList(), steps));
             return test.demands().isEmpty() && firstTests.containsKey(shape.get());
@@ -216,7 +216,7 @@ final class TestReplay {
                         burst,
                         history,
                         guarantees,
-                        driver.trials,
+                        driver.faults,
                         history.trials().isEmpty() ? earlier : ""));
                 if (isComplete && !history.trials().isEmpty()) {
                     firstTests.putIfAbsent(shape.get(), name);
@@ -260,7 +260,8 @@ final class TestReplay {
             Set<String> reliedOn = result.guarantees().reliedOn();
             report.gaps(Gap.Kind.NOT_CHECKED)
                     .forEach(gap -> reliedOn.add("there are no " + gap.what() + ", although " + gap.why()));
-            tables.writtenAtStart()
+            storeChanges
+                    .writtenAtStart()
                     .forEach(table ->
                             reliedOn.add("what each start writes to " + table + " has nothing to do with the input"));
         }

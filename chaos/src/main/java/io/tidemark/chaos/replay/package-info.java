@@ -1,5 +1,5 @@
 /**
- * Internal: records what a test sends, and gives the loop of trials a real stage on which to replay it.
+ * Internal: records what a test sends, and replays it under each fault. ARCHITECTURE.md follows one record through a replay.
  *
  * <ol>
  *   <li>While the test runs, {@link io.tidemark.chaos.replay.OriginalRun} saves the stores before each write that may begin input.

@@ -84,7 +84,7 @@ public final class StepFault {
     }
 
     /**
-     * Sets what runs until the fault has lasted long enough. The nemesis then removes toxics, delivers what was held, and heals the cluster.
+     * Sets what runs until the fault has lasted long enough. The injector then stops disturbing requests, delivers what was held, and heals the cluster.
      *
      * @param action returns what has happened to the instance, for example {@code lost the answer to END_TXN}. It throws
      *     {@link CannotInject} if the cluster does not allow the fault

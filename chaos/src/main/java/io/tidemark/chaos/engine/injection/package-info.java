@@ -1,7 +1,7 @@
 /**
  * Internal: the faults for an application. {@link io.tidemark.chaos.engine.injection.StepFaults} lists them, and
  * the {@link io.tidemark.chaos.engine.injection.FaultInjector} injects them. A fault begins on the loop of the gateways, and ends
- * in the thread of the nemesis.
+ * in the thread of the injector.
  */
 @NullMarked
 package io.tidemark.chaos.engine.injection;

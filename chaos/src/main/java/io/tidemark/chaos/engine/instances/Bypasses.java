@@ -55,7 +55,7 @@ public final class Bypasses implements RunScope.Part {
     private @Nullable CompletableFuture<SocketWrites> writes;
     private volatile @Nullable Throwable failure;
 
-    /** One life of an instance. What it sends while it starts or ends, such as a migration, is no work on input. */
+    /** An instance from one start to its end. What it sends while it starts or ends, such as a migration, is no work on input. */
     public final class Watched {
         private final Gateway gateway;
         /** How the names of the threads of its HTTP clients begin. */

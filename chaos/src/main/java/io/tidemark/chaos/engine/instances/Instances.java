@@ -85,7 +85,7 @@ public final class Instances implements AutoCloseable {
             this.factory = factory;
         }
 
-        /** Ends the life that is running. Returns false if there is none. */
+        /** Ends the instance. Returns false if it is not running. */
         synchronized boolean end(Consumer<StartedInstance> how) {
             StartedInstance started = running;
             running = null;

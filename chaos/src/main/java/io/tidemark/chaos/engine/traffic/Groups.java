@@ -18,7 +18,7 @@ public final class Groups {
     public static final int RESTART = -1;
 
     private final Map<Integer, GroupActivity> instances = new ConcurrentHashMap<>();
-    /** The groups that each instance was in, in any of its lives. */
+    /** The groups that each instance was in, after any of its starts. */
     private final Map<Integer, Set<String>> joined = new ConcurrentHashMap<>();
 
     private final Set<String> committing = ConcurrentHashMap.newKeySet();

@@ -29,7 +29,7 @@ public final class InstanceActivity {
     /** True if it has sent offsets to a transaction after a pause, and no other step since. */
     private boolean hasPaused;
 
-    private RequestDisturbance toxic = RequestDisturbance.NONE;
+    private RequestDisturbance disturbance = RequestDisturbance.NONE;
     private int disturbedRequests;
     private int commits;
     private long stepNanos = SystemTime.nanos();
@@ -45,15 +45,15 @@ public final class InstanceActivity {
         return group;
     }
 
-    /** Replaces the toxic of the instance. */
+    /** Replaces the disturbance of the instance. */
     public synchronized void disturb(RequestDisturbance next) {
-        toxic = next;
+        disturbance = next;
         disturbedRequests = 0;
     }
 
-    /** Removes the toxic, and returns how many requests it has disturbed. Held ones stay held. */
+    /** Removes the disturbance, and returns how many requests it has disturbed. Held ones stay held. */
     public synchronized int heal() {
-        toxic = RequestDisturbance.NONE;
+        disturbance = RequestDisturbance.NONE;
         return disturbedRequests;
     }
 
@@ -62,7 +62,7 @@ public final class InstanceActivity {
     }
 
     synchronized void applyToxic(Exchange exchange, List<Step> steps) {
-        disturbedRequests += toxic.apply(exchange, steps) ? 1 : 0;
+        disturbedRequests += disturbance.apply(exchange, steps) ? 1 : 0;
     }
 
     synchronized void onFetch(List<String> partitions) {

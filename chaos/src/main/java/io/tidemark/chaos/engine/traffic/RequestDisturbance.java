@@ -17,12 +17,12 @@ public interface RequestDisturbance {
      */
     boolean apply(Exchange exchange, List<Step> steps);
 
-    /** Returns a toxic that acts before each request of a step. */
+    /** Returns a disturbance that acts before each request of a step. */
     static RequestDisturbance at(Step step, Consumer<Exchange> action) {
         return (exchange, steps) -> act(steps.contains(step), exchange, action);
     }
 
-    /** Returns a toxic that acts before each matching request. */
+    /** Returns a disturbance that acts before each matching request. */
     static RequestDisturbance before(Predicate<Exchange> matches, Consumer<Exchange> action) {
         return (exchange, steps) -> act(!exchange.isAnswered() && matches.test(exchange), exchange, action);
     }

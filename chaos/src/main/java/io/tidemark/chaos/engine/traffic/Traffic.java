@@ -123,9 +123,9 @@ public final class Traffic implements Interceptor {
         aimedAt.clear();
     }
 
-    /** Sets a toxic for all running instances. Those that start later do not have it. */
-    public synchronized void disturbAll(RequestDisturbance toxic) {
-        instances.values().forEach(instance -> instance.disturb(toxic));
+    /** Sets a disturbance for all running instances. Those that start later do not have it. */
+    public synchronized void disturbAll(RequestDisturbance disturbance) {
+        instances.values().forEach(instance -> instance.disturb(disturbance));
     }
 
     /** Removes all toxics, and delivers what was held. */

@@ -14,7 +14,7 @@ public interface ReplayDriver {
         IN_PORTIONS,
         /** One partition after the other, the last one first. */
         BY_PARTITION,
-        /** At once, as in each run with a fault. A stage may keep a last portion back, which follows the fault. */
+        /** At once, as in each run with a fault. A driver may keep a last portion back, which follows the fault. */
         AT_ONCE
     }
 
