@@ -41,6 +41,7 @@ class ChaosRulesTest {
             .that()
             .resideInAnyPackage(
                     "io.tidemark.chaos.engine",
+                    "..engine.http",
                     "..engine.waiting",
                     "..replay.loop",
                     "..numbered.trials",

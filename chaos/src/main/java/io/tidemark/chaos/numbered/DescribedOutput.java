@@ -96,7 +96,6 @@ final class DescribedOutput extends PromiseCheck {
 
     @Override
     public boolean read() {
-
         all = reader.poll();
         return onRead(ofRun(all));
     }

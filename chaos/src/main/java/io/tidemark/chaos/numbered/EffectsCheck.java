@@ -175,7 +175,6 @@ final class EffectsCheck extends TwinCheck {
 
     @Override
     public boolean leavesNoTrace() {
-
         return model().isPresent()
                 && traffic.topics().written().keySet().stream()
                         .noneMatch(topic -> traffic.topics().isRead(topic) || topic.endsWith("-changelog"))

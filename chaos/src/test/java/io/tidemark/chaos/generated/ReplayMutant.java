@@ -33,16 +33,17 @@ enum ReplayMutant {
             "target.toString()",
             "recordsOfOtherKeysMayOvertake"),
     ORDER_OF_A_RESOURCE_DOES_NOT_COUNT(
-            "replay/comparison/HttpRules", "hasResource ? resourceOf(request) : \"\"", "\"\"", 1328),
+            "replay/comparison/HttpEntries", "hasResource ? resourceOf(request) : \"\"", "\"\"", 1328),
     LAST_PUT_DOES_NOT_COUNT(
             "replay/comparison/EntryDifferences",
             "first.replacesState() &&",
             "false &&",
             "repeatOfAnEarlierPutUndoesTheLast"),
-    EQUAL_PUT_COUNTS_TWICE("replay/comparison/HttpRules", "&& !repeatsLast(request)", "", 5),
-    GET_WRITES("replay/comparison/HttpRules", "SAFE.contains(request.method())", "false", 24),
-    REFUSED_REQUEST_WRITES("replay/comparison/HttpRules", "request.status() / 100 != 2", "false", 8),
-    IDEMPOTENCY_KEY_COUNTS_TWICE("replay/comparison/HttpRules", "!repeatsKey(request) &&", "", 31),
+    EQUAL_PUT_COUNTS_TWICE("engine/http/RequestEffects", "-> repeatsLast(request)", "-> false", 5),
+    GET_WRITES("engine/http/HttpRules", "SAFE.contains(method)", "false", 24),
+    REFUSED_REQUEST_WRITES("engine/http/HttpRules", "status / 100 != 2", "false", 8),
+    IDEMPOTENCY_KEY_COUNTS_TWICE(
+            "engine/http/RequestEffects", "request.hasKey() && firstOfKey", "false && firstOfKey", 31),
     DEAD_LETTER_IS_A_LOSS(
             "judge/exact/Expectation",
             "ofOtherInput.map(this::compare).ifPresent(found::explainDeadLettersBy);",

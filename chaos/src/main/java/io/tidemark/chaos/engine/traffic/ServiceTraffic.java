@@ -1,5 +1,6 @@
 package io.tidemark.chaos.engine.traffic;
 
+import io.tidemark.chaos.engine.http.HttpRules;
 import io.tidemark.chaos.gateway.Exchange;
 import io.tidemark.chaos.gateway.redis.RedisCommand;
 import io.tidemark.chaos.gateway.redis.RedisLogin;
@@ -24,7 +25,6 @@ public final class ServiceTraffic {
     private static final int MOST_BYTES = 32 << 20;
     private static final int BYTES_OF_A_CALL = 200;
     private static final int MOST_KINDS = 5_000;
-    private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
 
     private final StartupRequests starts;
     private final Map<Kind, Tally> writes = new LinkedHashMap<>();
@@ -63,7 +63,7 @@ public final class ServiceTraffic {
         }
         changes.merge(exchange.service(), 1L, Long::sum);
         if (exchange.serviceRequest().language() == Language.HTTP
-                && READING.contains(exchange.statement().split(" ", 2)[0])) {
+                && HttpRules.onlyReads(exchange.statement().split(" ", 2)[0])) {
             hasQueries = true;
             HttpCall answered = exchange.http();
             if (answered != null && readings.size() < MOST_KINDS) {

@@ -2,7 +2,7 @@ package io.tidemark.chaos.judge.exact;
 
 import io.tidemark.chaos.judge.exact.ReplayHistory.Disturbed;
 import io.tidemark.chaos.judge.exact.ReplayHistory.Ending;
-import io.tidemark.chaos.replay.comparison.HttpRules;
+import io.tidemark.chaos.replay.comparison.HttpEntries;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -48,7 +48,7 @@ public record Guarantees(Map<Target, List<Finding>> findings, Set<String> relied
                 .flatMap(some -> some)
                 .forEach(outcome -> {
                     outcome.unseen().forEach((target, why) -> all.addUnseen(target, why, ""));
-                    all.reliedOn.addAll(new HttpRules(outcome.requests()).reliedOn());
+                    all.reliedOn.addAll(new HttpEntries(outcome.requests()).reliedOn());
                 });
         expected.targets().stream()
                 .filter(target -> history.trials().stream().noneMatch(trial -> disturbs(trial, target, history)))
@@ -73,13 +73,13 @@ public record Guarantees(Map<Target, List<Finding>> findings, Set<String> relied
     }
 
     private void addRequests(Outcome undisturbed, Expectation expected) {
-        HttpRules rules = new HttpRules(undisturbed.requests());
-        rules.refused().forEach((target, status) -> {
+        HttpEntries entries = new HttpEntries(undisturbed.requests());
+        entries.refused().forEach((target, status) -> {
             if (!expected.targets().contains(target)) {
                 addUnseen(target, "the service answers it with status " + status + " in a replay without a fault", "");
             }
         });
-        rules.withSharedKey()
+        entries.withSharedKey()
                 .forEach(target -> add(
                         new Difference(
                                 target,

@@ -2,6 +2,10 @@ package io.tidemark.chaos.numbered.readers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tidemark.chaos.engine.http.AnsweredRequest;
+import io.tidemark.chaos.engine.http.HttpRules;
+import io.tidemark.chaos.engine.http.RequestEffects;
+import io.tidemark.chaos.engine.http.RequestEffects.Result;
 import io.tidemark.chaos.engine.traffic.ServiceTraffic;
 import io.tidemark.chaos.gateway.service.HttpCall;
 import io.tidemark.chaos.judge.effects.Effect;
@@ -29,12 +33,6 @@ import java.util.stream.Collectors;
 
 /** Collects the HTTP requests that have changed something. One that the service must treat as a repeat is no further effect. */
 final class RequestPlaces {
-    private static final Set<String> IDEMPOTENT = Set.of("PUT", "DELETE");
-
-    /** These send the client to the result of its request. Other redirections tell it to send the request elsewhere. */
-    private static final Set<Integer> TO_THE_RESULT =
-            Set.of(HttpURLConnection.HTTP_MOVED_TEMP, HttpURLConnection.HTTP_SEE_OTHER);
-
     /** An id belongs to one input, whose request comes a few times at most. */
     private static final int USES_OF_A_TOKEN = 8;
 
@@ -42,6 +40,10 @@ final class RequestPlaces {
     private final Map<String, Requests> kinds = new HashMap<>();
     private final Map<String, Place> places = new TreeMap<>();
     private final Map<String, Newest> newest = new HashMap<>();
+
+    /** Keeps the inputs of the first request with each key. */
+    private final RequestEffects<Set<Long>> earlier = new RequestEffects<>(HttpRules.OF_NUMBERED_INPUT);
+
     private int known;
     private Optional<BulkItems> bulk = Optional.empty();
 
@@ -52,11 +54,8 @@ final class RequestPlaces {
         final List<Effect> effects = new ArrayList<>();
         final Set<Effect> undone = new HashSet<>();
 
-        /** The inputs of the first request with each key. */
-        final Map<String, Set<Long>> idempotencyKeys = new HashMap<>();
-
         final Set<Integer> statuses = new HashSet<>();
-        final Repeats repeats = new Repeats();
+
         final Map<String, Integer> usesOfSegments = new HashMap<>();
         boolean arePatches;
         boolean hasSharedKey;
@@ -107,16 +106,16 @@ final class RequestPlaces {
             Requests kind = kinds.computeIfAbsent(
                     call.service() + " " + call.name(), name -> new Requests(name, call.service()));
             HttpCall http = call.http();
-            kind.areAllSentOn &= isSentOn(http);
+            kind.areAllSentOn &= HttpRules.isSentOn(http.status());
             Map<String, List<String>> fields = fieldsOf(http);
             String body = new String(http.body(), UTF_8);
             Set<Long> inputs =
                     bulk.map(all -> all.inputsIn(http.target() + " " + body)).orElse(Set.of());
-            boolean replaces = IDEMPOTENT.contains(http.method())
+            boolean replaces = HttpRules.replaces(http.method())
                     && bulk.filter(all -> all.addsDocuments(body)).isEmpty();
             boolean isEffect = isEffect(kind, http, fields, replaces, inputs);
             if (isEffect) {
-                kind.repeats.add(fields);
+
                 add(
                         kind,
                         http,
@@ -148,7 +147,7 @@ final class RequestPlaces {
             return List.of();
         }
         boolean isRepeated = before.kind().equals(kind)
-                && Repeats.withoutTimes(before.effect().fields()).equals(Repeats.withoutTimes(fields));
+                && RequestEffects.differOnlyInTimes(before.effect().fields(), fields);
         if (isRepeated) {
             before.kind().undone.remove(before.effect());
         } else if (!isNew && inputs.size() == 1 && inputs.equals(before.inputs())) {
@@ -220,35 +219,25 @@ final class RequestPlaces {
         }
     }
 
-    private static boolean isSentOn(HttpCall call) {
-        return call.status() / 100 == 3 && !TO_THE_RESULT.contains(call.status());
-    }
-
-    /** A conflict says that an earlier request has taken effect, whose answer the gateway may not have seen. */
-    private static boolean isEffect(
+    private boolean isEffect(
             Requests kind, HttpCall call, Map<String, List<String>> fields, boolean replaces, Set<Long> inputs) {
-        boolean isConflict = call.status() == HttpURLConnection.HTTP_CONFLICT;
-        if (isSentOn(call) || (call.status() >= HttpURLConnection.HTTP_BAD_REQUEST && !isConflict)) {
-            return false;
-        }
-        boolean hasKey = !call.idempotencyKey().isEmpty();
-        Set<Long> ofFirst = hasKey ? kind.idempotencyKeys.putIfAbsent(call.idempotencyKey(), inputs) : null;
-        if (ofFirst != null) {
+        AnsweredRequest request = new AnsweredRequest(
+                kind.name,
+                kind.service + " " + call.target().split("\\?", 2)[0],
+                call.method(),
+                replaces,
+                call.idempotencyKey(),
+                call.status(),
+                fields);
+        Result result = earlier.add(request, inputs);
+        if (result == Result.REPEATS_A_KEY) {
+            Set<Long> ofFirst = earlier.firstWithKeyOf(request);
             kind.hasSharedKey |= !inputs.isEmpty() && !ofFirst.isEmpty() && Collections.disjoint(inputs, ofFirst);
-            return false;
-        }
-        if (isConflict) {
-            return !kind.repeats.hasSimilar(fields);
-        }
-        if (hasKey || replaces) {
-            return hasKey || !kind.repeats.hasEqual(fields);
-        }
-        if (TO_THE_RESULT.contains(call.status()) && kind.repeats.hasSimilar(fields)) {
+        } else if (result == Result.UNKNOWN) {
             kind.gap = "the service has answered a repeated request with " + call.status()
                     + ", which does not say whether it has done the work again";
-            return false;
         }
-        return true;
+        return result == Result.EFFECT;
     }
 
     /** Says where a kind of request goes, as far as the last reading knows. */

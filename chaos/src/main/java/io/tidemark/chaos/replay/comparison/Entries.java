@@ -35,7 +35,7 @@ public record Entries(Set<String> ignored, Set<Target> compacted) {
                         SecretRule.hidesUnder(effect.key())));
             }
         }
-        entries.addAll(new HttpRules(outcome.requests()).effects());
+        entries.addAll(new HttpEntries(outcome.requests()).effects());
         return entries.stream()
                 .filter(entry -> !ignored.contains(entry.target().name()))
                 .map(this::normalized)

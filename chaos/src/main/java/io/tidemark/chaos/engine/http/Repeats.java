@@ -1,4 +1,4 @@
-package io.tidemark.chaos.numbered.readers;
+package io.tidemark.chaos.engine.http;
 
 import io.tidemark.effects.Fields;
 import java.util.HashMap;
