@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replays one burst of input on copies of the cluster. Each replay calls {@link #open}, {@link #begin}, {@link #send} for each portion,
+ * Replays one burst of input on copies of the cluster. Each replay calls {@link #open}, {@link #begin}, {@link #sendAndHasMore} for each portion,
  * and {@link #close}. {@link BurstFaults} chooses and injects the faults, and the {@link OutcomeReader} reads what the application has written.
  */
 final class ClusterReplayDriver implements ReplayDriver {
@@ -60,7 +60,7 @@ final class ClusterReplayDriver implements ReplayDriver {
         this.copies = copies;
         this.storeChanges = storeChanges;
         this.outcomes = new OutcomeReader(environment.cluster().services().all(), environment.stores(), burst);
-        this.faults = new BurstFaults(burst, environment.factories().size(), isRepetition, this::send);
+        this.faults = new BurstFaults(burst, environment.factories().size(), isRepetition, this::sendAndHasMore);
     }
 
     /** The application reads none of the records of the burst. */
@@ -181,7 +181,7 @@ final class ClusterReplayDriver implements ReplayDriver {
     }
 
     @Override
-    public boolean send() {
+    public boolean sendAndHasMore() {
         if (!isFirst && portions.isEmpty()) {
             // The fault has asked for the last portion already.
             return false;

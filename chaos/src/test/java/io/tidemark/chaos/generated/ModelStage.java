@@ -213,7 +213,7 @@ final class ModelStage implements ReplayDriver, Time {
     }
 
     @Override
-    public boolean send() {
+    public boolean sendAndHasMore() {
         backend.log.addAll(portions.remove());
         return !portions.isEmpty();
     }

@@ -27,11 +27,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>The application has committed its input, nothing is missing, and it has been quiet for a moment.
- *   <li>Something is missing and the application is idle. After a fault it is first restarted, once, and waited for again.
- *   <li>The application keeps working for longer than {@link LearnedWaits#limitMs} without completing anything.
+ *   <li>Something is missing, and the application is idle: it sends no request to a service, and gets or writes no record.
+ *   <li>Something is missing, and nothing of it has come for {@link LearnedWaits#limitMs}.
  * </ul>
  *
- * The output is compared in each case. But if input is left uncommitted, the replay is {@link Ending#UNFINISHED} and proves no loss.
+ * In the last two cases, an application that has had a fault is first restarted, once, and the wait begins again. The output is compared in
+ * each case. But if input is left uncommitted, the replay is {@link Ending#UNFINISHED} and proves no loss.
  */
 abstract class OneReplay implements TrialLoop.Run {
     /** Longer than the default of {@code auto.commit.interval.ms}. */
@@ -92,7 +93,7 @@ abstract class OneReplay implements TrialLoop.Run {
 
     @Override
     public void send() {
-        if (!driver.send()) {
+        if (!driver.sendAndHasMore()) {
             state = state.afterLastPortion();
         }
     }
@@ -120,6 +121,7 @@ abstract class OneReplay implements TrialLoop.Run {
                 && awaited.apply(driver.read()).isEmpty());
     }
 
+    /** All input was sent by now, because a wait before a portion misses nothing and is never given up. So the progress tells all. */
     @Override
     public void close(ApplicationWait.End end) {
         if (hasInputLeft()) {

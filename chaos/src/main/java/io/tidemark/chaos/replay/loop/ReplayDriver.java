@@ -52,7 +52,7 @@ public interface ReplayDriver {
     void begin();
 
     /** Sends the next portion of the input. Returns false if it was the last. */
-    boolean send();
+    boolean sendAndHasMore();
 
     /**
      * Returns when the fault that has begun is over, and all instances have started again.

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs an application twice without a fault, once for each fault, and once more without. The last run shows what has drifted
  * meanwhile, such as a date or a stub that counts. If a trial ends with dead letters, a run without their input records shows which
- * effects belong to them. A further run without a fault follows the first trial that changes a value in a place with a counted
- * key. It shows if a counter, such as that of a stub, has equalled the key of a new row only by chance.
+ * effects belong to them. A further run without a fault follows the first trial that changes a value in a place whose rows have
+ * keys from a counter. It shows if a counter, such as that of a stub, has equalled the key of a new row only by chance.
  */
 public final class ReplaySequence implements TrialLoop.RunSequence {
     private static final List<Pace> FIRST_RUNS = List.of(Pace.IN_PORTIONS, Pace.BY_PARTITION);
@@ -55,7 +55,7 @@ public final class ReplaySequence implements TrialLoop.RunSequence {
     private boolean isRecheck;
 
     /** A trial with dead letters that waits for the run of its other input. */
-    private @Nullable Disturbed unexplained;
+    private @Nullable Disturbed trialWithDeadLetters;
 
     private @Nullable Expectation expected;
     private boolean isOver;
@@ -73,8 +73,8 @@ public final class ReplaySequence implements TrialLoop.RunSequence {
 
     @Override
     public Optional<TrialLoop.Run> next() {
-        if (unexplained != null) {
-            driver.openFor(unexplained.outcome().deadLetters().otherInput());
+        if (trialWithDeadLetters != null) {
+            driver.openFor(trialWithDeadLetters.outcome().deadLetters().otherInput());
             return Optional.of(new Replay(Optional.empty(), any -> Set.of()));
         }
         int runs = undisturbed.size();
@@ -84,7 +84,8 @@ public final class ReplaySequence implements TrialLoop.RunSequence {
             return Optional.empty();
         }
         driver.open(runs < FIRST_RUNS.size() ? FIRST_RUNS.get(runs) : Pace.AT_ONCE, fault);
-        return Optional.of(new Replay(fault, fault.isPresent() ? this::unproven : this::unrepeated));
+        return Optional.of(
+                new Replay(fault, fault.isPresent() ? this::differencesWorthAWait : this::newlyVaryingTargets));
     }
 
     private final class Replay extends OneReplay {
@@ -99,7 +100,7 @@ public final class ReplaySequence implements TrialLoop.RunSequence {
 
         @Override
         public void abandon(NotRestarted failure) {
-            if (fault.isEmpty() || unexplained != null) {
+            if (fault.isEmpty() || trialWithDeadLetters != null) {
                 throw failure;
             }
             Outcome outcome = driver.close().outcome();
@@ -110,9 +111,9 @@ public final class ReplaySequence implements TrialLoop.RunSequence {
 
     private void closeRun(Ending ending) {
         ReplayDriver.End end = driver.close();
-        if (unexplained != null) {
-            ofParts.put(unexplained.outcome().deadLetters().otherInput(), end.outcome());
-            addTrial(trialOf(unexplained.outcome(), unexplained.ending()));
+        if (trialWithDeadLetters != null) {
+            ofParts.put(trialWithDeadLetters.outcome().deadLetters().otherInput(), end.outcome());
+            addTrial(trialOf(trialWithDeadLetters.outcome(), trialWithDeadLetters.ending()));
         } else if (fault.isEmpty()) {
             undisturbed.add(end.outcome());
             expected = Expectation.of(driver.original(), undisturbed, ignored);
@@ -141,8 +142,9 @@ public final class ReplaySequence implements TrialLoop.RunSequence {
     }
 
     private void addTrial(Disturbed trial) {
-        unexplained = hasDeadLetters(trial.outcome()) && trial.ofOtherInput().isEmpty() ? trial : null;
-        if (unexplained == null) {
+        trialWithDeadLetters =
+                hasDeadLetters(trial.outcome()) && trial.ofOtherInput().isEmpty() ? trial : null;
+        if (trialWithDeadLetters == null) {
             trials.add(trial);
             List<Difference> differences = differencesOf(trial.outcome()).toList();
             isRecheck = rechecked.addAll(differences.stream()
@@ -161,7 +163,7 @@ public final class ReplaySequence implements TrialLoop.RunSequence {
     }
 
     /** Returns the places in which an undisturbed run is the first to differ. */
-    private Set<String> unrepeated(Outcome outcome) {
+    private Set<String> newlyVaryingTargets(Outcome outcome) {
         List<Outcome> all =
                 Stream.concat(undisturbed.stream(), Stream.of(outcome)).toList();
         return Expectation.of(driver.original(), all, ignored).unrepeatable().keySet().stream()
@@ -171,7 +173,7 @@ public final class ReplaySequence implements TrialLoop.RunSequence {
     }
 
     /** Returns the differences that would give a place a worse guarantee, unless later writes mend them. */
-    private Set<String> unproven(Outcome outcome) {
+    private Set<String> differencesWorthAWait(Outcome outcome) {
         return differencesOf(outcome)
                 .filter(one -> one.mayHeal() && !proven.contains(resultOf(one)))
                 .map(one -> resultOf(one).toString())

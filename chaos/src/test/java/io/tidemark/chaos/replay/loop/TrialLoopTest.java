@@ -139,7 +139,7 @@ class TrialLoopTest {
         public void restart() {}
 
         @Override
-        public boolean send() {
+        public boolean sendAndHasMore() {
             hasInput = true;
             return false;
         }
