@@ -1,8 +1,9 @@
 package io.tidemark.effects;
 
 import io.tidemark.effects.Judgement.Kind;
-import io.tidemark.effects.Table.Column;
 import io.tidemark.secrets.SecretRule;
+import io.tidemark.tables.Table;
+import io.tidemark.tables.Table.Column;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

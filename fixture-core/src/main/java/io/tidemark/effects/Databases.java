@@ -1,5 +1,6 @@
 package io.tidemark.effects;
 
+import io.tidemark.tables.TableReader;
 import io.tidemark.waiting.Wait;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -94,7 +95,7 @@ final class Databases {
         try (Connection connection = source.getConnection();
                 TableReader reader = new TableReader(connection, MOST_ROWS)) {
             if (connection.getTransactionIsolation() == Connection.TRANSACTION_SERIALIZABLE) {
-                leftOut.add(TableReader.gapForLocks(connection.getMetaData().getDatabaseProductName()));
+                leftOut.add(TableReader.gapForLocks(connection));
             } else {
                 reader.read().forEach(table -> tables.put(table.name(), ComparedRows.of(table)));
                 leftOut.addAll(reader.gaps());

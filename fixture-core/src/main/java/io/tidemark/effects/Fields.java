@@ -4,12 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.secrets.KnownSecrets;
 import io.tidemark.state.RecordText;
+import io.tidemark.tables.ValueText;
 import java.net.URLDecoder;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,8 +23,6 @@ public final class Fields {
     static final int MOST_VALUES = 10_000;
     static final int LONGEST_VALUE = 200;
 
-    private static final int MOST_BYTES = 1 << 20;
-    private static final int DIGEST_BYTES = 8;
     private static final int LONGEST_TIME = 80;
     private static final long DAY_SECONDS = 86_400;
 
@@ -55,8 +50,8 @@ public final class Fields {
      * <p>All that reports quote passes here, so this also notes the secrets in it.
      */
     public static SortedMap<String, List<String>> of(String prefix, byte @Nullable [] content) {
-        if (content != null && content.length > MOST_BYTES) {
-            return new TreeMap<>(Map.of(prefix, List.of(cut(content, LONGEST_VALUE))));
+        if (content != null && content.length > ValueText.MOST_BYTES) {
+            return new TreeMap<>(Map.of(prefix, List.of(ValueText.cut(content, LONGEST_VALUE))));
         }
         SortedMap<String, List<String>> fields = whole(prefix, content);
         fields.values().forEach(values -> values.replaceAll(Fields::cutKeepingIds));
@@ -118,7 +113,7 @@ public final class Fields {
 
     /** An invoice for a whole poll names its inputs in one text. Those at its end must not look lost. */
     private static String cutKeepingIds(String text) {
-        String cut = cut(text, LONGEST_VALUE);
+        String cut = ValueText.cut(text, LONGEST_VALUE);
         if (text.length() <= LONGEST_VALUE
                 || ID.matcher(text).region(0, LONGEST_VALUE).results().count() < 2) {
             return cut;
@@ -130,26 +125,5 @@ public final class Fields {
                         .limit(MOST_IDS)
                         .map(id -> " " + id.group())
                         .collect(Collectors.joining());
-    }
-
-    static String cut(String text, int longest) {
-        return text.length() <= longest ? text : withDigest(text, longest, text.getBytes(UTF_8));
-    }
-
-    static String cut(byte[] bytes, int longest) {
-        return bytes.length <= MOST_BYTES
-                ? cut(RecordText.shown(bytes), longest)
-                : withDigest(RecordText.shown(Arrays.copyOf(bytes, longest)), longest, bytes);
-    }
-
-    private static String withDigest(String text, int longest, byte[] whole) {
-        int end = Math.min(longest, text.length());
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(whole);
-            return text.substring(0, Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end) + "... (digest "
-                    + HexFormat.of().formatHex(digest, 0, DIGEST_BYTES) + ")";
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every JVM has SHA-256", e);
-        }
     }
 }

@@ -5,6 +5,7 @@ import io.tidemark.json.JsonValue;
 import io.tidemark.json.JsonValue.JsonArray;
 import io.tidemark.json.JsonValue.JsonObject;
 import io.tidemark.json.JsonValue.JsonString;
+import io.tidemark.tables.ValueText;
 import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,7 @@ final class JsonFields {
         }
         if (value instanceof JsonObject object && !object.fields().isEmpty()) {
             for (Map.Entry<String, JsonValue> field : object.fields()) {
-                add(Fields.cut(path + "." + field.getKey(), LONGEST_PATH), field.getValue(), level + 1);
+                add(ValueText.cut(path + "." + field.getKey(), LONGEST_PATH), field.getValue(), level + 1);
             }
         } else if (value instanceof JsonArray array && !array.elements().isEmpty()) {
             String ofElements = path + "[]";

@@ -24,7 +24,7 @@
  * <p>{@link io.tidemark.effects.Subjects} names the listener or producer of a finding, and tells the producers of a test from those
  * of its application.
  *
- * <p>{@link io.tidemark.effects.TableReader} and {@link io.tidemark.effects.Fields} read effects, for these judgements and for
+ * <p>{@link io.tidemark.tables.TableReader} and {@link io.tidemark.effects.Fields} read effects, for these judgements and for
  * verdicts. They leave nothing out by its name; their callers do.
  *
  * <p>A judgement runs in the thread of the test. An {@link io.tidemark.effects.Application} is also asked by other threads.

@@ -1,11 +1,13 @@
 package io.tidemark.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+import io.tidemark.effects.Judgement;
 import io.tidemark.rules.GeneralRules;
 import io.tidemark.rules.ModuleCode;
 import java.util.Map;
@@ -41,6 +43,12 @@ class FixtureCoreRulesTest {
             .resideInAnyPackage("org.apache.kafka..")
             .because("a cluster starts where kafka-clients is not on the class path; hand clients out from"
                     + " io.tidemark.clients");
+
+    private static final ArchRule KNOWS_NO_HABIT = noClasses()
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.tidemark.effects")
+            .because("verdicts and replays read tables too; keep what judges a redelivery in io.tidemark.effects");
 
     private static final ModuleCode MODULE = ModuleCode.ofThisModule();
 
@@ -91,16 +99,23 @@ class FixtureCoreRulesTest {
     }
 
     @Test
+    void readsTablesWithoutTheHabitOfRedelivery() {
+        KNOWS_NO_HABIT.check(MODULE.classes().that(resideInAPackage("io.tidemark.tables")));
+    }
+
+    @Test
     void rulesBite() {
         JavaClasses violating = new ClassFileImporter().importClasses(FixtureCoreRulesTest.class, Violating.class);
 
         assertThatThrownBy(() -> KNOWS_NOTHING_ABOVE_IT.check(violating)).hasMessageContaining("ParameterProvider");
         assertThatThrownBy(() -> KEEPS_TO_KAFKAS_PUBLIC_API.check(violating)).hasMessageContaining("ProducerBatch");
         assertThatThrownBy(() -> KAFKA_CLIENTS_IS_OPTIONAL.check(violating)).hasMessageContaining("ProducerBatch");
+        assertThatThrownBy(() -> KNOWS_NO_HABIT.check(violating)).hasMessageContaining("Judgement");
     }
 
     /** Breaks the architecture rules on purpose. */
     static class Violating {
         final Class<?> batch = ProducerBatch.class;
+        final Class<?> judgement = Judgement.class;
     }
 }

@@ -120,6 +120,7 @@ class UnusedFeaturesTest {
                 "io.tidemark.recording",
                 "io.tidemark.registry",
                 "io.tidemark.secrets",
+                "io.tidemark.tables",
                 "org.apache.avro",
                 "org.objectweb.asm"
             })

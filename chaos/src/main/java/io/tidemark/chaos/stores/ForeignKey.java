@@ -1,5 +1,6 @@
 package io.tidemark.chaos.stores;
 
+import io.tidemark.tables.ObjectName;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,8 +31,8 @@ record ForeignKey(
         }
         List<ForeignKey> all = new ArrayList<>();
         keys.forEach((key, columns) -> all.add(new ForeignKey(
-                new ObjectName(key.get(1), key.get(2)),
-                new ObjectName(key.get(3), key.get(4)),
+                ObjectName.at(key, 1),
+                ObjectName.at(key, 3),
                 columns,
                 verbOf(key.get(5), SqlReach.Verb.UPDATE),
                 verbOf(key.get(6), SqlReach.Verb.DELETE))));

@@ -1,7 +1,8 @@
 package io.tidemark.chaos.stores;
 
 import io.tidemark.chaos.stores.SqlShape.Column;
-import io.tidemark.effects.TableId;
+import io.tidemark.tables.ObjectName;
+import io.tidemark.tables.SqlProduct;
 import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -18,8 +19,13 @@ import org.jspecify.annotations.Nullable;
 /** The SQL of H2 2.x. Its foreign keys stay on, because only the whole database could do without them. */
 final class H2Dialect implements SqlDialect {
     private static final int SNAPSHOT = 6;
-    private static final String OF_USER = "UPPER(T.TABLE_SCHEMA) NOT IN ('INFORMATION_SCHEMA', 'PG_CATALOG')"
+    private static final String OF_USER = "UPPER(T.TABLE_SCHEMA) NOT IN " + SqlProduct.H2.systemSchemas()
             + " AND T.TABLE_TYPE = 'BASE TABLE' AND T.STORAGE_TYPE IN ('CACHED', 'MEMORY')";
+
+    @Override
+    public SqlProduct product() {
+        return SqlProduct.H2;
+    }
 
     @Override
     public String identity() {
@@ -36,15 +42,15 @@ final class H2Dialect implements SqlDialect {
 
     @Override
     public List<String> prepare(SqlSession session) throws SQLException {
-        String timeout = session.query("SELECT LOCK_TIMEOUT()").get(0).get(0);
+        String timeout = session.value("SELECT LOCK_TIMEOUT()");
         // Otherwise, H2 copies a table before it returns the first row.
         session.execute("SET LOCK_TIMEOUT 1000; SET LAZY_QUERY_EXECUTION TRUE");
         return List.of("SET LOCK_TIMEOUT " + timeout, "SET LAZY_QUERY_EXECUTION FALSE");
     }
 
     @Override
-    public Optional<Map<TableId, String>> begin(SqlSession session) throws SQLException {
-        Map<TableId, String> before = versions(session, List.of());
+    public Optional<Map<ObjectName, String>> begin(SqlSession session) throws SQLException {
+        Map<ObjectName, String> before = versions(session, List.of());
         session.connection().rollback();
         return Optional.of(before);
     }
@@ -53,8 +59,8 @@ final class H2Dialect implements SqlDialect {
     public String schema(Set<ObjectName> further) {
         return """
                 SELECT TABLE_SCHEMA, TABLE_NAME, COLUMN_NAME, DATA_TYPE, IS_NULLABLE, RAND() * 0 FROM INFORMATION_SCHEMA.COLUMNS
-                WHERE UPPER(TABLE_SCHEMA) NOT IN ('INFORMATION_SCHEMA', 'PG_CATALOG')
-                UNION ALL SELECT TABLE_SCHEMA, TABLE_NAME, CONSTRAINT_NAME, '', '', 0 FROM INFORMATION_SCHEMA.TABLE_CONSTRAINTS""";
+                WHERE UPPER(TABLE_SCHEMA) NOT IN %s
+                UNION ALL SELECT TABLE_SCHEMA, TABLE_NAME, CONSTRAINT_NAME, '', '', 0 FROM INFORMATION_SCHEMA.TABLE_CONSTRAINTS""".formatted(product().systemSchemas());
     }
 
     @Override
@@ -76,13 +82,13 @@ final class H2Dialect implements SqlDialect {
     }
 
     @Override
-    public Map<TableId, String> versions(SqlSession session, List<SqlShape> tables) throws SQLException {
-        Map<TableId, String> versions = new HashMap<>();
+    public Map<ObjectName, String> versions(SqlSession session, List<SqlShape> tables) throws SQLException {
+        Map<ObjectName, String> versions = new HashMap<>();
         // Without a function that is not deterministic, H2 may repeat an earlier answer.
         session.query(
                         "SELECT TABLE_SCHEMA, TABLE_NAME, LAST_MODIFICATION, RAND() FROM INFORMATION_SCHEMA.TABLES T WHERE "
                                 + OF_USER)
-                .forEach(row -> versions.put(new TableId(null, row.get(0), row.get(1)), row.get(2)));
+                .forEach(row -> versions.put(ObjectName.at(row, 0), row.get(2)));
         return versions;
     }
 
@@ -193,7 +199,7 @@ final class H2Dialect implements SqlDialect {
                 SELECT TABLE_SCHEMA, TABLE_NAME, COLUMN_NAME, IDENTITY_BASE, COLUMN_DEFAULT, RAND() FROM INFORMATION_SCHEMA.COLUMNS
                 WHERE IS_IDENTITY = 'YES' OR COLUMN_DEFAULT IS NOT NULL""");
         for (List<String> row : columns) {
-            ObjectName table = new ObjectName(row.get(0), row.get(1));
+            ObjectName table = ObjectName.at(row, 0);
             if (!row.get(3).isEmpty()) {
                 counters.add(new Counter(
                         table,
@@ -204,12 +210,12 @@ final class H2Dialect implements SqlDialect {
         }
         for (List<String> row : session.query(
                 "SELECT SEQUENCE_SCHEMA, SEQUENCE_NAME, BASE_VALUE, RAND() FROM INFORMATION_SCHEMA.SEQUENCES")) {
-            ObjectName sequence = new ObjectName(row.get(0), row.get(1));
+            ObjectName sequence = ObjectName.at(row, 0);
             counters.add(new Counter(
                     sequence,
                     columns.stream()
                             .filter(column -> column.get(4).contains(nameOf(sequence)))
-                            .map(column -> new ObjectName(column.get(0), column.get(1)))
+                            .map(column -> ObjectName.at(column, 0))
                             .toList(),
                     List.of("ALTER SEQUENCE " + nameOf(sequence) + " RESTART WITH " + row.get(2))));
         }

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.stores;
 
+import io.tidemark.tables.ObjectName;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.util.ArrayList;

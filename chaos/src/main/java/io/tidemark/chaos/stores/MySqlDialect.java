@@ -3,7 +3,8 @@ package io.tidemark.chaos.stores;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.chaos.stores.SqlShape.Column;
-import io.tidemark.effects.TableId;
+import io.tidemark.tables.ObjectName;
+import io.tidemark.tables.SqlProduct;
 import java.math.BigInteger;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 
 /** The SQL of MySQL and MariaDB. Of the other databases of a server, which often belong to other tests, only written tables are saved. */
 final class MySqlDialect implements SqlDialect {
-    private static final String OF_USERS = " NOT IN ('mysql', 'sys', 'performance_schema', 'information_schema')";
+    private static final String OF_USERS = " NOT IN " + SqlProduct.MYSQL.systemSchemas();
     private static final String WITH_SEQUENCE =
             " FROM INFORMATION_SCHEMA.COLUMNS WHERE TABLE_SCHEMA = DATABASE() AND COLUMN_DEFAULT LIKE '%nextval(%'";
     private static final Pattern LISTS_ALL_TRIGGERS = Pattern.compile("(10\\.11|1[1-9]|[2-9]\\d)\\..*MariaDB");
@@ -28,13 +29,18 @@ final class MySqlDialect implements SqlDialect {
             List.of("time_zone", "sql_mode", "lock_wait_timeout", "innodb_lock_wait_timeout", "foreign_key_checks");
 
     @Override
+    public SqlProduct product() {
+        return SqlProduct.MYSQL;
+    }
+
+    @Override
     public String identity() {
         return "SELECT @@hostname, @@port, @@datadir, DATABASE()";
     }
 
     @Override
     public List<String> prepare(SqlSession session) throws SQLException {
-        if (session.query("SELECT DATABASE()").get(0).get(0).isEmpty()) {
+        if (session.value("SELECT DATABASE()").isEmpty()) {
             throw new CannotRestore(
                     "The connection to " + session.name() + " has no current database. Name one in its URL");
         }
@@ -54,7 +60,7 @@ final class MySqlDialect implements SqlDialect {
     }
 
     @Override
-    public Optional<Map<TableId, String>> begin(SqlSession session) throws SQLException {
+    public Optional<Map<ObjectName, String>> begin(SqlSession session) throws SQLException {
         session.execute("START TRANSACTION WITH CONSISTENT SNAPSHOT");
         return Optional.empty();
     }
@@ -80,7 +86,7 @@ final class MySqlDialect implements SqlDialect {
                 FROM INFORMATION_SCHEMA.COLUMNS C JOIN INFORMATION_SCHEMA.TABLES T
                   ON CAST(T.TABLE_NAME AS BINARY) = CAST(C.TABLE_NAME AS BINARY)
                 WHERE C.TABLE_SCHEMA = %1$s AND T.TABLE_SCHEMA = %1$s AND T.TABLE_NAME = %2$s
-                  AND T.TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED')""".formatted(database, table);
+                  AND T.TABLE_TYPE IN %3$s""".formatted(database, table, SqlProduct.MYSQL_TABLE_TYPES);
     }
 
     @Override
@@ -101,11 +107,6 @@ final class MySqlDialect implements SqlDialect {
                     return value + (needsLength ? ", IFNULL(LENGTH(" + name + "), -1)" : "");
                 })
                 .collect(Collectors.joining(", ", "CRC32(CONCAT_WS(CAST(',' AS BINARY), ", "))"));
-    }
-
-    @Override
-    public String quoted(String name) {
-        return '`' + name.replace("`", "``") + '`';
     }
 
     @Override
@@ -208,9 +209,10 @@ final class MySqlDialect implements SqlDialect {
         List<Counter> counters = new ArrayList<>();
         // MySQL shows no counter for a table that has never had a row.
         for (List<String> row : session.query("SELECT TABLE_SCHEMA, TABLE_NAME, GREATEST(IFNULL(AUTO_INCREMENT, 1), 1)"
-                + " FROM INFORMATION_SCHEMA.TABLES WHERE TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED') AND TABLE_SCHEMA"
+                + " FROM INFORMATION_SCHEMA.TABLES WHERE TABLE_TYPE IN " + SqlProduct.MYSQL_TABLE_TYPES
+                + " AND TABLE_SCHEMA"
                 + OF_USERS)) {
-            ObjectName table = new ObjectName(row.get(0), row.get(1));
+            ObjectName table = ObjectName.at(row, 0);
             counters.add(new Counter(
                     table,
                     List.of(table),
@@ -240,7 +242,7 @@ final class MySqlDialect implements SqlDialect {
                         .query("SELECT TABLE_SCHEMA, TABLE_NAME" + WITH_SEQUENCE + " AND INSTR(COLUMN_DEFAULT, "
                                 + text(name) + ")")
                         .stream()
-                        .map(row -> new ObjectName(row.get(0), row.get(1)))
+                        .map(row -> ObjectName.at(row, 0))
                         .toList(),
                 next.equals(state.get(0)) || state.get(1).signum() == 0
                         ? List.of(restart + next)

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.stores;
 
+import io.tidemark.tables.ObjectName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

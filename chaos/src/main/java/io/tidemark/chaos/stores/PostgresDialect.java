@@ -1,7 +1,8 @@
 package io.tidemark.chaos.stores;
 
 import io.tidemark.chaos.stores.SqlShape.Column;
-import io.tidemark.effects.TableId;
+import io.tidemark.tables.ObjectName;
+import io.tidemark.tables.SqlProduct;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,12 +14,17 @@ import java.util.stream.Collectors;
 /** The SQL of PostgreSQL 12 and later. */
 final class PostgresDialect implements SqlDialect {
     @Override
+    public SqlProduct product() {
+        return SqlProduct.POSTGRESQL;
+    }
+
+    @Override
     public String identity() {
         return "SELECT extract(epoch FROM pg_postmaster_start_time()), current_database()";
     }
 
     @Override
-    public Optional<Map<TableId, String>> begin(SqlSession session) throws SQLException {
+    public Optional<Map<ObjectName, String>> begin(SqlSession session) throws SQLException {
         // Without row security, a query fails where a policy would hide rows.
         session.execute("SET LOCAL lock_timeout = 1000; SET LOCAL row_security = off; SET LOCAL TimeZone = 'UTC';"
                 + " SET LOCAL extra_float_digits = 3; SET LOCAL jit = off; SET LOCAL enable_sort = off");
@@ -51,18 +57,16 @@ final class PostgresDialect implements SqlDialect {
                   LEFT JOIN pg_attrdef d ON d.adrelid = c.oid AND d.adnum = a.attnum
                   LEFT JOIN pg_constraint k ON k.conrelid = c.oid AND k.contype = 'p'
                 WHERE c.relkind IN ('r', 'p') AND NOT c.relispartition AND c.relpersistence <> 't'
-                  AND n.nspname NOT IN ('pg_catalog', 'information_schema')
-                ORDER BY n.nspname IS DISTINCT FROM current_schema, 1, 2, a.attnum""";
+                  AND n.nspname NOT IN %s
+                ORDER BY n.nspname IS DISTINCT FROM current_schema, 1, 2, a.attnum""".formatted(product().systemSchemas());
     }
 
     /** Equal snapshots see the same rows, as long as this transaction has not written. */
     @Override
-    public Map<TableId, String> versions(SqlSession session, List<SqlShape> tables) throws SQLException {
-        String snapshot = session.query(
-                        "SELECT CASE WHEN txid_current_if_assigned() IS NULL THEN txid_current_snapshot()::text END")
-                .get(0)
-                .get(0);
-        return tables.stream().collect(Collectors.toMap(SqlShape::id, table -> snapshot));
+    public Map<ObjectName, String> versions(SqlSession session, List<SqlShape> tables) throws SQLException {
+        String snapshot = session.value(
+                "SELECT CASE WHEN txid_current_if_assigned() IS NULL THEN txid_current_snapshot()::text END");
+        return tables.stream().collect(Collectors.toMap(SqlShape::name, table -> snapshot));
     }
 
     /** A row never changes in place, so its position and the transaction that wrote it stand for its content. The
@@ -220,7 +224,7 @@ final class PostgresDialect implements SqlDialect {
                     THEN coalesce(pg_sequence_last_value(c.oid) || ', true', seqstart || ', false') END
                 FROM pg_sequence JOIN pg_class c ON c.oid = seqrelid JOIN pg_namespace n ON n.oid = relnamespace
                 WHERE relpersistence <> 't'""")) {
-            ObjectName sequence = new ObjectName(row.get(1), row.get(2));
+            ObjectName sequence = ObjectName.at(row, 1);
             String state = row.get(3).equals("1")
                     ? session.value("SELECT last_value || ', ' || is_called FROM " + nameOf(sequence))
                     : row.get(4);
@@ -228,7 +232,7 @@ final class PostgresDialect implements SqlDialect {
                     sequence,
                     users.stream()
                             .filter(user -> user.get(0).equals(row.get(0)))
-                            .map(user -> new ObjectName(user.get(1), user.get(2)))
+                            .map(user -> ObjectName.at(user, 1))
                             .toList(),
                     state.isEmpty()
                             ? List.of()

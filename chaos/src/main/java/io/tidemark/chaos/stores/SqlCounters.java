@@ -1,6 +1,7 @@
 package io.tidemark.chaos.stores;
 
 import io.tidemark.chaos.stores.SqlDialect.Counter;
+import io.tidemark.tables.ObjectName;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -4,6 +4,7 @@ import io.tidemark.chaos.gateway.sql.SqlName;
 import io.tidemark.chaos.judge.effects.Effect;
 import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.judge.restore.SavedStores;
+import io.tidemark.tables.ObjectName;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -56,7 +57,9 @@ public final class SqlDatabase extends SavedStore<SqlState> {
     SqlState read(Budget budget) {
         SqlState state = session.retrying("Reading", () -> {
             begin(budget.rest());
-            if (!isReplayed && session.dialect() instanceof MySqlDialect && !tablesAtLastLook.equals(shapes.keySet())) {
+            if (!isReplayed
+                    && session.dialect().product().hasDatabasesAsSchemas()
+                    && !tablesAtLastLook.equals(shapes.keySet())) {
                 SqlLinks links = new SqlLinks(session);
                 saveToo(links.elsewhere(links.ofWrites(
                         shapes.values().stream().map(SqlShape::name).toList(), SqlReach.Verb.WRITES)));

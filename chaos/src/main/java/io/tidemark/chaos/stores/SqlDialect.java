@@ -1,7 +1,8 @@
 package io.tidemark.chaos.stores;
 
 import io.tidemark.chaos.stores.SqlShape.Column;
-import io.tidemark.effects.TableId;
+import io.tidemark.tables.ObjectName;
+import io.tidemark.tables.SqlProduct;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -11,10 +12,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The SQL in which the databases differ. Each value is read as text that the database turns into exactly that value again. */
+/** What only the undo needs of a {@link SqlProduct}. Each value is read as text that the database turns into exactly that value again. */
 sealed interface SqlDialect permits H2Dialect, PostgresDialect, MySqlDialect {
     /** Expressions by which the database tells which parts of a table have changed, without sending them. */
     record Checksum(String bucket, String ofRow) {}
+
+    SqlProduct product();
 
     /** Returns a query whose answer is equal only for connections to one database. */
     String identity();
@@ -30,7 +33,7 @@ sealed interface SqlDialect permits H2Dialect, PostgresDialect, MySqlDialect {
     }
 
     /** Begins a transaction. Returns the versions of the tables before its snapshot, if those in it may be newer than the rows. */
-    Optional<Map<TableId, String>> begin(SqlSession session) throws SQLException;
+    Optional<Map<ObjectName, String>> begin(SqlSession session) throws SQLException;
 
     /**
      * Returns a query for the columns of all tables, those of the current schema first: the schema, the table, its storage, whether
@@ -66,7 +69,7 @@ sealed interface SqlDialect permits H2Dialect, PostgresDialect, MySqlDialect {
     }
 
     /** Returns a text for each table that is another one after any change of it. */
-    default Map<TableId, String> versions(SqlSession session, List<SqlShape> tables) throws SQLException {
+    default Map<ObjectName, String> versions(SqlSession session, List<SqlShape> tables) throws SQLException {
         return Map.of();
     }
 
@@ -80,7 +83,7 @@ sealed interface SqlDialect permits H2Dialect, PostgresDialect, MySqlDialect {
     }
 
     default String quoted(String name) {
-        return '"' + name.replace("\"", "\"\"") + '"';
+        return product().quoted(name);
     }
 
     default String nameOf(ObjectName object) {

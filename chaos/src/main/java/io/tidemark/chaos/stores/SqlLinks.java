@@ -6,6 +6,8 @@ import io.tidemark.chaos.gateway.sql.SqlWrite;
 import io.tidemark.chaos.gateway.sql.Statements;
 import io.tidemark.chaos.stores.SqlReach.Access;
 import io.tidemark.chaos.stores.SqlReach.Verb;
+import io.tidemark.tables.ObjectName;
+import io.tidemark.tables.SqlProduct;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -58,14 +60,14 @@ final class SqlLinks {
     private record Link(ObjectName name, String events, String code) {}
 
     SqlLinks(SqlSession session) throws SQLException {
-        boolean isMySql = session.dialect() instanceof MySqlDialect;
-        language = isMySql ? Dialect.MYSQL : Dialect.STANDARD;
-        home = isMySql ? session.value("SELECT DATABASE()") : "";
+        SqlProduct product = session.dialect().product();
+        language = product == SqlProduct.MYSQL ? Dialect.MYSQL : Dialect.STANDARD;
+        home = product.hasDatabasesAsSchemas() ? session.value("SELECT DATABASE()") : "";
         foreignKeys = ForeignKey.readAll(session);
         for (String query : session.dialect().links(session)) {
             for (List<String> row : session.query(query)) {
                 links.computeIfAbsent(Kind.valueOf(row.get(0)), kind -> new ArrayList<>())
-                        .add(new Link(new ObjectName(row.get(1), row.get(2)), row.get(3), row.get(4)));
+                        .add(new Link(ObjectName.at(row, 1), row.get(3), row.get(4)));
             }
         }
     }

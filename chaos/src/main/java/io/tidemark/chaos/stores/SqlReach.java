@@ -1,5 +1,6 @@
 package io.tidemark.chaos.stores;
 
+import io.tidemark.tables.ObjectName;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;

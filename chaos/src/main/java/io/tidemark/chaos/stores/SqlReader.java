@@ -3,8 +3,8 @@ package io.tidemark.chaos.stores;
 import io.tidemark.chaos.stores.SqlDialect.Checksum;
 import io.tidemark.chaos.stores.SqlRows.Bucket;
 import io.tidemark.chaos.stores.SqlShape.Column;
-import io.tidemark.effects.TableId;
-import io.tidemark.effects.TableNames;
+import io.tidemark.tables.ObjectName;
+import io.tidemark.tables.TableNames;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
@@ -33,7 +33,7 @@ final class SqlReader {
     /** The tables in other databases of a MySQL server that it reads too. */
     private final Set<ObjectName> further;
 
-    private Optional<Map<TableId, String>> versionsBefore = Optional.empty();
+    private Optional<Map<ObjectName, String>> versionsBefore = Optional.empty();
     private List<SqlShape> shapes = List.of();
     private List<List<String>> schema = List.of();
 
@@ -66,7 +66,7 @@ final class SqlReader {
 
     private String nameOf(SqlShape shape) {
         synchronized (names) {
-            return names.of(shape.id());
+            return names.of(shape.name());
         }
     }
 
@@ -87,7 +87,7 @@ final class SqlReader {
     }
 
     SqlState read(SqlState known, Budget budget) throws SQLException {
-        Map<TableId, String> versions = session.dialect().versions(session, shapes);
+        Map<ObjectName, String> versions = session.dialect().versions(session, shapes);
         Map<String, SqlRows> tables = new TreeMap<>();
         Map<String, String> unread = new TreeMap<>();
         Savepoint start = session.connection().setSavepoint();
@@ -97,8 +97,8 @@ final class SqlReader {
             SqlRows rows = known.tables().get(name);
             rows = rows != null && rows.shape().equals(shape) ? rows : SqlRows.none(shape);
             try {
-                if (rows.version().isEmpty() || !rows.version().equals(versions.get(shape.id()))) {
-                    String version = versionsBefore.orElse(versions).getOrDefault(shape.id(), "");
+                if (rows.version().isEmpty() || !rows.version().equals(versions.get(shape.name()))) {
+                    String version = versionsBefore.orElse(versions).getOrDefault(shape.name(), "");
                     rows = new SqlRows(shape, version, buckets(rows, where, budget));
                 }
                 budget.spend(where, rows.size(), rows.characters());
@@ -127,10 +127,7 @@ final class SqlReader {
         }
         List<SqlShape> all = new ArrayList<>();
         columns.forEach((table, list) -> all.add(new SqlShape(
-                new TableId(null, table.get(0), table.get(1)),
-                list,
-                table.get(2),
-                table.get(3).equals("1"))));
+                ObjectName.at(table, 0), list, table.get(2), table.get(3).equals("1"))));
         return all;
     }
 
@@ -139,7 +136,7 @@ final class SqlReader {
         String from = " FROM " + session.dialect().from(shape);
         long size = known.size();
         if (size == 0) {
-            size = Long.parseLong(session.query("SELECT COUNT(*)" + from).get(0).get(0));
+            size = Long.parseLong(session.value("SELECT COUNT(*)" + from));
             budget.requireRoom(where, size, 0);
             if (size == 0) {
                 return Map.of();
@@ -179,10 +176,7 @@ final class SqlReader {
         List<Column> columns = known.shape().columns();
         Map<Integer, List<String>> found = new HashMap<>();
         try (Statement statement = session.statement()) {
-            // Without it, a driver has all rows in memory before the first one is counted.
-            boolean isConnectorJ =
-                    session.connection().getMetaData().getDriverName().startsWith("MySQL");
-            statement.setFetchSize(isConnectorJ ? Integer.MIN_VALUE : Math.max(1, CELLS_OF_A_FETCH / columns.size()));
+            session.borrowed().fetchInParts(statement, CELLS_OF_A_FETCH / columns.size());
             try (ResultSet result = statement.executeQuery(
                     columns.stream().map(dialect::selected).collect(Collectors.joining(", ", "SELECT ", rest)))) {
                 StringBuilder packed = new StringBuilder();

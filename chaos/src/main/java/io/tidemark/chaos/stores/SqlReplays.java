@@ -6,6 +6,7 @@ import io.tidemark.chaos.gateway.service.Witness;
 import io.tidemark.chaos.judge.observe.Services;
 import io.tidemark.chaos.judge.restore.SavedStores;
 import io.tidemark.chaos.stores.SqlReach.Verb;
+import io.tidemark.tables.ObjectName;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;

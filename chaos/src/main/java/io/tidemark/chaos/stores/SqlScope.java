@@ -1,6 +1,7 @@
 package io.tidemark.chaos.stores;
 
 import io.tidemark.chaos.stores.SqlReach.Verb;
+import io.tidemark.tables.ObjectName;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -1,15 +1,17 @@
 package io.tidemark.chaos.stores;
 
 import io.tidemark.chaos.judge.run.DatabaseLogins;
+import io.tidemark.tables.BorrowedConnection;
+import io.tidemark.tables.SqlProduct;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,7 +20,6 @@ import org.slf4j.LoggerFactory;
 public final class SqlSession implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SqlSession.class);
     private static final int SILENCE_MS = 60_000;
-    private static final int VALID_SECONDS = 2;
 
     private final String name;
     private final DatabaseLogins.Login login;
@@ -26,14 +27,8 @@ public final class SqlSession implements AutoCloseable {
     private @Nullable Open open;
     private String refusedState = "";
 
-    /** A connection may belong to a pool, so it gets its settings back. */
-    private record Open(
-            Connection connection,
-            SqlDialect dialect,
-            boolean wasAutoCommit,
-            int isolation,
-            int timeoutMs,
-            List<String> resets) {}
+    /** @param resets the statements that take back what the dialect has set up */
+    private record Open(BorrowedConnection borrowed, SqlDialect dialect, List<String> resets) {}
 
     interface Work<T> {
         T run() throws SQLException;
@@ -49,8 +44,12 @@ public final class SqlSession implements AutoCloseable {
         return name;
     }
 
+    BorrowedConnection borrowed() {
+        return Objects.requireNonNull(open).borrowed();
+    }
+
     Connection connection() {
-        return Objects.requireNonNull(open).connection();
+        return borrowed().jdbc();
     }
 
     SqlDialect dialect() {
@@ -94,7 +93,7 @@ public final class SqlSession implements AutoCloseable {
 
     /** Returns true if a transaction of this login keeps its first snapshot, unless it asks for another isolation level. */
     boolean keepsSnapshotsByDefault() {
-        return Objects.requireNonNull(open).isolation() > Connection.TRANSACTION_READ_COMMITTED;
+        return borrowed().ownIsolation() > Connection.TRANSACTION_READ_COMMITTED;
     }
 
     /** Returns the product, the database and its address. */
@@ -118,21 +117,15 @@ public final class SqlSession implements AutoCloseable {
         Connection connection = login.connect();
         boolean isReady = false;
         try {
-            DatabaseMetaData about = connection.getMetaData();
-            hosts.requireUrl(name, String.valueOf(about.getURL()));
+            hosts.requireUrl(name, String.valueOf(connection.getMetaData().getURL()));
+            SqlDialect dialect = dialectOf(connection);
             Open fresh = new Open(
-                    connection,
-                    dialectOf(about.getDatabaseProductName(), about.getDatabaseMajorVersion()),
-                    connection.getAutoCommit(),
-                    connection.getTransactionIsolation(),
-                    connection.getNetworkTimeout(),
+                    new BorrowedConnection(connection, OptionalInt.of(dialect.isolation())),
+                    dialect,
                     new ArrayList<>());
             open = fresh;
-            connection.setNetworkTimeout(Runnable::run, SILENCE_MS);
-            connection.setAutoCommit(false);
-            connection.rollback();
-            connection.setTransactionIsolation(fresh.dialect().isolation());
-            fresh.resets().addAll(fresh.dialect().prepare(this));
+            fresh.borrowed().begin(SILENCE_MS);
+            fresh.resets().addAll(dialect.prepare(this));
             connection.rollback();
             isReady = true;
         } finally {
@@ -143,15 +136,19 @@ public final class SqlSession implements AutoCloseable {
         }
     }
 
-    private SqlDialect dialectOf(String product, int version) {
-        if (product.equals("H2") && version >= 2) {
+    /** The other readers accept any version of a product. */
+    private SqlDialect dialectOf(Connection connection) throws SQLException {
+        SqlProduct product = SqlProduct.of(connection).orElse(null);
+        DatabaseMetaData about = connection.getMetaData();
+        int version = about.getDatabaseMajorVersion();
+        if (product == SqlProduct.H2 && version >= 2) {
             return new H2Dialect();
-        } else if (product.equals("PostgreSQL") && version >= 12) {
+        } else if (product == SqlProduct.POSTGRESQL && version >= 12) {
             return new PostgresDialect();
-        } else if (product.equals("MySQL") || product.equals("MariaDB")) {
+        } else if (product == SqlProduct.MYSQL) {
             return new MySqlDialect();
         }
-        throw new CannotRestore("The database " + name + " is " + product + " " + version
+        throw new CannotRestore("The database " + name + " is " + about.getDatabaseProductName() + " " + version
                 + ". A replay can undo changes in H2 2, PostgreSQL 12 or later, MySQL and MariaDB."
                 + " For another store, give it functions that read and reset it");
     }
@@ -164,19 +161,7 @@ public final class SqlSession implements AutoCloseable {
 
     /** Returns empty text for NULL. */
     List<List<String>> query(String sql) throws SQLException {
-        List<List<String>> rows = new ArrayList<>();
-        try (Statement statement = statement();
-                ResultSet found = statement.executeQuery(sql)) {
-            int width = found.getMetaData().getColumnCount();
-            while (found.next()) {
-                List<String> row = new ArrayList<>();
-                while (row.size() < width) {
-                    row.add(Objects.requireNonNullElse(found.getString(row.size() + 1), ""));
-                }
-                rows.add(row);
-            }
-        }
-        return rows;
+        return BorrowedConnection.rowsOf(statement(), sql);
     }
 
     /** Returns the first value of the first row. */
@@ -225,9 +210,7 @@ public final class SqlSession implements AutoCloseable {
         } catch (SQLException e) {
             throw error;
         }
-        if (!connection().isValid(VALID_SECONDS)) {
-            throw error;
-        }
+        borrowed().requireValid(error);
     }
 
     @Override
@@ -236,14 +219,12 @@ public final class SqlSession implements AutoCloseable {
         if (last == null) {
             return;
         }
-        try (Connection connection = last.connection()) {
+        try (Connection connection = last.borrowed().jdbc()) {
             connection.rollback();
             for (String reset : last.resets()) {
                 execute(reset);
             }
-            connection.setTransactionIsolation(last.isolation());
-            connection.setAutoCommit(last.wasAutoCommit());
-            connection.setNetworkTimeout(Runnable::run, last.timeoutMs());
+            last.borrowed().restoreSettings();
         } catch (SQLException e) {
             LOG.debug("The connection to {} was broken, with SQL state {}", name, e.getSQLState());
         } finally {

@@ -3,8 +3,9 @@ package io.tidemark.chaos.stores;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.chaos.judge.effects.Effect;
-import io.tidemark.effects.TableId;
 import io.tidemark.state.RecordText;
+import io.tidemark.tables.ObjectName;
+import io.tidemark.tables.ValueText;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -22,8 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param storage changes when the database moves all rows; for PostgreSQL it begins with the kind of the table
  * @param isTransactional false if its engine cannot roll back
  */
-record SqlShape(TableId id, List<Column> columns, String storage, boolean isTransactional) {
-    private static final int DATE_LENGTH = 10;
+record SqlShape(ObjectName name, List<Column> columns, String storage, boolean isTransactional) {
     private static final Set<String> BYTES = Set.of(
             "bytea,binary,varbinary,binary varying,binary large object,java_object,tinyblob,blob,mediumblob,longblob"
                     .split(",", -1));
@@ -55,13 +55,8 @@ record SqlShape(TableId id, List<Column> columns, String storage, boolean isTran
                 return HexFormat.of().parseHex(value);
             }
             boolean isTime = (type.startsWith("time") || type.equals("datetime")) && !type.endsWith("]");
-            String text = isTime && value.startsWith(" ", DATE_LENGTH) ? value.replaceFirst(" ", "T") : value;
-            return (isTime && text.matches(".*:.*[+-]\\d\\d") ? text + ":00" : text).getBytes(UTF_8);
+            return (isTime ? ValueText.isoTime(value) : value).getBytes(UTF_8);
         }
-    }
-
-    ObjectName name() {
-        return new ObjectName(id.owner(), id.table());
     }
 
     List<Column> keys() {

@@ -1,6 +1,8 @@
 package io.tidemark.chaos.stores;
 
 import io.tidemark.chaos.stores.SqlShape.Column;
+import io.tidemark.tables.ObjectName;
+import io.tidemark.tables.SqlProduct;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -113,12 +115,12 @@ final class SqlUndo {
                 .findFirst();
         return column.map(one -> "its column " + one.field()).orElse("a row")
                 + " reads differently after it was written back. "
-                + (dialect instanceof MySqlDialect
+                + (dialect.product() == SqlProduct.MYSQL
                                 && column.filter(one -> one.type().equals("json"))
                                         .isPresent()
                         ? "MySQL does that to a decimal in JSON_OBJECT; let the application send the JSON as text"
                         : "If a trigger or a rule does that, run the test without it"
-                                + (dialect instanceof PostgresDialect ? ", or as the owner of the table" : ""));
+                                + (dialect.product() == SqlProduct.POSTGRESQL ? ", or as the owner of the table" : ""));
     }
 
     /** Returns true if the edited rows alone show that the target is reached, which spares a scan of large tables. */
@@ -131,27 +133,23 @@ final class SqlUndo {
         }
         for (RowChange edit : edits) {
             SqlShape table = start.shapeOf(edit.table());
-            if (table.keys().isEmpty() || exists(table, edit.row()) != (edit.after() != null)) {
+            if (table.keys().isEmpty() || exists(table, edit.row(), "") != (edit.after() != null)) {
                 return false;
             }
         }
         return true;
     }
 
-    private boolean exists(SqlShape table, Map<String, String> row) throws SQLException {
-        return !session.query("SELECT 1 FROM " + dialect.from(table) + " WHERE " + sql.condition(table, row))
+    private boolean exists(SqlShape table, Map<String, String> row, String lock) throws SQLException {
+        return !session.query("SELECT 1 FROM " + dialect.from(table) + " WHERE " + sql.condition(table, row) + lock)
                 .isEmpty();
     }
 
     /** MySQL writes to the newest rows, while the others refuse to write to a row that is newer than the snapshot. */
     private void requireUnchanged(List<RowChange> edits) throws SQLException {
-        for (RowChange edit : dialect instanceof MySqlDialect ? edits : List.<RowChange>of()) {
-            SqlShape table = start.shapeOf(edit.table());
+        for (RowChange edit : dialect.product() == SqlProduct.MYSQL ? edits : List.<RowChange>of()) {
             Map<String, String> row = edit.before();
-            if (row != null
-                    && session.query("SELECT 1 FROM " + dialect.from(table) + " WHERE " + sql.condition(table, row)
-                                    + " FOR UPDATE")
-                            .isEmpty()) {
+            if (row != null && !exists(start.shapeOf(edit.table()), row, " FOR UPDATE")) {
                 throw new SQLException("Somebody has changed a row since the snapshot", "40001");
             }
         }
@@ -245,11 +243,10 @@ final class SqlUndo {
     private Set<String> nullableReferences(SqlShape table) throws SQLException {
         DatabaseMetaData about = session.connection().getMetaData();
         String catalog = session.connection().getCatalog();
+        ObjectName name = table.name();
         Set<String> names = new HashSet<>();
-        try (ResultSet keys = about.getImportedKeys(
-                        catalog, table.id().owner(), table.id().table());
-                ResultSet unique = about.getIndexInfo(
-                        catalog, table.id().owner(), table.id().table(), true, true)) {
+        try (ResultSet keys = about.getImportedKeys(catalog, name.owner(), name.name());
+                ResultSet unique = about.getIndexInfo(catalog, name.owner(), name.name(), true, true)) {
             while (keys.next()) {
                 names.add(keys.getString("FKCOLUMN_NAME"));
             }

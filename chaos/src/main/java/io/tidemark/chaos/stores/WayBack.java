@@ -2,6 +2,7 @@ package io.tidemark.chaos.stores;
 
 import io.tidemark.chaos.stores.SqlReach.Verb;
 import io.tidemark.chaos.time.SystemTime;
+import io.tidemark.tables.ObjectName;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.time.Duration;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.effects.Table;
-import io.tidemark.effects.Table.Column;
-import io.tidemark.effects.TableReader;
+import io.tidemark.tables.Table;
+import io.tidemark.tables.Table.Column;
+import io.tidemark.tables.TableReader;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;

@@ -2,7 +2,7 @@ package io.tidemark.chaos.gateway.redis;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.tidemark.effects.Table;
+import io.tidemark.tables.Table;
 import java.net.ProtocolException;
 import java.util.ArrayList;
 import java.util.List;

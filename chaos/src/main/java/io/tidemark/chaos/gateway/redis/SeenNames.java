@@ -1,6 +1,6 @@
 package io.tidemark.chaos.gateway.redis;
 
-import io.tidemark.effects.Table;
+import io.tidemark.tables.Table;
 import java.util.List;
 
 /** The digests of the names that a scan has returned, because Redis may return a name twice. */

@@ -3,7 +3,10 @@ package io.tidemark.chaos.gateway.sql;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Removes the values from SQL. Databases differ in what they take for a name, a comment and a string. */
+/**
+ * Removes the values from SQL. Databases differ in what they take for a name, a comment and a string. Unlike a
+ * {@link io.tidemark.tables.SqlProduct}, this follows from the protocol and the mode of a session, so the proxy needs no login for it.
+ */
 public enum Dialect {
     STANDARD(
             "\"[^\"]*+\"",

@@ -3,7 +3,7 @@ package io.tidemark.chaos.numbered.readers;
 import io.tidemark.chaos.judge.effects.Effect;
 import io.tidemark.chaos.judge.effects.OldRows;
 import io.tidemark.chaos.judge.effects.Place;
-import io.tidemark.effects.Table;
+import io.tidemark.tables.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -2,8 +2,8 @@ package io.tidemark.chaos.numbered.readers;
 
 import io.tidemark.chaos.gateway.sql.SqlName;
 import io.tidemark.chaos.gateway.sql.SqlWrite;
-import io.tidemark.effects.Catalog;
-import io.tidemark.effects.TableId;
+import io.tidemark.tables.Catalog;
+import io.tidemark.tables.ObjectName;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,16 +14,16 @@ import java.util.List;
  * @param missing the names that are neither a table nor a view
  * @param isWide true if it may also change tables that it does not name
  */
-public record Reach(List<List<TableId>> targets, List<String> missing, boolean isWide) {
+public record Reach(List<List<ObjectName>> targets, List<String> missing, boolean isWide) {
     public static final Reach UNKNOWN = new Reach(List.of(), List.of(), true);
 
     public static Reach of(SqlWrite sql, Catalog catalog) {
-        List<List<TableId>> targets = new ArrayList<>();
+        List<List<ObjectName>> targets = new ArrayList<>();
         List<String> missing = new ArrayList<>();
         boolean isWide = sql.isOpaque() || catalog.mayWrite(sql.functions());
         for (SqlWrite.Target target : sql.targets()) {
             SqlName table = target.table();
-            List<TableId> found = catalog.find(table.owner(), table.name(), table.isQuoted());
+            List<ObjectName> found = catalog.find(table.owner(), table.name(), table.isQuoted());
             isWide |= found.isEmpty()
                     || found.stream().anyMatch(id -> catalog.passesOn(id, target.updates(), target.deletes()));
             if (!found.isEmpty()) {

@@ -8,7 +8,7 @@ import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.judge.observe.Services;
 import io.tidemark.chaos.numbered.twins.Write;
 import io.tidemark.chaos.time.SystemTime;
-import io.tidemark.effects.TableScanner;
+import io.tidemark.tables.TableScanner;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.chaos.judge.effects.Effect;
 import io.tidemark.effects.Fields;
-import io.tidemark.effects.Table;
 import io.tidemark.secrets.SecretRule;
+import io.tidemark.tables.Table;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -10,10 +10,10 @@ import io.tidemark.chaos.judge.run.DatabaseLogins;
 import io.tidemark.chaos.numbered.twins.Rounds;
 import io.tidemark.chaos.numbered.twins.Write;
 import io.tidemark.chaos.time.SystemTime;
-import io.tidemark.effects.Catalog;
-import io.tidemark.effects.TableId;
-import io.tidemark.effects.TableNames;
-import io.tidemark.effects.TableScanner;
+import io.tidemark.tables.Catalog;
+import io.tidemark.tables.ObjectName;
+import io.tidemark.tables.TableNames;
+import io.tidemark.tables.TableScanner;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -46,7 +46,7 @@ final class SqlStore implements Store {
     private final BooleanSupplier isProxied;
     private final Supplier<HeldTable> holders;
     private final TableNames names = new TableNames();
-    private final Map<TableId, SqlTable> tables = new LinkedHashMap<>();
+    private final Map<ObjectName, SqlTable> tables = new LinkedHashMap<>();
     private final Map<String, Optional<SqlWrite>> parsed = new HashMap<>();
     /** Has no entry for a request that writes no data. */
     private final Map<Services.Kind, Reach> reaches = new HashMap<>();
@@ -95,13 +95,13 @@ final class SqlStore implements Store {
             return;
         }
         Catalog known = catalog(open, writes);
-        Set<TableId> named = new LinkedHashSet<>();
+        Set<ObjectName> named = new LinkedHashSet<>();
         writes.stream()
                 .flatMap(sent -> Stream.ofNullable(reaches.get(sent.kind())))
                 .forEach(reach -> reach.targets().forEach(named::addAll));
         boolean isUnseen = !isProxied.getAsBoolean();
         boolean isWide = isUnseen || reaches.values().stream().anyMatch(Reach::isWide);
-        Set<TableId> watched = new LinkedHashSet<>(named);
+        Set<ObjectName> watched = new LinkedHashSet<>(named);
         if (isWide) {
             // Only its change shows that a procedure writes a table, also one that the test leaves out.
             known.tables().stream().limit(MOST_UNNAMED_TABLES).forEach(watched::add);
@@ -109,11 +109,11 @@ final class SqlStore implements Store {
             watched.removeIf(id -> isIgnored.test(names.of(id)));
         }
         Set<String> elsewhere = surveys.writtenByOthers();
-        Predicate<TableId> hasWriter = id ->
-                isWide || named.contains(id) || elsewhere.contains(id.table().toLowerCase(Locale.ROOT));
+        Predicate<ObjectName> hasWriter = id ->
+                isWide || named.contains(id) || elsewhere.contains(id.name().toLowerCase(Locale.ROOT));
         survey.release(hasWriter).forEach(tables::remove);
         if (isFresh && surveys.occasion() != Survey.Occasion.AFTER_BASELINE) {
-            List<TableId> unnamed = known.tables().stream()
+            List<ObjectName> unnamed = known.tables().stream()
                     .limit(MOST_UNNAMED_TABLES)
                     .filter(id -> !hasWriter.test(id) && !isIgnored.test(names.of(id)))
                     .toList();
@@ -127,7 +127,7 @@ final class SqlStore implements Store {
         });
         tables.keySet().retainAll(watched);
         long room = room();
-        for (TableId id : watched) {
+        for (ObjectName id : watched) {
             SqlTable table = tables.computeIfAbsent(
                     id, first -> new SqlTable(holders, id, names.of(id), !known.isAmongFirst(id)));
             room += table.heldBytes();
@@ -207,7 +207,7 @@ final class SqlStore implements Store {
     @Override
     public List<Write> describe(List<Services.Sent> writes) {
         String reason = unsupported.isEmpty() ? "the test has not been able to connect to " + service : unsupported;
-        Set<TableId> certain = reaches.values().stream()
+        Set<ObjectName> certain = reaches.values().stream()
                 .flatMap(reach -> reach.targets().stream())
                 .filter(meant -> meant.size() == 1)
                 .map(meant -> meant.get(0))
@@ -238,9 +238,9 @@ final class SqlStore implements Store {
                 && catalog.tables().size() - firstTableCount >= Rounds.SIZE;
     }
 
-    private Write describe(Services.Sent sent, Reach reach, Set<TableId> certain) {
+    private Write describe(Services.Sent sent, Reach reach, Set<ObjectName> certain) {
         SqlWrite sql = sqlOf(sent.kind()).orElse(null);
-        Set<TableId> ids = new LinkedHashSet<>();
+        Set<ObjectName> ids = new LinkedHashSet<>();
         reach.targets().forEach(meant -> ids.addAll(chosen(meant, certain)));
         Set<String> locks = sql == null || ids.size() != 1
                 ? Set.of()
@@ -269,14 +269,14 @@ final class SqlStore implements Store {
     }
 
     /** Of tables with one name, a statement without a schema writes those that change without another cause. */
-    private List<TableId> chosen(List<TableId> meant, Set<TableId> certain) {
-        List<TableId> changed = meant.stream()
+    private List<ObjectName> chosen(List<ObjectName> meant, Set<ObjectName> certain) {
+        List<ObjectName> changed = meant.stream()
                 .filter(id -> hasChanged(id) && (id.equals(meant.get(0)) || !certain.contains(id)))
                 .toList();
         return changed.isEmpty() ? meant.subList(0, 1) : changed;
     }
 
-    private String gapOf(Reach reach, Set<TableId> ids) {
+    private String gapOf(Reach reach, Set<ObjectName> ids) {
         if (!reach.missing().isEmpty()) {
             return "the test finds no table " + reach.missing().get(0) + " with its login to " + service;
         }
@@ -290,7 +290,7 @@ final class SqlStore implements Store {
         return ofAny.isEmpty() ? "" : "it may write any table, and " + ofAny;
     }
 
-    private String firstGap(Stream<TableId> ids) {
+    private String firstGap(Stream<ObjectName> ids) {
         return ids.filter(id -> !isIgnored.test(names.of(id)))
                 .flatMap(id -> tableOf(id).stream()
                         .map(table -> table.gap(column -> isIgnored.test(names.of(id) + "." + column))))
@@ -299,11 +299,11 @@ final class SqlStore implements Store {
                 .orElse("");
     }
 
-    private Optional<SqlTable> tableOf(TableId id) {
+    private Optional<SqlTable> tableOf(ObjectName id) {
         return Optional.ofNullable(tables.get(id));
     }
 
-    private boolean hasChanged(TableId id) {
+    private boolean hasChanged(ObjectName id) {
         return tableOf(id).filter(SqlTable::hasChanged).isPresent();
     }
 
@@ -314,7 +314,7 @@ final class SqlStore implements Store {
         if (open == null || known == null) {
             return;
         }
-        for (Map.Entry<TableId, SqlTable> table : tables.entrySet()) {
+        for (Map.Entry<ObjectName, SqlTable> table : tables.entrySet()) {
             if (table.getValue()
                     .place()
                     .filter(place -> place.old().count() > 0)
@@ -324,7 +324,7 @@ final class SqlStore implements Store {
         }
         for (Services.Kind request : requests) {
             for (SqlName word : SqlName.allIn(request.statement())) {
-                for (TableId id : known.find(word.owner(), word.name(), word.isQuoted())) {
+                for (ObjectName id : known.find(word.owner(), word.name(), word.isQuoted())) {
                     if (tableOf(id).flatMap(SqlTable::place).isEmpty()) {
                         scanOnce(open, id, UsedNumbers.MOST_QUERIED_ROWS, numbers);
                     }
@@ -333,13 +333,13 @@ final class SqlStore implements Store {
         }
     }
 
-    private void scanOnce(TableScanner open, TableId id, int mostRows, UsedNumbers numbers) throws SQLException {
+    private void scanOnce(TableScanner open, ObjectName id, int mostRows, UsedNumbers numbers) throws SQLException {
         List<Object> source = List.of(service, id, mostRows);
         if (numbers.isScanned(source)) {
             return;
         }
         try {
-            TableScanner.Shape shape = open.describe(id, id.table());
+            TableScanner.Shape shape = open.describe(id, id.name());
             Map<String, String> unused = open.scan(id, mostRows, row -> {
                 for (int index = 0; index < row.size(); index++) {
                     if (!shape.times()
@@ -350,7 +350,7 @@ final class SqlStore implements Store {
                 return true;
             });
         } catch (TableScanner.UnreadableException e) {
-            LoggerFactory.getLogger(SqlStore.class).debug("The ids in {} are unknown", id.table(), e);
+            LoggerFactory.getLogger(SqlStore.class).debug("The ids in {} are unknown", id.name(), e);
         }
         numbers.onScanned(source);
     }

@@ -3,9 +3,9 @@ package io.tidemark.chaos.numbered.readers;
 import io.tidemark.chaos.engine.traffic.Timing;
 import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.time.SystemTime;
-import io.tidemark.effects.Table;
-import io.tidemark.effects.TableId;
-import io.tidemark.effects.TableScanner;
+import io.tidemark.tables.ObjectName;
+import io.tidemark.tables.Table;
+import io.tidemark.tables.TableScanner;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
@@ -29,7 +29,7 @@ final class SqlTable {
     private static final long LEAST_ROOM = 1 << 20;
 
     private final Supplier<HeldTable> holders;
-    private final TableId id;
+    private final ObjectName id;
     private final String name;
     private Pace pace = new Pace();
     private HeldTable held;
@@ -49,7 +49,7 @@ final class SqlTable {
     /** Why the last reading has failed; empty if it has not. */
     private String failure = "";
 
-    SqlTable(Supplier<HeldTable> holders, TableId id, String name, boolean isNewlyRead) {
+    SqlTable(Supplier<HeldTable> holders, ObjectName id, String name, boolean isNewlyRead) {
         this.holders = holders;
         this.id = id;
         this.name = name;

@@ -1,7 +1,7 @@
 package io.tidemark.chaos.numbered.readers;
 
-import io.tidemark.effects.TableId;
-import io.tidemark.effects.TableScanner;
+import io.tidemark.tables.ObjectName;
+import io.tidemark.tables.TableScanner;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -18,12 +18,12 @@ import java.util.stream.Collectors;
  * so does the default of a column that calls a function. It looks only during the baseline, because reading all tables takes time.
  */
 final class Survey {
-    private final Function<TableId, SqlTable> open;
-    private final Map<TableId, SqlTable> unchanged = new HashMap<>();
-    private final Map<TableId, SqlTable> found = new LinkedHashMap<>();
+    private final Function<ObjectName, SqlTable> open;
+    private final Map<ObjectName, SqlTable> unchanged = new HashMap<>();
+    private final Map<ObjectName, SqlTable> found = new LinkedHashMap<>();
 
     /** The tables that the test writes, or somebody else. */
-    private final Set<TableId> foreign = new HashSet<>();
+    private final Set<ObjectName> foreign = new HashSet<>();
 
     /** The occasions on which a database is read. */
     enum Occasion {
@@ -42,16 +42,16 @@ final class Survey {
         Set<String> writtenByOthers();
     }
 
-    Survey(Function<TableId, SqlTable> open) {
+    Survey(Function<ObjectName, SqlTable> open) {
         this.open = open;
     }
 
     /** @param room the memory that the tables may take, if they are held whole */
-    void read(TableScanner scanner, Collection<TableId> unnamed, long changes, Occasion occasion, long room)
+    void read(TableScanner scanner, Collection<ObjectName> unnamed, long changes, Occasion occasion, long room)
             throws SQLException {
         long rest = room
                 - unchanged.values().stream().mapToLong(SqlTable::heldBytes).sum();
-        for (TableId id : unnamed) {
+        for (ObjectName id : unnamed) {
             if (found.containsKey(id) || foreign.contains(id)) {
                 continue;
             }
@@ -71,17 +71,17 @@ final class Survey {
     }
 
     /** Returns the tables that it has given up, because somebody else writes them. */
-    Set<TableId> foreign() {
+    Set<ObjectName> foreign() {
         return Set.copyOf(foreign);
     }
 
-    boolean hasFound(TableId id) {
+    boolean hasFound(ObjectName id) {
         return found.containsKey(id);
     }
 
     /** Stops looking for tables whose writer is known now. Returns those of them that it had found. */
-    Set<TableId> release(Predicate<TableId> hasWriter) {
-        Set<TableId> released = found.keySet().stream().filter(hasWriter).collect(Collectors.toSet());
+    Set<ObjectName> release(Predicate<ObjectName> hasWriter) {
+        Set<ObjectName> released = found.keySet().stream().filter(hasWriter).collect(Collectors.toSet());
         found.keySet().removeAll(released);
         unchanged.keySet().removeIf(hasWriter);
         foreign.removeIf(hasWriter);
@@ -89,7 +89,7 @@ final class Survey {
     }
 
     /** Returns the tables that the application seems to write. In the baseline, it gives up one that has changed without a statement. */
-    Map<TableId, SqlTable> found(Occasion occasion) {
+    Map<ObjectName, SqlTable> found(Occasion occasion) {
         if (occasion == Occasion.AFTER_BASELINE) {
             unchanged.clear();
         } else {

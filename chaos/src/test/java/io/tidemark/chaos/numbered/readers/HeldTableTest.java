@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.chaos.judge.effects.Effect;
 import io.tidemark.chaos.judge.effects.OldRows;
 import io.tidemark.chaos.judge.effects.Place;
-import io.tidemark.effects.Table;
+import io.tidemark.tables.Table;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;

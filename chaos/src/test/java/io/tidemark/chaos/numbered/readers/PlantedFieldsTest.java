@@ -17,7 +17,7 @@ import io.tidemark.chaos.numbered.twins.Deviation;
 import io.tidemark.chaos.numbered.twins.Rounds;
 import io.tidemark.chaos.numbered.twins.Sample;
 import io.tidemark.chaos.numbered.twins.Snapshot;
-import io.tidemark.effects.Table;
+import io.tidemark.tables.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

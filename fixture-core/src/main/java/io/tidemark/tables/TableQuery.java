@@ -1,10 +1,9 @@
-package io.tidemark.effects;
+package io.tidemark.tables;
 
-import io.tidemark.effects.Table.Column;
+import io.tidemark.tables.Table.Column;
 import java.sql.Blob;
 import java.sql.Clob;
 import java.sql.Connection;
-import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -31,7 +30,6 @@ final class TableQuery {
     private static final int CELL_BYTES = 50;
     private static final int CELLS_OF_A_FETCH = 2_000;
     private static final int LONGEST_LOB = 1 << 20;
-    private static final int DATE_LENGTH = 10;
     private static final String LARGE_OBJECTS = "refers to large objects";
 
     private static final Set<Integer> NUMBERS = Set.of(
@@ -59,9 +57,10 @@ final class TableQuery {
     private static final Set<Integer> TIMES =
             Set.of(Types.DATE, Types.TIME, Types.TIMESTAMP, Types.TIME_WITH_TIMEZONE, Types.TIMESTAMP_WITH_TIMEZONE);
 
+    private final BorrowedConnection borrowed;
     private final Connection connection;
     private final SqlProduct product;
-    private final TableId id;
+    private final ObjectName id;
     private final boolean readsTimes;
     private final List<Selected> selected = new ArrayList<>();
     private List<String> keyColumns = List.of();
@@ -84,15 +83,12 @@ final class TableQuery {
     private record Selected(Column column, String expression, Form form, boolean isFloat) {}
 
     /** @param readsTimes false to leave out dates and times that are no part of the primary key */
-    TableQuery(Connection connection, SqlProduct product, TableId id, boolean readsTimes) {
-        this.connection = connection;
+    TableQuery(BorrowedConnection borrowed, SqlProduct product, ObjectName id, boolean readsTimes) {
+        this.borrowed = borrowed;
+        this.connection = borrowed.jdbc();
         this.product = product;
         this.id = id;
         this.readsTimes = readsTimes;
-    }
-
-    TableId id() {
-        return id;
     }
 
     /** Looks at the columns. Only if they are new does it ask for more, which costs a driver several queries. */
@@ -126,7 +122,7 @@ final class TableQuery {
         try (PreparedStatement statement = connection.prepareStatement("SELECT 1 FROM INFORMATION_SCHEMA.COLUMNS"
                 + " WHERE TABLE_SCHEMA = ? AND TABLE_NAME = ? AND CHARACTER_SET_NAME NOT LIKE 'utf8%'")) {
             statement.setString(1, id.owner());
-            statement.setString(2, id.table());
+            statement.setString(2, id.name());
             try (ResultSet found = statement.executeQuery()) {
                 return found.next();
             }
@@ -134,18 +130,15 @@ final class TableQuery {
     }
 
     TableScanner.Shape shape(String name) {
-        Set<String> times = selected.stream()
-                .filter(one -> one.form() == Form.TIME)
-                .map(one -> one.column().name())
-                .collect(Collectors.toSet());
         return new TableScanner.Shape(
                 tableOf(name, List.of()),
-                times,
+                namesOf(one -> one.form() == Form.TIME),
                 hasLegacyCharacterSet,
-                selected.stream()
-                        .filter(Selected::isFloat)
-                        .map(one -> one.column().name())
-                        .collect(Collectors.toSet()));
+                namesOf(Selected::isFloat));
+    }
+
+    private Set<String> namesOf(Predicate<Selected> test) {
+        return selected.stream().filter(test).map(one -> one.column().name()).collect(Collectors.toSet());
     }
 
     private Table tableOf(String name, List<List<String>> rows) {
@@ -154,7 +147,7 @@ final class TableQuery {
 
     private List<String> primaryKey() throws SQLException {
         Map<Integer, String> byPosition = new TreeMap<>();
-        try (ResultSet keys = connection.getMetaData().getPrimaryKeys(id.catalog(), id.schema(), id.table())) {
+        try (ResultSet keys = connection.getMetaData().getPrimaryKeys(id.catalog(), id.schema(), id.name())) {
             while (keys.next()) {
                 byPosition.put(keys.getInt("KEY_SEQ"), keys.getString("COLUMN_NAME"));
             }
@@ -171,7 +164,7 @@ final class TableQuery {
                 NUMBERS.contains(type) && !typeName.equals("money"),
                 all.isAutoIncrement(index) || form == Form.REFERENCE,
                 !NUMBERS.contains(type) && !TEXTS.contains(type) && !TIMES.contains(type));
-        String quoted = quoted(all.getColumnLabel(index));
+        String quoted = quotedForSession(all.getColumnLabel(index));
         boolean areBits = product == SqlProduct.MYSQL && (type == Types.BIT || type == Types.BOOLEAN);
         return new Selected(
                 column,
@@ -224,9 +217,7 @@ final class TableQuery {
                 ? "1"
                 : String.join(", ", selected.stream().map(Selected::expression).toList());
         try (Statement statement = statement(seconds)) {
-            // Without it, a driver has all rows in memory before the first one is counted.
-            boolean isConnectorJ = connection.getMetaData().getDriverName().startsWith("MySQL");
-            statement.setFetchSize(isConnectorJ ? Integer.MIN_VALUE : Math.max(1, CELLS_OF_A_FETCH / width()));
+            borrowed.fetchInParts(statement, CELLS_OF_A_FETCH / width());
             try (ResultSet found = statement.executeQuery("SELECT " + list + from() + product.limit(mostRows))) {
                 while (found.next()) {
                     String[] row = new String[selected.size()];
@@ -257,14 +248,15 @@ final class TableQuery {
 
     private String cell(ResultSet row, int index, Selected column, Map<String, String> gaps) throws SQLException {
         return switch (column.form()) {
-            case TEXT -> Fields.cut(Objects.requireNonNullElse(row.getString(index), ""), Table.LONGEST_CELL);
-            case TIME -> isoTime(Objects.requireNonNullElse(row.getString(index), ""));
+            case TEXT -> ValueText.cut(Objects.requireNonNullElse(row.getString(index), ""), Table.LONGEST_CELL);
+            case TIME -> ValueText.isoTime(Objects.requireNonNullElse(row.getString(index), ""));
             case BYTES -> Table.cellOf(Objects.requireNonNullElse(row.getBytes(index), new byte[0]));
             case CLOB -> {
                 Clob text = row.getClob(index);
                 yield text == null
                         ? ""
-                        : Fields.cut(text.getSubString(1, readable(text.length(), column, gaps)), Table.LONGEST_CELL);
+                        : ValueText.cut(
+                                text.getSubString(1, readable(text.length(), column, gaps)), Table.LONGEST_CELL);
             }
             case BLOB -> {
                 Blob bytes = row.getBlob(index);
@@ -275,16 +267,6 @@ final class TableQuery {
                 yield Objects.requireNonNullElse(row.getString(index), "");
             }
         };
-    }
-
-    /** SQL has a space between the date and the time, and may leave out the minutes of an offset. */
-    private static String isoTime(String sql) {
-        int length = sql.length();
-        String text = length > DATE_LENGTH && sql.charAt(DATE_LENGTH) == ' '
-                ? sql.substring(0, DATE_LENGTH) + 'T' + sql.substring(DATE_LENGTH + 1)
-                : sql;
-        boolean endsWithHours = text.indexOf(':') > 0 && length > 3 && "+-".indexOf(text.charAt(length - 3)) >= 0;
-        return endsWithHours ? text + ":00" : text;
     }
 
     private int readable(long length, Selected column, Map<String, String> gaps) {
@@ -304,13 +286,13 @@ final class TableQuery {
     }
 
     private String from() throws SQLException {
-        return " FROM " + (id.owner().isEmpty() ? "" : quoted(id.owner()) + ".") + quoted(id.table());
+        return " FROM " + (id.owner().isEmpty() ? "" : quotedForSession(id.owner()) + ".")
+                + quotedForSession(id.name());
     }
 
-    private String quoted(String identifier) throws SQLException {
-        DatabaseMetaData metadata = connection.getMetaData();
-        String quote = metadata.getIdentifierQuoteString();
-        return quote + identifier.replace(quote, quote + quote) + quote;
+    /** These readers leave the mode of a session as it is, so they ask the driver, which may follow MySQL's {@code ANSI_QUOTES}. */
+    private String quotedForSession(String identifier) throws SQLException {
+        return SqlProduct.quoted(identifier, connection.getMetaData().getIdentifierQuoteString());
     }
 
     static String lowerCase(String identifier) {

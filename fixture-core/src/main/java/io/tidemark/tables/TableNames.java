@@ -1,4 +1,4 @@
-package io.tidemark.effects;
+package io.tidemark.tables;
 
 import java.util.Collection;
 import java.util.HashMap;
@@ -9,23 +9,23 @@ import java.util.stream.Stream;
 
 /** Names the tables of one database in lower case. A table has its schema in its name only if another one has taken the name. */
 public final class TableNames {
-    private final Map<TableId, String> names = new HashMap<>();
+    private final Map<ObjectName, String> names = new HashMap<>();
     private final Set<String> taken = new HashSet<>();
 
-    public String of(TableId id) {
+    public String of(ObjectName id) {
         return names.computeIfAbsent(id, first -> {
-            String name = Stream.of(id.table(), id.owner() + "." + id.table())
+            String name = Stream.of(id.name(), id.owner() + "." + id.name())
                     .map(TableQuery::lowerCase)
                     .filter(free -> !taken.contains(free))
                     .findFirst()
-                    .orElse("\"" + id.owner() + "\".\"" + id.table() + "\"");
+                    .orElse("\"" + id.owner() + "\".\"" + id.name() + "\"");
             taken.add(name);
             return name;
         });
     }
 
     /** Frees the names of all other tables. */
-    void retain(Collection<TableId> ids) {
+    void retain(Collection<ObjectName> ids) {
         names.keySet().retainAll(ids);
         taken.retainAll(Set.copyOf(names.values()));
     }

@@ -1,10 +1,7 @@
-package io.tidemark.effects;
+package io.tidemark.tables;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 
 /** What JDBC's metadata does not tell, or only table by table. Each row begins with a schema and a name. */
@@ -24,26 +21,19 @@ enum CatalogQuery {
     private static final String RELATIONS =
             "SELECT n.nspname, c.relname FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace WHERE ";
 
+    /** MySQL's {@code information_schema} has only system views, so the type of a table leaves it out. */
+    private static final String SYSTEM_SCHEMAS_WITH_TABLES = "('mysql', 'sys', 'performance_schema')";
+
     List<List<String>> run(Connection connection, SqlProduct product) throws SQLException {
         String sql = product == SqlProduct.POSTGRESQL ? ofPostgres() : ofStandard(product == SqlProduct.MYSQL);
-        List<List<String>> rows = new ArrayList<>();
         if (sql.isEmpty()) {
-            return rows;
+            return List.of();
         }
-        try (Statement statement = connection.createStatement();
-                ResultSet found = statement.executeQuery(sql)) {
-            int width = found.getMetaData().getColumnCount();
-            while (found.next()) {
-                List<String> row = new ArrayList<>();
-                while (row.size() < width) {
-                    row.add(String.valueOf(found.getString(row.size() + 1)));
-                }
-                rows.add(row);
-            }
+        try {
+            return BorrowedConnection.rowsOf(connection.createStatement(), sql);
         } finally {
             connection.rollback();
         }
-        return rows;
     }
 
     private String ofPostgres() {
@@ -56,7 +46,7 @@ enum CatalogQuery {
                         + (this == CASCADING_DELETES ? "confdeltype" : "confupdtype") + " IN ('c', 'n', 'd'))";
             case ROUTINES ->
                 "SELECT n.nspname, p.proname FROM pg_proc p JOIN pg_namespace n ON n.oid = p.pronamespace"
-                        + " WHERE p.provolatile = 'v' AND n.nspname NOT IN ('pg_catalog', 'information_schema')";
+                        + " WHERE p.provolatile = 'v' AND n.nspname NOT IN " + SqlProduct.POSTGRESQL.systemSchemas();
             case FURTHER_TABLES -> RELATIONS + "c.relkind = 'p' ORDER BY 1, 2";
             case PARTITIONS ->
                 "WITH RECURSIVE tree(part, top) AS (SELECT oid, oid FROM pg_class WHERE relkind = 'p' AND NOT"
@@ -85,8 +75,8 @@ enum CatalogQuery {
             case FURTHER_TABLES ->
                 isMySql
                         ? "SELECT TABLE_SCHEMA, TABLE_NAME FROM INFORMATION_SCHEMA.TABLES"
-                                + " WHERE TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED')"
-                                + " AND TABLE_SCHEMA NOT IN ('mysql', 'sys', 'performance_schema') ORDER BY 1, 2"
+                                + " WHERE TABLE_TYPE IN " + SqlProduct.MYSQL_TABLE_TYPES
+                                + " AND TABLE_SCHEMA NOT IN " + SYSTEM_SCHEMAS_WITH_TABLES + " ORDER BY 1, 2"
                         : "";
             case PARTITIONS -> "";
         };

@@ -1,11 +1,13 @@
-package io.tidemark.effects;
+package io.tidemark.tables;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -20,10 +22,10 @@ public final class TableScanner implements AutoCloseable {
     /** The longest time for one table. */
     public static final int SCAN_SECONDS = 60;
 
-    private final Connection connection;
+    private final BorrowedConnection borrowed;
     private final SqlProduct product;
-    private final ReadingSession session;
-    private final Map<TableId, TableQuery> queries = new HashMap<>();
+    private final boolean readsTimes;
+    private final Map<ObjectName, TableQuery> queries = new HashMap<>();
 
     /**
      * The columns of a table.
@@ -44,30 +46,38 @@ public final class TableScanner implements AutoCloseable {
         }
     }
 
-    private interface Work<T> {
+    interface Work<T> {
         T on(TableQuery query) throws SQLException;
     }
 
-    private TableScanner(Connection connection, SqlProduct product) throws SQLException {
-        this.connection = connection;
+    /** @param readsTimes false to leave out dates and times that are no part of the primary key */
+    TableScanner(Connection connection, SqlProduct product, boolean readsTimes) throws SQLException {
+        this.borrowed = new BorrowedConnection(connection, OptionalInt.empty());
         this.product = product;
-        this.session = new ReadingSession(connection);
-        session.begin(SCAN_SECONDS * 1_000);
+        this.readsTimes = readsTimes;
+    }
+
+    void begin(int timeoutMs) throws SQLException {
+        borrowed.begin(timeoutMs);
     }
 
     /** Takes the connection until it is closed. Returns nothing if reading this kind of database could block its writers. */
     public static Optional<TableScanner> on(Connection connection) throws SQLException {
-        SqlProduct product = SqlProduct.named(connection.getMetaData().getDatabaseProductName())
-                .orElse(null);
-        return product == null ? Optional.empty() : Optional.of(new TableScanner(connection, product));
+        SqlProduct product = SqlProduct.of(connection).orElse(null);
+        if (product == null) {
+            return Optional.empty();
+        }
+        TableScanner scanner = new TableScanner(connection, product, true);
+        scanner.begin(SCAN_SECONDS * 1_000);
+        return Optional.of(scanner);
     }
 
     public Catalog catalog() throws SQLException {
-        return new Catalog(connection, product);
+        return new Catalog(borrowed, product);
     }
 
     /** Returns the columns as they are now. It fails soon if the table is locked. */
-    public Shape describe(TableId id, String name) throws SQLException, UnreadableException {
+    public Shape describe(ObjectName id, String name) throws SQLException, UnreadableException {
         return run(id, query -> {
             query.describe();
             return query.shape(name);
@@ -75,7 +85,7 @@ public final class TableScanner implements AutoCloseable {
     }
 
     /** Returns the number of rows, or any greater one than the most if there are more. */
-    public long count(TableId id, int most) throws SQLException, UnreadableException {
+    public long count(ObjectName id, int most) throws SQLException, UnreadableException {
         return run(id, query -> query.count(most, SCAN_SECONDS));
     }
 
@@ -84,29 +94,37 @@ public final class TableScanner implements AutoCloseable {
      *
      * @return why a column was not read in full, by its name
      */
-    public Map<String, String> scan(TableId id, int mostRows, Predicate<List<String>> receiver)
+    public Map<String, String> scan(ObjectName id, int mostRows, Predicate<List<String>> receiver)
             throws SQLException, UnreadableException {
         Map<String, String> gaps = new TreeMap<>();
         boolean unused = run(id, query -> query.scan(mostRows, SCAN_SECONDS, receiver, gaps));
         return gaps;
     }
 
-    private <T> T run(TableId id, Work<T> work) throws SQLException, UnreadableException {
+    /** Forgets the columns of all other tables. */
+    void retain(Collection<ObjectName> ids) {
+        queries.keySet().retainAll(ids);
+    }
+
+    <T> T run(ObjectName id, Work<T> work) throws SQLException, UnreadableException {
         T result;
         try {
-            result = work.on(queries.computeIfAbsent(id, first -> new TableQuery(connection, product, id, true)));
+            result = work.on(queries.computeIfAbsent(id, first -> new TableQuery(borrowed, product, id, readsTimes)));
         } catch (SQLException e) {
-            TableReader.requireValid(connection, e);
-            connection.rollback();
+            borrowed.requireValid(e);
+            borrowed.jdbc().rollback();
             throw new UnreadableException(e);
         }
-        connection.rollback();
+        borrowed.jdbc().rollback();
         return result;
     }
 
-    /** Gives the connection its settings back. The connection stays open. */
+    /** Ends its transaction, and gives the connection its settings back. The connection stays open. */
     @Override
     public void close() throws SQLException {
-        session.end();
+        if (!borrowed.jdbc().isClosed()) {
+            borrowed.jdbc().rollback();
+            borrowed.restoreSettings();
+        }
     }
 }

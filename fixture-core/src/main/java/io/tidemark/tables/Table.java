@@ -1,4 +1,4 @@
-package io.tidemark.effects;
+package io.tidemark.tables;
 
 import java.util.Comparator;
 import java.util.List;
@@ -14,7 +14,7 @@ public record Table(String name, List<Column> columns, List<String> keyColumns, 
     /** A longer value is cut, and ends with a digest of the whole. Most JSON in a cell is shorter, and can be split into fields. */
     static final int LONGEST_CELL = 4_000;
 
-    static final Comparator<List<String>> ROW_ORDER = Table::compare;
+    public static final Comparator<List<String>> ROW_ORDER = Table::compare;
 
     /**
      * A column of a table.
@@ -36,7 +36,7 @@ public record Table(String name, List<Column> columns, List<String> keyColumns, 
 
     /** Returns bytes as the text of a cell. */
     public static String cellOf(byte[] bytes) {
-        return Fields.cut(bytes, LONGEST_CELL);
+        return ValueText.cut(bytes, LONGEST_CELL);
     }
 
     /** Returns 64 bits that differ for different rows, except by a very rare chance. */

@@ -1,9 +1,8 @@
-package io.tidemark.effects;
+package io.tidemark.tables;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -19,41 +18,45 @@ import org.jspecify.annotations.Nullable;
 
 /** The tables of a database at one moment, and the ways in which a write to one of them can reach others. */
 public final class Catalog {
-    private static final Set<String> OF_THE_SYSTEM = Set.of("information_schema", "pg_catalog", "performance_schema");
+    /** JDBC lists only the current database, and a user may have chosen {@code mysql} or {@code sys} as that. */
+    private static final Set<String> NEVER_LISTED = Set.of("information_schema", "pg_catalog", "performance_schema");
 
-    private final boolean isMySql;
+    private final boolean hasDatabasesAsSchemas;
     private final String home;
-    private final List<TableId> plain;
-    private final Set<TableId> amongFirst;
+    private final List<ObjectName> plain;
+    private final Set<ObjectName> amongFirst;
     private final Set<String> views = new HashSet<>();
-    /** By schema and name. */
-    private final Map<List<String>, TableId> all = new LinkedHashMap<>();
+    /** As JDBC names them, by schema and name alone. */
+    private final Map<ObjectName, ObjectName> all = new LinkedHashMap<>();
 
-    private final Map<TableId, TableId> tops = new HashMap<>();
+    private final Map<ObjectName, ObjectName> tops = new HashMap<>();
     /** A query that the database does not understand has no entry. */
     private final Map<CatalogQuery, List<List<String>>> answers = new EnumMap<>(CatalogQuery.class);
 
-    Catalog(Connection connection, SqlProduct product) throws SQLException {
-        isMySql = product == SqlProduct.MYSQL;
-        plain = list(connection, Integer.MAX_VALUE, "TABLE", "BASE TABLE");
+    Catalog(BorrowedConnection borrowed, SqlProduct product) throws SQLException {
+        Connection connection = borrowed.jdbc();
+        hasDatabasesAsSchemas = product.hasDatabasesAsSchemas();
+        plain = list(connection, product, Integer.MAX_VALUE, "TABLE", "BASE TABLE");
         amongFirst = Set.copyOf(plain.subList(0, Math.min(plain.size(), TableReader.MOST_TABLES)));
-        list(connection, Integer.MAX_VALUE, "VIEW").forEach(view -> views.add(TableQuery.lowerCase(view.table())));
-        home = new TableId(connection.getCatalog(), schemaOf(connection), "").owner();
+        list(connection, product, Integer.MAX_VALUE, "VIEW")
+                .forEach(view -> views.add(TableQuery.lowerCase(view.name())));
+        home = new ObjectName(connection.getCatalog(), schemaOf(connection, product), "").owner();
         connection.rollback();
         for (CatalogQuery query : CatalogQuery.values()) {
             try {
                 answers.put(query, query.run(connection, product));
             } catch (SQLException e) {
-                TableReader.requireValid(connection, e);
+                borrowed.requireValid(e);
             }
         }
-        plain.forEach(id -> all.put(List.of(id.owner(), id.table()), id));
+        plain.forEach(id -> all.put(new ObjectName(id.owner(), id.name()), id));
         for (List<String> row : answers.getOrDefault(CatalogQuery.FURTHER_TABLES, List.of())) {
-            all.putIfAbsent(row, new TableId(isMySql ? row.get(0) : null, isMySql ? null : row.get(0), row.get(1)));
+            ObjectName name = ObjectName.at(row, 0);
+            all.putIfAbsent(name, hasDatabasesAsSchemas ? new ObjectName(name.owner(), null, name.name()) : name);
         }
         for (List<String> row : answers.getOrDefault(CatalogQuery.PARTITIONS, List.of())) {
-            TableId part = all.get(row.subList(0, 2));
-            TableId top = all.get(row.subList(2, 4));
+            ObjectName part = all.get(ObjectName.at(row, 0));
+            ObjectName top = all.get(ObjectName.at(row, 2));
             if (part != null && top != null) {
                 tops.put(part, top);
             }
@@ -61,28 +64,27 @@ public final class Catalog {
     }
 
     /** H2 1.4 does not tell the schema of a remote session through JDBC. */
-    private static @Nullable String schemaOf(Connection connection) throws SQLException {
-        if (!connection.getMetaData().getDatabaseProductName().equals("H2")) {
-            return connection.getSchema();
-        }
-        try (Statement statement = connection.createStatement();
-                ResultSet schema = statement.executeQuery("SELECT SCHEMA()")) {
-            return schema.next() ? schema.getString(1) : null;
-        }
+    private static @Nullable String schemaOf(Connection connection, SqlProduct product) throws SQLException {
+        return product == SqlProduct.H2
+                ? BorrowedConnection.rowsOf(connection.createStatement(), "SELECT SCHEMA()")
+                        .get(0)
+                        .get(0)
+                : connection.getSchema();
     }
 
     /** Returns what JDBC lists, with the current schema first. It stops when it has one more than the most. */
-    static List<TableId> list(Connection connection, int most, String... types) throws SQLException {
-        List<TableId> ids = new ArrayList<>();
+    static List<ObjectName> list(Connection connection, SqlProduct product, int most, String... types)
+            throws SQLException {
+        List<ObjectName> ids = new ArrayList<>();
         try (ResultSet found = connection.getMetaData().getTables(connection.getCatalog(), null, "%", types)) {
             while (ids.size() <= most && found.next()) {
-                TableId id = new TableId(
+                ObjectName id = new ObjectName(
                         found.getString("TABLE_CAT"), found.getString("TABLE_SCHEM"), found.getString("TABLE_NAME"));
-                if (!OF_THE_SYSTEM.contains(TableQuery.lowerCase(id.owner()))) {
+                if (!NEVER_LISTED.contains(TableQuery.lowerCase(id.owner()))) {
                     ids.add(id);
                 }
             }
-            String current = schemaOf(connection);
+            String current = schemaOf(connection, product);
             ids.sort(Comparator.comparing(id -> !id.owner().equals(current)));
         } finally {
             connection.rollback();
@@ -91,18 +93,18 @@ public final class Catalog {
     }
 
     /** Returns the tables that JDBC lists, in the order in which they get their names. */
-    public List<TableId> plain() {
+    public List<ObjectName> plain() {
         return plain;
     }
 
     /** Returns true if a {@link TableReader} would list it. */
-    public boolean isAmongFirst(TableId id) {
+    public boolean isAmongFirst(ObjectName id) {
         return amongFirst.contains(id);
     }
 
     /** Returns the tables of this database. A partitioned table stands for its partitions. */
-    public List<TableId> tables() {
-        return isMySql
+    public List<ObjectName> tables() {
+        return hasDatabasesAsSchemas
                 ? plain
                 : all.values().stream().map(this::topOf).distinct().toList();
     }
@@ -114,21 +116,21 @@ public final class Catalog {
      * @param owner empty if the statement names no schema
      * @param isQuoted true if the case of the table's name counts
      */
-    public List<TableId> find(String owner, String table, boolean isQuoted) {
-        List<TableId> found = all.values().stream()
-                .filter(id -> id.table().equalsIgnoreCase(table)
+    public List<ObjectName> find(String owner, String table, boolean isQuoted) {
+        List<ObjectName> found = all.values().stream()
+                .filter(id -> id.name().equalsIgnoreCase(table)
                         && (owner.isEmpty() || id.owner().equalsIgnoreCase(owner)))
                 .toList();
-        if (isQuoted || isMySql) {
-            found = preferring(found, id -> id.table().equals(table));
+        if (isQuoted || hasDatabasesAsSchemas) {
+            found = preferring(found, id -> id.name().equals(table));
         } else {
             found = preferring(
                     found,
-                    id -> id.table().equals(TableQuery.lowerCase(table))
-                            || id.table().chars().noneMatch(Character::isLowerCase));
+                    id -> id.name().equals(TableQuery.lowerCase(table))
+                            || id.name().chars().noneMatch(Character::isLowerCase));
         }
         // The other databases of a server often belong to other tests.
-        return (isMySql ? preferring(found, id -> id.owner().equals(home)) : found)
+        return (hasDatabasesAsSchemas ? preferring(found, id -> id.owner().equals(home)) : found)
                 .stream()
                         .sorted(Comparator.comparing(id -> !id.owner().equals(home)))
                         .map(this::topOf)
@@ -136,11 +138,11 @@ public final class Catalog {
                         .toList();
     }
 
-    private static List<TableId> preferring(List<TableId> ids, Predicate<TableId> test) {
+    private static List<ObjectName> preferring(List<ObjectName> ids, Predicate<ObjectName> test) {
         return ids.stream().anyMatch(test) ? ids.stream().filter(test).toList() : ids;
     }
 
-    private TableId topOf(TableId id) {
+    private ObjectName topOf(ObjectName id) {
         return tops.getOrDefault(id, id);
     }
 
@@ -149,17 +151,17 @@ public final class Catalog {
     }
 
     /** Returns true if a trigger, a rule or a foreign key may carry a write to this table further. */
-    public boolean passesOn(TableId id, boolean updates, boolean deletes) {
+    public boolean passesOn(ObjectName id, boolean updates, boolean deletes) {
         return mayList(CatalogQuery.TRIGGERS, id)
                 || (updates && mayList(CatalogQuery.CASCADING_UPDATES, id))
                 || (deletes && mayList(CatalogQuery.CASCADING_DELETES, id));
     }
 
-    private boolean mayList(CatalogQuery query, TableId id) {
+    private boolean mayList(CatalogQuery query, ObjectName id) {
         List<List<String>> rows = answers.get(query);
         return rows == null
                 || rows.stream()
-                        .flatMap(row -> Stream.ofNullable(all.get(row)))
+                        .flatMap(row -> Stream.ofNullable(all.get(ObjectName.at(row, 0))))
                         .map(this::topOf)
                         .anyMatch(id::equals);
     }

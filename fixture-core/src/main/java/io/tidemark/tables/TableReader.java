@@ -1,10 +1,9 @@
-package io.tidemark.effects;
+package io.tidemark.tables;
 
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,18 +24,17 @@ public final class TableReader implements AutoCloseable {
 
     private static final int MOST_BYTES = 16 << 20;
     private static final int READ_MS = 10_000;
-    private static final int VALIDATION_SECONDS = 2;
 
     /** For so long, the list of tables and their columns is kept, and a table that could not be read is not tried again. */
     private static final long LIST_MS = 500;
 
     private final Connection connection;
     private final int mostRows;
-    private final Map<TableId, TableQuery> queries = new LinkedHashMap<>();
-    private final Map<TableQuery, String> leftOut = new HashMap<>();
+    private final Set<ObjectName> ids = new LinkedHashSet<>();
+    private final Map<ObjectName, String> leftOut = new HashMap<>();
     private final TableNames names = new TableNames();
     private final Set<String> gaps = new LinkedHashSet<>();
-    private @Nullable ReadingSession session;
+    private @Nullable TableScanner scanner;
     private boolean hasMoreTables;
     private long listedNanos;
     private long startNanos;
@@ -60,25 +58,28 @@ public final class TableReader implements AutoCloseable {
     public List<Table> read() throws SQLException {
         gaps.clear();
         startNanos = System.nanoTime();
-        String name = connection.getMetaData().getDatabaseProductName();
-        SqlProduct product = SqlProduct.named(name).orElse(null);
+        SqlProduct product = SqlProduct.of(connection).orElse(null);
         if (product == null) {
-            gaps.add(gapForLocks(name));
+            gaps.add(gapForLocks(connection));
             return List.of();
         }
-        if (session == null) {
-            prepare();
+        TableScanner open = scanner;
+        if (open == null) {
+            open = new TableScanner(connection, product, false);
+            scanner = open;
+            listedNanos = startNanos - TimeUnit.MILLISECONDS.toNanos(LIST_MS);
+            open.begin(READ_MS);
         } else if (msSince(listedNanos) < LIST_MS) {
             int known = leftOut.size();
-            List<Table> tables = readAll(false);
+            List<Table> tables = readAll(open, false);
             if (leftOut.size() == known) {
                 return tables;
             }
             // A table or a column may have been dropped.
             gaps.clear();
         }
-        list(product);
-        return readAll(true);
+        list(open, product);
+        return readAll(open, true);
     }
 
     /** Returns a sentence for each thing that the last {@link #read} has left out. None quotes a value. */
@@ -86,40 +87,35 @@ public final class TableReader implements AutoCloseable {
         return List.copyOf(gaps);
     }
 
-    static String gapForLocks(String product) {
-        return "Rows in " + product + " were not compared, because reading them could block the application.";
+    public static String gapForLocks(Connection connection) throws SQLException {
+        return "Rows in " + connection.getMetaData().getDatabaseProductName()
+                + " were not compared, because reading them could block the application.";
     }
 
-    private void prepare() throws SQLException {
-        ReadingSession opened = new ReadingSession(connection);
-        session = opened;
-        listedNanos = startNanos - TimeUnit.MILLISECONDS.toNanos(LIST_MS);
-        opened.begin(READ_MS);
-    }
-
-    private void list(SqlProduct product) throws SQLException {
-        List<TableId> ids = Catalog.list(connection, MOST_TABLES, "TABLE", "BASE TABLE");
-        hasMoreTables = ids.size() > MOST_TABLES;
-        List<TableId> kept = ids.subList(0, Math.min(ids.size(), MOST_TABLES));
-        queries.keySet().retainAll(kept);
+    private void list(TableScanner open, SqlProduct product) throws SQLException {
+        List<ObjectName> found = Catalog.list(connection, product, MOST_TABLES, "TABLE", "BASE TABLE");
+        hasMoreTables = found.size() > MOST_TABLES;
+        List<ObjectName> kept = found.subList(0, Math.min(found.size(), MOST_TABLES));
+        ids.retainAll(kept);
+        ids.addAll(kept);
+        open.retain(kept);
         names.retain(kept);
-        kept.forEach(id -> queries.computeIfAbsent(id, first -> new TableQuery(connection, product, id, false)));
         leftOut.clear();
         listedNanos = startNanos;
     }
 
-    private List<Table> readAll(boolean describes) throws SQLException {
+    private List<Table> readAll(TableScanner open, boolean describes) throws SQLException {
         List<Table> tables = new ArrayList<>();
         long bytesLeft = MOST_BYTES;
-        queries.keySet().forEach(names::of);
-        for (TableQuery query : queries.values()) {
+        ids.forEach(names::of);
+        for (ObjectName id : ids) {
             Optional<TableQuery.Result> result =
-                    leftOut.containsKey(query) ? Optional.empty() : readOne(query, describes, bytesLeft);
+                    leftOut.containsKey(id) ? Optional.empty() : readOne(open, id, describes, bytesLeft);
             if (result.isPresent()) {
                 tables.add(result.get().table());
                 bytesLeft -= result.get().bytes();
             } else {
-                gaps.add("Table " + names.of(query.id()) + " was not compared, because " + leftOut.get(query) + ".");
+                gaps.add("Table " + names.of(id) + " was not compared, because " + leftOut.get(id) + ".");
             }
         }
         if (hasMoreTables) {
@@ -128,35 +124,26 @@ public final class TableReader implements AutoCloseable {
         return List.copyOf(tables);
     }
 
-    private Optional<TableQuery.Result> readOne(TableQuery query, boolean describes, long bytesLeft)
+    private Optional<TableQuery.Result> readOne(TableScanner open, ObjectName id, boolean describes, long bytesLeft)
             throws SQLException {
         if (!hasTime()) {
-            leftOut.put(query, "reading the database took more than " + READ_MS / 1_000 + " s");
+            leftOut.put(id, "reading the database took more than " + READ_MS / 1_000 + " s");
             return Optional.empty();
         }
-        Optional<TableQuery.Result> result;
         try {
-            if (describes) {
-                query.describe();
-            }
-            result = query.run(names.of(query.id()), mostRows, bytesLeft, this::hasTime, gaps);
+            Optional<TableQuery.Result> result = open.run(id, query -> {
+                if (describes) {
+                    query.describe();
+                }
+                return query.run(names.of(id), mostRows, bytesLeft, this::hasTime, gaps);
+            });
             if (result.isEmpty()) {
-                leftOut.put(query, "it is too large");
+                leftOut.put(id, "it is too large");
             }
-        } catch (SQLException e) {
-            requireValid(connection, e);
-            // The message of a driver may quote a value.
-            leftOut.put(query, "reading it has failed with SQL state " + e.getSQLState());
-            result = Optional.empty();
-        }
-        connection.rollback();
-        return result;
-    }
-
-    /** Throws the failure of a statement if it has cost the connection. */
-    static void requireValid(Connection connection, SQLException failure) throws SQLException {
-        if (!connection.isValid(VALIDATION_SECONDS)) {
-            throw failure;
+            return result;
+        } catch (TableScanner.UnreadableException e) {
+            leftOut.put(id, String.valueOf(e.getMessage()));
+            return Optional.empty();
         }
     }
 
@@ -171,10 +158,10 @@ public final class TableReader implements AutoCloseable {
     /** Ends its transaction, and gives the connection its settings back. The connection stays open. */
     @Override
     public void close() throws SQLException {
-        ReadingSession open = session;
-        session = null;
+        TableScanner open = scanner;
+        scanner = null;
         if (open != null) {
-            open.end();
+            open.close();
         }
     }
 }
