@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Finds the tables that statements write. What it does not understand is opaque. Used for one text. */
 final class SqlWriteParser {
@@ -168,7 +169,7 @@ final class SqlWriteParser {
                 // MySQL's upsert has no SET.
                 int start = sql.skip(update + 1, Set.of("set"));
                 boolean isUpsert = sql.word(update).equals("update");
-                add(sql, 1, isUpsert, false, isUpsert ? columnsOf(assignments(sql, start)) : Set.of());
+                add(sql, 1, isUpsert, false, isUpsert ? certainColumnsOf(assignments(sql, start)) : Set.of());
             }
             case "update" -> readUpdate(sql);
             case "delete" -> readDelete(sql);
@@ -203,7 +204,8 @@ final class SqlWriteParser {
         isOpaque |= tables.isEmpty();
         tables.values().stream()
                 .distinct()
-                .forEach(table -> targets.add(new Target(table, false, true, false, columnsOf(assignments(sql)))));
+                .forEach(table ->
+                        targets.add(new Target(table, false, true, false, certainColumnsOf(assignments(sql)))));
     }
 
     private static List<SqlTokens> assignments(SqlTokens update) {
@@ -215,15 +217,17 @@ final class SqlWriteParser {
     }
 
     /** Returns none unless each assignment begins with one column, and the FROM that ends them is not that of IS DISTINCT FROM. */
+    private static Set<String> certainColumnsOf(List<SqlTokens> assignments) {
+        boolean areClear = assignments.stream()
+                .allMatch(one -> one.isName(0) && !one.word(one.size() - 1).equals("distinct"));
+        return areClear ? columnsOf(assignments) : Set.of();
+    }
+
     private static Set<String> columnsOf(List<SqlTokens> assignments) {
-        Set<String> columns = new HashSet<>();
-        for (SqlTokens one : assignments) {
-            if (!one.isName(0) || one.word(one.size() - 1).equals("distinct")) {
-                return Set.of();
-            }
-            columns.add(one.qualified(0).inLowerCase());
-        }
-        return columns;
+        return assignments.stream()
+                .filter(one -> one.isName(0))
+                .map(one -> one.qualified(0).inLowerCase())
+                .collect(Collectors.toSet());
     }
 
     /** MySQL names the tables to delete from by their aliases, before FROM or before USING. */
@@ -271,9 +275,7 @@ final class SqlWriteParser {
     }
 
     private void readColumns(SqlTokens update) {
-        assignments(update).stream()
-                .filter(one -> one.isName(0))
-                .forEach(one -> set.add(one.qualified(0).inLowerCase()));
+        set.addAll(columnsOf(assignments(update)));
         int start = update.find(1, Set.of("where")) + 1;
         readCondition(update.part(start, update.find(start, AFTER_TABLES)));
         compared.retainAll(set);
