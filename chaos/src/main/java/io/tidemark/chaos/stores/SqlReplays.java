@@ -9,7 +9,6 @@ import io.tidemark.chaos.stores.SqlReach.Verb;
 import io.tidemark.tables.ObjectName;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +37,7 @@ final class SqlReplays implements StoreReplays<SqlState> {
     private final SavedStores.Terms terms;
     private final SqlScope scope;
     private final SqlCounters counters;
+    private final WayBack wayBack;
     private final RowCounts counts = new RowCounts();
     private final Set<List<String>> rowsOfTest;
     /** The statements whose tables are prepared. */
@@ -45,24 +45,11 @@ final class SqlReplays implements StoreReplays<SqlState> {
     /** The databases of MySQL that a connection may have as its current one. */
     private final Set<String> usedDatabases = ConcurrentHashMap.newKeySet();
 
-    /** The tables whose way back from the target is proven. */
-    private final Set<String> rehearsed = new HashSet<>();
-
     private SqlLinks links;
     private SqlState target;
     /** Each table as the test or its last undo has left it. */
     private SqlState left;
 
-    private SqlReach proven = SqlReach.NONE;
-
-    /**
-     * The writes of the statements that the test's own run may not have had, such as those after a fault. The other statements are known
-     * to leave a table as it is if the test has, so its way back need not be rehearsed.
-     */
-    private SqlReach unlikeTheTest = SqlReach.NONE;
-
-    private SqlReach rehearsedOnAnyRow = SqlReach.NONE;
-    private boolean repeatsTheTest;
     private boolean hasApplicationEnded;
     private volatile boolean hasNewDefinitions;
     private volatile boolean keepsSnapshots;
@@ -85,6 +72,7 @@ final class SqlReplays implements StoreReplays<SqlState> {
         this.left = store.end();
         this.counters = new SqlCounters(session);
         this.links = session.retrying("Reading the triggers of", () -> new SqlLinks(session));
+        this.wayBack = new WayBack(store, scope, () -> links, terms.waived());
         keepsSnapshots = session.retrying("Reading", session::keepsSnapshotsByDefault);
         usedDatabases.add(links.home);
         if (ownRun.stream()
@@ -97,7 +85,7 @@ final class SqlReplays implements StoreReplays<SqlState> {
     @Override
     public void restore(SqlState next) {
         if (!next.equals(target)) {
-            rehearsed.clear();
+            wayBack.onNewTarget();
         }
         target = next;
         prepare(SqlReach.NONE, scope::has);
@@ -146,10 +134,8 @@ final class SqlReplays implements StoreReplays<SqlState> {
             prepareWhileRunning(SqlReach.NONE);
         }
         SqlReach reach = reachOf(statement);
-        if (!repeatsTheTest) {
-            unlikeTheTest = unlikeTheTest.and(reach.writes());
-        }
-        if (!proven.and(reach).equals(proven) || !rehearsedOnAnyRow.equals(unlikeTheTest)) {
+        wayBack.onStatement(reach);
+        if (!wayBack.isProvenFor(reach)) {
             prepareWhileRunning(reach);
         }
         if (admitted.size() < MOST_STATEMENTS) {
@@ -203,25 +189,16 @@ final class SqlReplays implements StoreReplays<SqlState> {
 
                     scope.add(more, links.foreignKeys);
                     requireNoOtherWriter(found);
-                    WayBack wayBack = new WayBack(session, store.reader, links, store::end, terms.waived());
-                    SqlState now = proven.equals(scope.reach()) ? found : proveNewWrites(found, wayBack);
-                    rehearseOnAnyRow(now, wayBack);
-                    Set<String> differing = RowChange.tablesOf(store.end().changesTo(target));
-                    differing.removeIf(isDue.negate());
-                    if (!rehearsed.containsAll(differing)) {
-                        wayBack.rehearse(now, target, isDue);
-                        rehearsed.addAll(differing);
-                    }
+                    SqlState now = wayBack.isScopeProven() ? found : proveNewWrites(found);
+                    wayBack.rehearse(now, target, isDue);
                     return wayBack.undo(now, target, isDue);
                 },
                 isDue);
-
-        proven = scope.reach();
-        rehearsedOnAnyRow = unlikeTheTest;
+        wayBack.onProven();
     }
 
     /** Returns the state with the tables that it has had to save for that. */
-    private SqlState proveNewWrites(SqlState found, WayBack wayBack) throws SQLException {
+    private SqlState proveNewWrites(SqlState found) throws SQLException {
         SqlReach withUndo = scope.withUndo(links);
         UnaryOperator<SqlState> amendment = store.saveToo(links.elsewhere(withUndo));
         left = amendment.apply(left);
@@ -230,18 +207,6 @@ final class SqlReplays implements StoreReplays<SqlState> {
         wayBack.requireSaved(scope.reach());
         counters.saveReached(links, withUndo);
         return now;
-    }
-
-    private void rehearseOnAnyRow(SqlState now, WayBack wayBack) throws SQLException {
-        for (String table : now.tables().keySet()) {
-            ObjectName name = store.nameOf(table);
-            for (Verb verb : unlikeTheTest.writesOn(name)) {
-                if (!scope.changedByTest().contains(name)
-                        && !rehearsedOnAnyRow.writesOn(name).contains(verb)) {
-                    wayBack.rehearseOnAnyRow(now, table, verb);
-                }
-            }
-        }
     }
 
     /**
@@ -341,12 +306,12 @@ final class SqlReplays implements StoreReplays<SqlState> {
 
     @Override
     public void onInputWithoutFault() {
-        repeatsTheTest = true;
+        wayBack.onInput(WayBack.Input.AS_IN_THE_TEST);
     }
 
     @Override
     public void onApplicationEnded() {
-        repeatsTheTest = false;
+        wayBack.onInput(WayBack.Input.ANY);
         others.onApplicationEnded();
         hasApplicationEnded = true;
     }
@@ -383,7 +348,7 @@ final class SqlReplays implements StoreReplays<SqlState> {
                 if (!old.and(reach).equals(old)) {
                     counts.onRequest(reach).accept(Witness.UNCOUNTED);
                     scope.add(reach, links.foreignKeys);
-                    unlikeTheTest = unlikeTheTest.and(reach.writes());
+                    wayBack.onUnlikeTheTest(reach);
                 }
                 return old.and(reach);
             });
@@ -393,11 +358,6 @@ final class SqlReplays implements StoreReplays<SqlState> {
     private OtherWrites otherWrites(SqlState now) throws SQLException {
         followNewDefinitions();
         return OtherWrites.among(left.changesTo(now), store::nameOf, scope, others, counts, terms.waived());
-    }
-
-    private boolean wasWriteLetThrough(String table) {
-        ObjectName name = store.nameOf(table);
-        return !proven.writesOn(name).isEmpty() || (proven.isOpaque() && links.mayBeWritten(name));
     }
 
     @Override
@@ -431,7 +391,7 @@ final class SqlReplays implements StoreReplays<SqlState> {
                 store.reader.tables().values().stream().map(SqlShape::name).collect(Collectors.toSet());
         Set<ObjectName> differing = Stream.concat(
                         RowChange.tablesOf(differences).stream(),
-                        last.unread().keySet().stream().filter(this::wasWriteLetThrough))
+                        last.unread().keySet().stream().filter(wayBack::wasWriteLetThrough))
                 .map(store::nameOf)
                 .collect(Collectors.toSet());
         links.codeOfRoutinesAndTriggers().forEach(counters::onSql);

@@ -6,6 +6,7 @@ import io.tidemark.tables.ObjectName;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,25 +19,44 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Proves that writes can be undone, before they happen. It works in the open transaction, and rolls back all that it writes. */
+/** Proves that writes can be undone, before they happen, and keeps what is proven. It works in the open transaction. */
 final class WayBack {
     static final String NO_TRANSACTIONS = "its engine has no transactions. Use InnoDB";
 
+    private final SqlDatabase store;
     private final SqlSession session;
     private final SqlReader reader;
-    private final SqlLinks links;
-    private final Supplier<SqlState> end;
+    private final SqlScope scope;
+    private final Supplier<SqlLinks> currentLinks;
     private final Set<String> waived;
+    /** The tables whose way back from the target is proven. */
+    private final Set<String> rehearsed = new HashSet<>();
 
     /**
-     * @param end as the test has left the database
-     * @param waived the places that the test does not want to have checked
+     * The writes of the statements that the test's own run may not have had, such as those after a fault. The other statements are known
+     * to leave a table as it is if the test has, so its way back need not be rehearsed.
      */
-    WayBack(SqlSession session, SqlReader reader, SqlLinks links, Supplier<SqlState> end, Set<String> waived) {
-        this.session = session;
-        this.reader = reader;
-        this.links = links;
-        this.end = end;
+    private SqlReach unlikeTheTest = SqlReach.NONE;
+
+    private Proof proof = new Proof(SqlReach.NONE, SqlReach.NONE);
+    private Input input = Input.ANY;
+
+    /** What the application works on. */
+    enum Input {
+        AS_IN_THE_TEST,
+        ANY
+    }
+
+    /** What the last committed preparation has covered: the reach of the scope, and the writes that were rehearsed on any row. */
+    private record Proof(SqlReach reach, SqlReach onAnyRow) {}
+
+    /** @param waived the places that the test does not want to have checked */
+    WayBack(SqlDatabase store, SqlScope scope, Supplier<SqlLinks> currentLinks, Set<String> waived) {
+        this.store = store;
+        this.session = store.session;
+        this.reader = store.reader;
+        this.scope = scope;
+        this.currentLinks = currentLinks;
         this.waived = waived;
     }
 
@@ -50,11 +70,50 @@ final class WayBack {
         }
     }
 
+    void onInput(Input next) {
+        input = next;
+    }
+
+    void onStatement(SqlReach reach) {
+        if (input == Input.ANY) {
+            onUnlikeTheTest(reach);
+        }
+    }
+
+    void onUnlikeTheTest(SqlReach reach) {
+        unlikeTheTest = unlikeTheTest.and(reach.writes());
+    }
+
+    void onNewTarget() {
+        rehearsed.clear();
+    }
+
+    /** The transaction that has rehearsed is committed. */
+    void onProven() {
+        proof = new Proof(scope.reach(), unlikeTheTest);
+    }
+
+    boolean isProvenFor(SqlReach reach) {
+        return proof.reach().and(reach).equals(proof.reach())
+                && proof.onAnyRow().equals(unlikeTheTest);
+    }
+
+    boolean isScopeProven() {
+        return proof.reach().equals(scope.reach());
+    }
+
+    boolean wasWriteLetThrough(String table) {
+        ObjectName name = store.nameOf(table);
+        return !proof.reach().writesOn(name).isEmpty()
+                || (proof.reach().isOpaque() && currentLinks.get().mayBeWritten(name));
+    }
+
     /** Refuses writes to what is not saved. A test may waive a table that only gets new rows, because that loses none. */
     void requireSaved(SqlReach reach) {
+        SqlLinks links = currentLinks.get();
         reader.tables().forEach((table, shape) -> {
             Set<Verb> writes = reach.writesOn(shape.name());
-            String whyUnread = end.get().unread().get(table);
+            String whyUnread = store.end().unread().get(table);
             boolean isHarmless = waived.contains(table)
                     ? Set.of(Verb.INSERT).containsAll(writes)
                     : writes.isEmpty() && !(reach.isOpaque() && links.mayBeWritten(shape.name()));
@@ -102,14 +161,29 @@ final class WayBack {
         }
     }
 
-    /** Goes to the target, and from there to the end of the test. */
+    /** Tries the undos that have not been tried yet, and rolls back all that it writes. */
     void rehearse(SqlState now, SqlState target, Predicate<String> tables) throws SQLException {
-        Savepoint start = session.connection().setSavepoint();
-        undo(undo(now, target, tables), end.get(), tables);
-        session.connection().rollback(start);
+        for (String table : now.tables().keySet()) {
+            ObjectName name = store.nameOf(table);
+            for (Verb verb : unlikeTheTest.writesOn(name)) {
+                if (!scope.changedByTest().contains(name)
+                        && !proof.onAnyRow().writesOn(name).contains(verb)) {
+                    rehearseOnAnyRow(now, table, verb);
+                }
+            }
+        }
+        Set<String> differing = RowChange.tablesOf(store.end().changesTo(target));
+        differing.removeIf(tables.negate());
+        if (!rehearsed.containsAll(differing)) {
+            Savepoint start = session.connection().setSavepoint();
+            // It goes to the target, and from there to the end of the test.
+            undo(undo(now, target, tables), store.end(), tables);
+            session.connection().rollback(start);
+            rehearsed.addAll(differing);
+        }
     }
 
-    /** Brings some tables to a target. Unlike the other methods, it does not roll back. */
+    /** Brings some tables to a target. Unlike a rehearsal, it does not roll back. */
     SqlState undo(SqlState now, SqlState target, Predicate<String> tables) throws SQLException {
         SqlState wanted = now.with(target, tables);
         now.changesTo(wanted).stream()
@@ -118,7 +192,8 @@ final class WayBack {
                         edit.before() == null ? Verb.INSERT : edit.after() == null ? Verb.DELETE : Verb.UPDATE,
                         edit.updatedColumns()))
                 .distinct()
-                .forEach(write -> requireSaved(links.ofWrite(write.table(), write.verb(), write.columns())));
+                .forEach(write ->
+                        requireSaved(currentLinks.get().ofWrite(write.table(), write.verb(), write.columns())));
         try {
             return new SqlUndo(session, reader, now, wanted, Set.of()).run();
         } catch (SqlUndo.Stuck e) {
@@ -127,7 +202,8 @@ final class WayBack {
     }
 
     /** Tries the undo of a write to a table that the test has not changed, on one of its rows or on one that it makes up. */
-    void rehearseOnAnyRow(SqlState now, String table, Verb verb) throws SQLException {
+    private void rehearseOnAnyRow(SqlState now, String table, Verb verb) throws SQLException {
+        SqlLinks links = currentLinks.get();
         SqlShape shape = now.shapeOf(table);
         SqlDialect dialect = session.dialect();
         RowStatements sql = new RowStatements(dialect);

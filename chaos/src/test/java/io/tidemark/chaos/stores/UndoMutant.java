@@ -8,7 +8,7 @@ enum UndoMutant {
     TRIGGER_REACHES_ALL_TABLES("SqlLinks", "isOpaque |= code.isEmpty();", "isOpaque = true;", "POSTGRES", 14),
     TABLE_WITH_HIDDEN_ROWS_IS_WRITTEN("WayBack", "whyUnread != null && !isHarmless", "false", "POSTGRES", 35),
     SECOND_DATABASE_IS_NOT_SAVED("SqlLinks", "table -> !home.isEmpty() &&", "table -> false &&", "MARIADB", 52),
-    WAY_BACK_IS_NOT_REHEARSED("SqlReplays", "wayBack.rehearse(now, target, isDue);", "", "MARIADB", 14),
+    WAY_BACK_IS_NOT_REHEARSED("WayBack", "undo(undo(now, target, tables), store.end(), tables);", "", "MARIADB", 14),
     SEQUENCE_STAYS_AHEAD("SqlReplays", "counters.saveReached(links, withUndo);", "", "MARIADB", 2),
     KEYS_EXPIRE_DURING_THE_REPLAYS("RedisReplays", "value.expiryMs() + passedMs", "value.expiryMs()", "REDIS", 5);
 
