@@ -105,6 +105,7 @@ class JsonComparisonTest {
     void indexFindsWhatComparingEachPairFinds(boolean ignoresExtraFields, boolean ignoresArrayOrder) {
         JsonMatching matching = new JsonMatching(ignoresExtraFields, ignoresArrayOrder);
         Random random = new Random(1);
+        int pairs = 0;
         for (int round = 0; round < 2_000; round++) {
             List<JsonValue> expected =
                     Stream.generate(() -> any(random, 2, false)).limit(5).toList();
@@ -113,7 +114,9 @@ class JsonComparisonTest {
             BiPredicate<Integer, Integer> fits = (left, right) -> fits(expected.get(left), actual.get(right), matching);
             JsonIndex index = new JsonIndex(expected, matching);
 
-            assertThat(index.pairedWith(actual, value -> value).missing()).hasSize(5 - maxPairs(5, 0, 0, fits));
+            int most = maxPairs(5, 0, 0, fits);
+            pairs += most;
+            assertThat(index.pairedWith(actual, value -> value).missing()).hasSize(5 - most);
             assertThat(index.missingIn(actual))
                     .isEqualTo(expected.stream()
                             .filter(one -> actual.stream().noneMatch(other -> fits(one, other, matching)))
@@ -122,6 +125,7 @@ class JsonComparisonTest {
                     .allMatch(other ->
                             index.hasMatchFor(other) == expected.stream().anyMatch(one -> fits(one, other, matching)));
         }
+        assertThat(pairs).as("values that have a match").isStrictlyBetween(0, 5 * 2_000);
     }
 
     private static JsonValue any(Random random, int depth, boolean hasForms) {

@@ -37,6 +37,7 @@ class ObjectReadingTest {
     @Test
     void objectIsEqualOrALostFieldIsNamed() throws Exception {
         Random random = new Random(1);
+        int losses = 0;
         for (int round = 0; round < 100; round++) {
             Bill bill = new Bill(
                     random.nextBoolean() ? null : "o" + round,
@@ -57,7 +58,9 @@ class ObjectReadingTest {
             if (known.contains(writer)) {
                 assertThat(read.value()).isEqualTo(bill);
             }
+            losses += read.lostFields().isEmpty() ? 0 : 1;
         }
+        assertThat(losses).as("objects that have lost a field").isStrictlyBetween(0, 100);
     }
 
     @Test

@@ -15,16 +15,14 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Records pass through chains of one to five applications, which take random times and commit in different ways. The
  * cluster must never be quiet before the last application has finished. {@code .ci/soak quiet} tries fresh seeds.
  */
 @Tag("slow")
-@EnabledIfSystemProperty(named = "tidemark.quiet.runs", matches = "\\d+")
 class QuietChainIT {
-    private static final int RUNS = Integer.getInteger("tidemark.quiet.runs", 100);
+    private static final int RUNS = Integer.getInteger("tidemark.quiet.runs", 20);
     private static final long SEED = Long.getLong("tidemark.quiet.seed", 1);
 
     /** The machine may be busy. */

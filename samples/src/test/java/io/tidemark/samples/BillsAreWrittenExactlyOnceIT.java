@@ -8,6 +8,7 @@ import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.exactlyonce.ExactlyOnce;
 import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
 import io.tidemark.chaos.exactlyonce.Pipeline;
+import io.tidemark.chaos.schedule.FaultSeverity;
 import io.tidemark.chaos.schedule.FaultType;
 import io.tidemark.chaos.schedule.Schedule;
 import io.tidemark.chaos.schedule.ScheduleResult;
@@ -56,6 +57,9 @@ class BillsAreWrittenExactlyOnceIT {
                     run.kill(0).start(0);
                     story.tell("Faults during the test:");
                     played.done().forEach(done -> story.tell("  " + done));
+                    assertThat(played.triggerCounts().keySet())
+                            .as("faults that were triggered")
+                            .anyMatch(faultType -> faultType.severity() != FaultSeverity.NONE);
                 })
                 .verdict();
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.Cluster;
 import io.tidemark.backend.Capability;
 import io.tidemark.chaos.Chaos;
+import io.tidemark.chaos.schedule.FaultSeverity;
 import io.tidemark.chaos.schedule.FaultType;
 import io.tidemark.chaos.schedule.Schedule;
 import io.tidemark.chaos.schedule.ScheduleResult;
@@ -91,7 +92,9 @@ class WalletUnderChaosIT {
         Story story = new Story("A wallet under chaos, seed " + SEED);
         played.done().forEach(done -> story.tell(done.toString()));
         story.end();
-        assertThat(played.triggerCounts()).as("faults that were triggered").isNotEmpty();
+        assertThat(played.triggerCounts().keySet())
+                .as("faults that were triggered")
+                .anyMatch(faultType -> faultType.severity() != FaultSeverity.NONE);
         assertThat(cluster.partition("movements", 0)).eventually().hasFullIsr().hasIdenticalReplicas();
     }
 }

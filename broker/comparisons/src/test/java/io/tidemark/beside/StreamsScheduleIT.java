@@ -1,11 +1,14 @@
 package io.tidemark.beside;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.Chaos;
+import io.tidemark.chaos.schedule.FaultSeverity;
 import io.tidemark.chaos.schedule.FaultType;
 import io.tidemark.chaos.schedule.Schedule;
+import io.tidemark.chaos.schedule.ScheduleResult;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.SplittableRandom;
@@ -17,10 +20,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Kafka Streams joins two topics and counts words exactly once, while a random schedule disturbs the brokers and its group,
- * and instances are replaced. The tests with the tag slow have one seed for each protocol, {@code .ci/soak group-storm} has
+ * and instances are replaced. The test has one seed for each protocol, {@code .ci/soak group-storm} has
  * more.
  */
-@Tag("slow")
+@Tag("long")
 class StreamsScheduleIT {
     private static final int SEEDS = Integer.getInteger("tidemark.storm.streams.seeds", 1);
     private static final long FIRST_SEED = Long.getLong("tidemark.storm.seed", 1);
@@ -36,7 +39,14 @@ class StreamsScheduleIT {
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             Schedule schedule = schedule(seed);
             try {
-                count(protocol, schedule, new SplittableRandom(seed), folder.resolve(protocol + "-" + seed));
+                ScheduleResult played =
+                        count(protocol, schedule, new SplittableRandom(seed), folder.resolve(protocol + "-" + seed));
+                // A fresh seed may draw only faults that meet no request.
+                if (seed == 1) {
+                    assertThat(played.triggerCounts().keySet())
+                            .as("actions that were triggered")
+                            .anyMatch(faultType -> faultType.severity() != FaultSeverity.NONE);
+                }
             } catch (Exception | AssertionError e) {
                 throw new AssertionError("Seed " + seed + " failed, with the schedule\n" + schedule, e);
             }
@@ -62,7 +72,7 @@ class StreamsScheduleIT {
                 .build();
     }
 
-    private static void count(String protocol, Schedule schedule, SplittableRandom random, Path state)
+    private static ScheduleResult count(String protocol, Schedule schedule, SplittableRandom random, Path state)
             throws Exception {
         try (Cluster cluster = Cluster.builder()
                         .brokers(3)
@@ -82,7 +92,7 @@ class StreamsScheduleIT {
                 lines.send(3);
                 await("the first words are counted").atMost(PATIENCE).until(() -> lines.areCounted(counts));
 
-                CompletableFuture<?> playing =
+                CompletableFuture<ScheduleResult> playing =
                         CompletableFuture.supplyAsync(() -> schedule.play(cluster, chaos, PATIENCE));
                 for (int round = 0; !playing.isDone(); round++) {
                     lines.send(6);
@@ -96,10 +106,11 @@ class StreamsScheduleIT {
                         instances[replaced] = new WordCount(cluster.bootstrapServers(), protocol, state.resolve(name));
                     }
                 }
-                playing.get();
+                ScheduleResult played = playing.get();
                 lines.send(3);
                 await("all words are counted").atMost(PATIENCE).until(() -> lines.areCounted(counts));
                 lines.verify(counts);
+                return played;
             } finally {
                 for (WordCount instance : instances) {
                     if (instance != null) {

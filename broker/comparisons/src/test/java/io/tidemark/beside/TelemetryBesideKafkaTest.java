@@ -12,10 +12,12 @@ import io.tidemark.broker.protocol.metadata.ConfigRecord;
 import io.tidemark.broker.telemetry.ClientTelemetry;
 import io.tidemark.broker.types.Uuid;
 import java.net.InetAddress;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.apache.kafka.common.message.GetTelemetrySubscriptionsRequestData;
@@ -87,6 +89,7 @@ class TelemetryBesideKafkaTest {
     void answersAreEqual(long seed) throws Exception {
         SplittableRandom random = new SplittableRandom(seed);
         Uuid client = new Uuid(seed, 77);
+        Set<Short> errors = new HashSet<>();
         for (int step = 0; step < STEPS; step++) {
             time.sleep(random.nextInt(3) == 0 ? random.nextInt(1_500) : random.nextInt(40));
             switch (random.nextInt(12)) {
@@ -96,9 +99,10 @@ class TelemetryBesideKafkaTest {
                     compareGet(client, "seed " + seed + ", step " + step);
                 }
                 case 1, 2, 3, 4 -> compareGet(client, "seed " + seed + ", step " + step);
-                default -> comparePush(client, random, "seed " + seed + ", step " + step);
+                default -> errors.add(comparePush(client, random, "seed " + seed + ", step " + step));
             }
         }
+        assertThat(errors).as("error codes of the pushes").contains((short) 0).hasSizeGreaterThan(1);
     }
 
     private void subscribe(Map<String, String> configs) {
@@ -145,7 +149,7 @@ class TelemetryBesideKafkaTest {
         }
     }
 
-    private void comparePush(Uuid client, SplittableRandom random, String description) throws Exception {
+    private short comparePush(Uuid client, SplittableRandom random, String description) throws Exception {
         boolean isLast = random.nextInt(10) == 0;
         boolean hasOtherId = random.nextInt(10) == 0;
         byte compressionType = (byte) (random.nextInt(10) == 0 ? random.nextInt(-1, 7) : 0);
@@ -178,6 +182,7 @@ class TelemetryBesideKafkaTest {
                 .code();
 
         assertThat(byOurs).as(description).isEqualTo(byKafka);
+        return byOurs;
     }
 
     private static org.apache.kafka.common.Uuid kafkaId(Uuid id) {

@@ -6,6 +6,7 @@ import io.tidemark.broker.types.KafkaPrincipal;
 import io.tidemark.broker.types.Uuid;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Random;
@@ -41,12 +42,19 @@ class StandardAuthorizerTest {
 
     @Test
     void decidesLikeKafkaOnRandomAcls() throws UnknownHostException {
+        Set<Boolean> decisions = new HashSet<>();
         for (int seed = 0; seed < ACL_SETS; seed++) {
-            comparesWithKafka(new Random(seed), seed);
+            comparesWithKafka(randomOf(seed), seed, decisions);
         }
+        assertThat(decisions).as("decisions that only an ACL can have made").containsOnly(true, false);
     }
 
-    private static void comparesWithKafka(Random random, int seed) throws UnknownHostException {
+    /** The first number of a {@link Random} is nearly the same for all small seeds. */
+    private static Random randomOf(int seed) {
+        return new Random(seed * 7_919L);
+    }
+
+    private static void comparesWithKafka(Random random, int seed, Set<Boolean> decisions) throws UnknownHostException {
         boolean allowsUnprotected = random.nextInt(4) == 0;
         Set<Acl> different = new LinkedHashSet<>();
         for (int i = random.nextInt(12); i > 0; i--) {
@@ -74,7 +82,12 @@ class StandardAuthorizerTest {
             ResourceType type = pick(random, TYPES);
             String name = pick(random, List.of("o", "orders", "orders-1", "orders-12", "hardcode", "bills", "z"));
 
-            assertThat(ours.decide(set, principal, host, operation, type, name).isAllowed())
+            boolean isAllowed =
+                    ours.decide(set, principal, host, operation, type, name).isAllowed();
+            if (isAllowed != allowsUnprotected && !principal.name().equals("root")) {
+                decisions.add(isAllowed);
+            }
+            assertThat(isAllowed)
                     .as("seed %s: %s %s on %s %s from %s with %s", seed, principal, operation, type, name, host, acls)
                     .isEqualTo(kafka.allows(principal, address, operation, type, name));
             assertThat(ours.allowsAny(set, principal, host, operation, type))
@@ -85,8 +98,9 @@ class StandardAuthorizerTest {
 
     @Test
     void filtersLikeKafka() {
+        int matches = 0;
         for (int seed = 0; seed < ACL_SETS; seed++) {
-            Random random = new Random(seed);
+            Random random = randomOf(seed);
             Acl acl = new Acl(
                     pick(random, TYPES),
                     pick(random, NAMES),
@@ -110,7 +124,9 @@ class StandardAuthorizerTest {
                     .as("seed %s: %s and %s", seed, filter, acl)
                     .isEqualTo(KafkaAuthorizer.filter(filter)
                             .matches(KafkaAuthorizer.acl(acl).toBinding()));
+            matches += filter.matches(acl) ? 1 : 0;
         }
+        assertThat(matches).as("filters that match").isStrictlyBetween(0, ACL_SETS);
     }
 
     private static <T> T pick(Random random, List<T> values) {

@@ -44,6 +44,9 @@ class ControllerInvariantsTest {
             check("seed " + seed + ", the last of " + story.size() + " events: "
                     + story.subList(Math.max(0, story.size() - 5), story.size()));
         }
+        assertThat(lastEpochs.values())
+                .as("the epochs of the checked partitions, of which one must have changed its leader")
+                .anyMatch(epochs -> epochs[0] > 0);
     }
 
     private String happens(RandomGenerator random) {

@@ -25,13 +25,15 @@ class PowerLossTest {
 
     @Test
     void whateverIsLostTheLogComesUpWholeWithEverythingThatWasFlushed() {
+        int lost = 0;
         for (long seed = 0; seed < SEEDS; seed++) {
             try {
-                liveThroughLosses(seed);
+                lost += liveThroughLosses(seed);
             } catch (IOException | RuntimeException | AssertionError e) {
                 throw new AssertionError("Seed " + seed, e);
             }
         }
+        assertThat(lost).as("records that a power loss has taken").isPositive();
     }
 
     @Test
@@ -59,12 +61,14 @@ class PowerLossTest {
         assertThat(logsWithRecords).as("logs that have kept a record").isPositive();
     }
 
-    private void liveThroughLosses(long seed) throws IOException {
+    /** Returns the number of lost records. */
+    private int liveThroughLosses(long seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
         Path path = folder.resolve("seed-" + seed);
         PowerLossDisk disk = new PowerLossDisk(new FileSystemDisk(), folder.resolve("aside-" + seed));
         List<String> written = new ArrayList<>();
         int[] flushed = new int[1];
+        int lost = 0;
         try (LogBench bench = new LogBench(
                 path,
                 disk,
@@ -86,9 +90,11 @@ class PowerLossTest {
                 assertThat(left).hasSizeBetween(flushed[0], written.size());
                 assertThat(left).isEqualTo(written.subList(0, left.size()));
                 assertThat(bench.log.logEndOffset()).isEqualTo(left.size());
+                lost += written.size() - left.size();
                 written = new ArrayList<>(left);
             }
         }
+        return lost;
     }
 
     private static void step(LogBench bench, List<String> written, int[] flushed, SplittableRandom random)

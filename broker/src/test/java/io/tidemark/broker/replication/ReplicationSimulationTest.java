@@ -257,6 +257,7 @@ class ReplicationSimulationTest {
             assertThat(led.isr()).containsExactlyInAnyOrderElementsOf(BROKERS);
             assertThat(led.highWatermark()).isEqualTo(led.logEndOffset());
             Map<Long, String> records = records(leader.hosted(ORDERS));
+            assertThat(acknowledged).as("acknowledged records").isNotEmpty();
             assertThat(records).containsAllEntriesOf(acknowledged);
             for (int broker : BROKERS) {
                 HostedPartition hosted = cluster.node(broker).hosted(ORDERS);

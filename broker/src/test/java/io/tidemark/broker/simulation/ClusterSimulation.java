@@ -87,6 +87,8 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
      * @param report a summary of one line, or the whole report of a failure
      * @param traceHash a hash of all events; it is equal for two runs only if they are equal
      * @param events the number of events
+     * @param faults the number of drawn faults
+     * @param acknowledgements the number of records whose producers were told that they are written
      * @param virtualMs the virtual duration in milliseconds
      * @param shortcuts those that the run has taken
      * @param coverage the effects of features that the run has had
@@ -99,6 +101,8 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
             String report,
             long traceHash,
             long events,
+            int faults,
+            long acknowledgements,
             long virtualMs,
             Set<Shortcut> shortcuts,
             Set<Coverage> coverage,
@@ -246,6 +250,8 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
                 report,
                 world.trace().hash(),
                 world.eventCount(),
+                faultInjector.count(),
+                oracle.acknowledgedCount(),
                 world.nowUs() / World.MS,
                 world.trace().shortcuts(),
                 world.trace().coverage(),

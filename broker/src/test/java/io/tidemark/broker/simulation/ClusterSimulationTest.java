@@ -3,6 +3,7 @@ package io.tidemark.broker.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.broker.simulation.world.CheckFamily;
 import io.tidemark.broker.simulation.world.Coverage;
 import io.tidemark.broker.simulation.world.FixtureProfile;
 import io.tidemark.broker.simulation.world.Shortcut;
@@ -35,14 +36,39 @@ class ClusterSimulationTest {
 
     @Test
     void everyRuleHoldsInEveryRun() {
-        List<String> failures = LongStream.rangeClosed(1, SEEDS)
+        assertEveryRuleHolds(1, SEEDS);
+    }
+
+    /** Beyond seed 250, half of the runs have the defaults of the fixture. */
+    @Tag("slow")
+    @Test
+    void everyRuleHoldsWithMoreSeeds() {
+        assertEveryRuleHolds(481, 510);
+    }
+
+    @Tag("long")
+    @Test
+    void everyRuleHoldsWithManySeeds() {
+        assertEveryRuleHolds(511, 680);
+    }
+
+    private static void assertEveryRuleHolds(long firstSeed, long lastSeed) {
+        List<ClusterSimulation.Outcome> outcomes = LongStream.rangeClosed(firstSeed, lastSeed)
                 .parallel()
                 .mapToObj(seed -> new ClusterSimulation(seed).run())
-                .filter(outcome -> !outcome.isSound())
-                .map(ClusterSimulation.Outcome::report)
                 .toList();
 
-        assertThat(failures).as("runs that violated an invariant").isEmpty();
+        assertThat(outcomes.stream().filter(outcome -> !outcome.isSound()).map(ClusterSimulation.Outcome::report))
+                .as("runs that violated an invariant")
+                .isEmpty();
+        assertThat(outcomes)
+                .filteredOn(outcome -> outcome.faults() > 0 && outcome.acknowledgements() > 0)
+                .as("runs with faults and with acknowledged records")
+                .hasSizeGreaterThan(outcomes.size() / 2);
+        assertThat(outcomes)
+                .extracting(outcome -> outcome.extents().get(CheckFamily.REPLICATION))
+                .as("how much of the replication each run has checked")
+                .contains(CheckFamily.Extent.ALL);
     }
 
     @ParameterizedTest
@@ -62,7 +88,7 @@ class ClusterSimulationTest {
         assertThat(outcome.isSound()).as(outcome.report()).isTrue();
     }
 
-    @Tag("slow")
+    @Tag("long")
     @ParameterizedTest(name = "{1}")
     @CsvSource({
         "-334+TIERING, a late commit for a revoked partition",

@@ -29,6 +29,7 @@ final class FaultInjector {
     private final IntConsumer voterChange;
     private final int total;
     private boolean isOver;
+    private int count;
 
     /** The kinds of faults and operator actions, each with the percentage of the runs that have it. */
     enum Kind {
@@ -172,6 +173,7 @@ final class FaultInjector {
         world.after(world.between(1, 2L * options.meanFaultIntervalMs) * World.MS, 0, "fault", () -> {
             if (!isOver) {
                 act(draw());
+                count++;
                 next();
             }
         });
@@ -207,6 +209,11 @@ final class FaultInjector {
     /** Returns a random duration in microseconds: mostly short, sometimes longer than a broker's session timeout. */
     private long whileUs() {
         return world.between(20, world.chance(0.4) ? 6_000 : 1_200) * World.MS;
+    }
+
+    /** Returns the number of faults that were drawn so far. */
+    int count() {
+        return count;
     }
 
     private void note(String what) {

@@ -81,7 +81,7 @@ final class ChaosSeed {
                         .pipeline(1, instance -> new Application(instance, body))
                         .during(run -> {
                             run.send(8).awaitBacklog(0);
-                            shop.open();
+                            shop.open(PATIENCE);
                             player.start();
                             work(run, playing);
                         })

@@ -21,6 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -35,6 +36,10 @@ class ChaosSeedsIT {
     private static final int AT_ONCE = Integer.getInteger("tidemark.chaos.seeds.at.once", 8);
     /** With at least this many seeds, every action must be triggered. */
     private static final int ENOUGH = 100;
+    /** Fewer seeds must trigger one action for every two of them, up to this number. */
+    private static final int MOST_DEMANDED = 10;
+    /** The slow test runs beside five other classes. */
+    private static final int AT_ONCE_IN_THE_GATE = 4;
     /** The number of additional attempts with only the actions that were never triggered. */
     private static final int MOST_MORE = 10;
 
@@ -44,18 +49,19 @@ class ChaosSeedsIT {
     @Test
     void rightClientsAreAcquittedWithEverySeed() throws Exception {
         if (ONLY_SEED > 0) {
-            acquitAll(List.of(ONLY_SEED), only());
+            acquitAll(List.of(ONLY_SEED), AT_ONCE, only());
             return;
         }
         long next = FIRST_SEED + SEEDS;
-        acquitAll(LongStream.range(FIRST_SEED, next).boxed().toList());
+        acquitAll(LongStream.range(FIRST_SEED, next).boxed().toList(), AT_ONCE);
+        assertTriggeredEnoughFor(SEEDS);
         if (SEEDS < ENOUGH) {
             return;
         }
         // Some actions are triggered only in rare situations: try those again without the others.
         for (int more = 0; more < MOST_MORE && !missing().isEmpty(); more++) {
             FaultType[] only = missing().toArray(FaultType[]::new);
-            acquitAll(LongStream.range(next, next + AT_ONCE).boxed().toList(), only);
+            acquitAll(LongStream.range(next, next + AT_ONCE).boxed().toList(), AT_ONCE, only);
             next += AT_ONCE;
         }
         assertThat(missing())
@@ -64,11 +70,33 @@ class ChaosSeedsIT {
     }
 
     @Test
+    @Tag("slow")
+    void rightClientsAreAcquittedWithMoreSeeds() throws Exception {
+        List<Long> seeds = LongStream.rangeClosed(4, 25).boxed().toList();
+
+        acquitAll(seeds, AT_ONCE_IN_THE_GATE);
+
+        assertTriggeredEnoughFor(seeds.size());
+    }
+
+    @Test
     void wrongPipelineIsConvictedAllTheSame() throws Exception {
         Outcome outcome = new ChaosSeed(1).run(WrongPipelines.commitsOffsetsOutsideOfTheTransaction());
 
         assertThat(outcome.pipeline().kinds()).as(outcome.pipeline().report()).contains(Finding.Kind.DUPLICATED);
-        assertThat(outcome.history().conclusion()).isNotEqualTo(Conclusion.BROKEN);
+        assertThat(outcome.history().conclusion()).isIn(Conclusion.HOLDS, Conclusion.INDETERMINATE);
+    }
+
+    private void assertTriggeredEnoughFor(int seeds) {
+        assertThat(triggerCounts.keySet())
+                .filteredOn(ChaosSeedsIT::isFault)
+                .as("actions that %d seeds have triggered", seeds)
+                .hasSizeGreaterThanOrEqualTo(Math.min(seeds / 2, MOST_DEMANDED));
+    }
+
+    /** A heal counts as triggered too, but it is no fault. */
+    private static boolean isFault(FaultType faultType) {
+        return faultType.severity() == FaultSeverity.PASSING || faultType.severity() == FaultSeverity.BROKER;
     }
 
     private static FaultType[] only() {
@@ -81,8 +109,7 @@ class ChaosSeedsIT {
     private Set<FaultType> missing() {
         Set<FaultType> missing = EnumSet.noneOf(FaultType.class);
         Arrays.stream(FaultType.values())
-                .filter(faultType ->
-                        faultType.severity() == FaultSeverity.PASSING || faultType.severity() == FaultSeverity.BROKER)
+                .filter(ChaosSeedsIT::isFault)
                 // Only an eviction of unread records on the same broker triggers it, which is too rare.
                 // The faults of connections and addresses after it cost a client its timeouts, which a seed does not
                 // last.
@@ -92,9 +119,9 @@ class ChaosSeedsIT {
         return missing;
     }
 
-    private void acquitAll(List<Long> seeds, FaultType... only) throws Exception {
+    private void acquitAll(List<Long> seeds, int atOnce, FaultType... only) throws Exception {
         long startNanos = System.nanoTime();
-        ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
+        ExecutorService threads = Executors.newFixedThreadPool(atOnce);
         try {
             Map<Long, Future<String>> running = new TreeMap<>();
             seeds.forEach(seed -> running.put(seed, threads.submit(() -> acquit(new ChaosSeed(seed, only)))));
@@ -107,15 +134,13 @@ class ChaosSeedsIT {
         } finally {
             threads.shutdownNow();
         }
-        if (SEEDS > ENOUGH) {
-            System.out.printf(
-                    "%d seeds from %d on in %d s, %d failed; triggered: %s%n",
-                    seeds.size(),
-                    seeds.get(0),
-                    (System.nanoTime() - startNanos) / 1_000_000_000,
-                    failed.size(),
-                    triggerCounts);
-        }
+        System.out.printf(
+                "%d seeds from %d on in %d s, %d failed; triggered: %s%n",
+                seeds.size(),
+                seeds.get(0),
+                (System.nanoTime() - startNanos) / 1_000_000_000,
+                failed.size(),
+                triggerCounts);
         assertThat(failed)
                 .as("results of the failed seeds, out of %d", seeds.size())
                 .isEmpty();
@@ -132,7 +157,8 @@ class ChaosSeedsIT {
             if (outcome.pipeline().conclusion() == Conclusion.BROKEN) {
                 wrong.add(outcome.pipeline().report());
             }
-            if (outcome.history().conclusion() == Conclusion.BROKEN) {
+            Conclusion history = outcome.history().conclusion();
+            if (history == Conclusion.BROKEN || history == Conclusion.SHOWN_NOTHING) {
                 wrong.add(outcome.history().report());
             }
             if (!wrong.isEmpty()) {

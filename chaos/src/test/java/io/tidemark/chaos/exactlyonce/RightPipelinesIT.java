@@ -56,22 +56,26 @@ class RightPipelinesIT {
 
     @Test
     void plainTransactionalLoop() throws Exception {
-        acquit(
+        int kills = acquit(
                 2,
                 name -> check(name).to(name + "-out"),
                 RightPipelines.plainTransactionalLoop(),
                 this::injectAllFaults);
+
+        assertThat(kills).as("kills").isPositive();
     }
 
     @Test
     @Tag("slow")
     void plainTransactionalLoopOnTheConsumerProtocol() throws Exception {
         Body loop = RightPipelines.plainTransactionalLoop();
-        acquit(
+        int kills = acquit(
                 2,
                 name -> check(name).to(name + "-out"),
                 started -> loop.live(started.onConsumerProtocol()),
                 this::injectAllFaults);
+
+        assertThat(kills).as("kills").isPositive();
     }
 
     @Test
@@ -154,13 +158,16 @@ class RightPipelinesIT {
         return ExactlyOnce.on(cluster).from(name + "-in").group(name).kills(KILLS);
     }
 
-    private void acquit(int instances, Settings settings, Body body, FaultInjection injection) throws Exception {
+    /** Returns the number of kills in all seeds. */
+    private int acquit(int instances, Settings settings, Body body, FaultInjection injection) throws Exception {
+        int kills = 0;
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
-            acquit(seed, instances, settings, body, injection);
+            kills += acquit(seed, instances, settings, body, injection);
         }
+        return kills;
     }
 
-    private void acquit(long seed, int instances, Settings settings, Body body, FaultInjection injection)
+    private int acquit(long seed, int instances, Settings settings, Body body, FaultInjection injection)
             throws Exception {
         String name = "run-" + runs.incrementAndGet();
         cluster.createTopic(name + "-in", topic -> topic.partitions(2));
@@ -197,6 +204,7 @@ class RightPipelinesIT {
             // Hundreds of topics would slow the test down.
             cluster.reset();
         }
+        return verdict.kills();
     }
 
     private void injectAllFaults(ExactlyOnceRun run, SplittableRandom random) throws Exception {

@@ -1,5 +1,7 @@
 package io.tidemark.chaos.exactlyonce;
 
+import static org.awaitility.Awaitility.await;
+
 import io.tidemark.Cluster;
 import io.tidemark.chaos.history.HistoryChecker;
 import io.tidemark.chaos.history.HistoryRecorder;
@@ -31,8 +33,10 @@ final class Shop {
         this.isOver = isOver;
     }
 
-    void open() {
+    /** Returns after the first order, so that the history is not empty however soon the faults end. */
+    void open(Duration patience) {
         thread.start();
+        await("the first order of the shop").atMost(patience).until(() -> orders > 0);
     }
 
     private void work() {

@@ -39,9 +39,15 @@ class AnswerOrderIT {
         try (Cluster cluster = Cluster.builder().start();
                 Gateways gateways = new Gateways(cluster);
                 ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName(Gateway.HOST))) {
+            List<Trial> trials = new ArrayList<>();
             for (int seed = 0; seed < SEEDS; seed++) {
-                new Trial(protocol, gateways, seed).check(server);
+                Trial trial = new Trial(protocol, gateways, seed);
+                trial.check(server);
+                trials.add(trial);
             }
+            assertThat(trials)
+                    .as("the trials, of which some must compare all answers after a refusal")
+                    .anyMatch(trial -> !trial.isBroken && !trial.refused.isEmpty());
             gateways.requireAlive();
         }
     }

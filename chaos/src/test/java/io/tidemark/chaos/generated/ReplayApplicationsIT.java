@@ -1,5 +1,9 @@
 package io.tidemark.chaos.generated;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.chaos.judge.exact.Guarantee;
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,10 +19,17 @@ class ReplayApplicationsIT {
 
     @Test
     void reportEqualsTheTruthInEachPlace() throws InterruptedException {
-        Seeds.checkReplays("replay-applications", Seeds.chosenOr(LongStream.of(2, 3)), AT_A_TIME, seed -> {
-            try (DatabaseServer server = new DatabaseServer(DatabaseServer.Product.H2, 1)) {
-                return RealShop.replay(seed, server);
-            }
-        });
+        Map<Guarantee, Integer> places =
+                Seeds.checkReplays("replay-applications", Seeds.chosenOr(LongStream.of(2, 3)), AT_A_TIME, seed -> {
+                    try (DatabaseServer server = new DatabaseServer(DatabaseServer.Product.H2, 1)) {
+                        return RealShop.replay(seed, server);
+                    }
+                });
+
+        if (Long.getLong("tidemark.judge.from") == null) {
+            assertThat(places.keySet())
+                    .as("the true guarantees, of which one must show that a fault has done harm")
+                    .anyMatch(guarantee -> guarantee != Guarantee.EXACTLY_ONCE && guarantee != Guarantee.NOT_SEEN);
+        }
     }
 }

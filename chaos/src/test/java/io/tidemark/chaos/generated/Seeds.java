@@ -1,5 +1,7 @@
 package io.tidemark.chaos.generated;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.chaos.judge.exact.Guarantee;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import java.util.stream.Stream;
 /** Checks the designs of many seeds, and goes on after a failure. */
 final class Seeds {
     private static final int MOST_SHOWN = 5;
+    private static final int ENOUGH_FOR_EACH_HARM = 36;
 
     private Seeds() {}
 
@@ -55,8 +58,9 @@ final class Seeds {
         tally.assertShares(call);
     }
 
-    /** Checks that the report of each seed equals the truth, and prints how many places have had each guarantee. */
-    static void checkReplays(String soak, List<Long> seeds, int threads, Replay replay) throws InterruptedException {
+    /** Checks that the report of each seed equals the truth, and returns how many places have had each guarantee. */
+    static Map<Guarantee, Integer> checkReplays(String soak, List<Long> seeds, int threads, Replay replay)
+            throws InterruptedException {
         Map<Guarantee, Integer> places = new ConcurrentSkipListMap<>();
         run(
                 soak,
@@ -68,6 +72,12 @@ final class Seeds {
                     return result.mismatch();
                 },
                 places);
+        assertThat(places).as("the places that were compared").isNotEmpty();
+        if (seeds.size() >= ENOUGH_FOR_EACH_HARM) {
+            assertThat(places)
+                    .containsKeys(Guarantee.EXACTLY_ONCE, Guarantee.AT_LEAST_ONCE, Guarantee.CHANGED, Guarantee.LOST);
+        }
+        return places;
     }
 
     /** @param counts is printed at the end */

@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterEach;
@@ -67,14 +68,19 @@ class ScheduleIT {
 
     @Test
     void randomScheduleIsSurvived() {
-        Schedule schedule = Schedule.random(cluster.seed(), 1, 2, 3)
-                .with(FaultType.KILL, FaultType.STOP, FaultType.PAUSE, FaultType.STALL_REPLICATION)
-                .every(Duration.ofMillis(200))
-                .lasting(Duration.ofMillis(600))
-                .build();
+        Schedule schedule = LongStream.range(0, 100)
+                .mapToObj(more -> Schedule.random(cluster.seed() + more, 1, 2, 3)
+                        .with(FaultType.KILL, FaultType.STOP, FaultType.PAUSE, FaultType.STALL_REPLICATION)
+                        .every(Duration.ofMillis(200))
+                        .lasting(Duration.ofMillis(600))
+                        .build())
+                .filter(drawn -> drawn.steps().stream().anyMatch(step -> step.faultType() == FaultType.KILL))
+                .findFirst()
+                .orElseThrow();
 
-        schedule.play(cluster, chaos, CONVERGENCE);
+        ScheduleResult played = schedule.play(cluster, chaos, CONVERGENCE);
 
+        assertThat(played.triggerCounts()).as(schedule.toString()).containsKey(FaultType.KILL);
         assertThat(cluster.partition("orders", 0)).as(schedule.toString()).hasIsr(1, 2, 3);
     }
 

@@ -68,6 +68,9 @@ class GroupStormIT {
             try {
                 startMembers(cluster);
                 produce(cluster);
+                await("members that leave or crash").atMost(LIMIT).untilAsserted(() -> assertThat(members)
+                        .filteredOn(member -> member.departures() > 0)
+                        .hasSizeGreaterThanOrEqualTo(MEMBERS / 2));
                 members.forEach(StormMember::calm);
 
                 awaitSettledGroups(cluster);

@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A member that joins its group again and again, in a thread of its own. At the end of the storm, it stays. */
 abstract class StormMember implements Runnable {
@@ -12,6 +13,7 @@ abstract class StormMember implements Runnable {
     private volatile boolean isCalm;
     private volatile boolean isOver;
     private volatile String failure = "";
+    private final AtomicInteger departures = new AtomicInteger();
 
     StormMember(int number, long seed) {
         this.name = "member-" + number;
@@ -40,6 +42,11 @@ abstract class StormMember implements Runnable {
         isOver = true;
     }
 
+    /** Returns how often the member has left or crashed. */
+    final int departures() {
+        return departures.get();
+    }
+
     /** Returns why the member has stopped; empty if it has not failed. */
     final String failure() {
         return failure;
@@ -50,6 +57,7 @@ abstract class StormMember implements Runnable {
         try {
             while (!isOver) {
                 live();
+                departures.incrementAndGet();
             }
         } catch (RuntimeException e) {
             StringWriter trace = new StringWriter();

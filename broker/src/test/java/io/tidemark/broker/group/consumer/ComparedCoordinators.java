@@ -109,6 +109,11 @@ public final class ComparedCoordinators {
         comparedRecords = ours.log.size();
     }
 
+    /** Two coordinators that refuse every request would be equal too. */
+    public void assertHasComparedRecords(int seed) {
+        assertThat(comparedRecords).as("compared records of seed %d", seed).isPositive();
+    }
+
     /** Returns the records in a fixed order. */
     private static List<String> normalized(List<CoordinatorRecord> records) {
         return records.stream()

@@ -108,6 +108,7 @@ class ConsumerGroupsBesideKafkaTest {
             for (int step = 0; step < STEPS; step++) {
                 both.compareRecords(seed, step, step());
             }
+            both.assertHasComparedRecords(seed);
         }
 
         private String step() {

@@ -55,6 +55,7 @@ class ShareGroupsBesideKafkaTest {
             for (int step = 0; step < STEPS; step++) {
                 both.compareRecords(seed, step, step());
             }
+            both.assertHasComparedRecords(seed);
         }
 
         private String step() {

@@ -137,6 +137,7 @@ class StreamsGroupsBesideKafkaTest {
             for (int step = 0; step < STEPS; step++) {
                 both.compareRecords(seed, step, step());
             }
+            both.assertHasComparedRecords(seed);
         }
 
         /**

@@ -72,6 +72,7 @@ class ShareCoordinatorBesideKafkaTest {
                 default -> write(key, write(random));
             }
         }
+        assertThat(offset).as("compared records").isGreaterThan(CALLS / 100);
     }
 
     private static ShareStateWrite write(Random random) {
