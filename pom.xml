@@ -57,8 +57,10 @@
     <!-- Only jars that leave the build get their private libraries and a jar of sources, which keeps "mvn verify" quick. -->
     <relocation.phase>install</relocation.phase>
     <maven.compiler.release>17</maven.compiler.release>
-    <!-- Tests with these tags run with ".ci/soak backends", -Plint, ".ci/full long" and -Pslow. -->
-    <excludedGroups>backends,lint,long,slow</excludedGroups>
+    <!-- The profiles gate and night add the tests with these tags; see CONTRIBUTING.md. -->
+    <excludedGroups>slow,stores,lint,long,backends</excludedGroups>
+    <!-- Whether the gallery runs only the gate's share of its pairs. -->
+    <gallery.short>false</gallery.short>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- For the JVMs that run tests. Most run for seconds, in which the optimizing compiler costs more than it saves.
          Without it the code cache shrinks to 48 MB, and a JVM whose cache is full compiles nothing more. -->
@@ -568,7 +570,7 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn -q -Pbench: measures ours beside Apache Kafka's own test kit. Tests are neither built nor run. -->
+      <!-- mvn -q -Pbench: runs a benchmark, see broker/benchmarks/README.md. Tests are neither built nor run. -->
       <id>bench</id>
       <modules>
         <module>broker/benchmarks</module>
@@ -603,74 +605,29 @@
       </properties>
     </profile>
     <profile>
-      <!-- For .ci/verdicts: verdicts on real applications and released libraries, and no other test. -->
-      <id>gallery</id>
+      <!-- mvn -Pgate -pl MODULE verify: the tests of a module that .ci/run runs. -->
+      <id>gate</id>
       <modules>
+        <module>broker/comparisons</module>
+        <module>chaos/gallery</module>
+      </modules>
+      <properties>
+        <excludedGroups>long,backends</excludedGroups>
+        <gallery.short>true</gallery.short>
+        <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+      </properties>
+    </profile>
+    <profile>
+      <!-- mvn -Pnight -pl MODULE verify: the tests of a module, whatever their tags. -->
+      <id>night</id>
+      <modules>
+        <module>broker/comparisons</module>
         <module>chaos/gallery</module>
         <module>chaos/gallery/libraries</module>
       </modules>
       <properties>
         <excludedGroups />
-        <!-- The replays are a part of their own in .ci/verdicts. -->
-        <it.test>io/tidemark/gallery/**/*IT,LedgerTest,!*ReplaysIT</it.test>
-        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-        <test>none</test>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
-      <build>
-        <defaultGoal>verify</defaultGoal>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn -q -Pslow: the tests that take many seconds each, and no other test. Most of them compare with Apache Kafka or
-           judge pipelines. -->
-      <id>slow</id>
-      <modules>
-        <module>broker/comparisons</module>
-      </modules>
-      <properties>
-        <groups>slow</groups>
-        <excludedGroups>backends,long</excludedGroups>
-      </properties>
-      <build>
-        <defaultGoal>verify</defaultGoal>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn -q -Pbench-log: measures our log beside Apache Kafka's. Tests are neither built nor run. -->
-      <id>bench-log</id>
-      <modules>
-        <module>broker/benchmarks</module>
-      </modules>
-      <properties>
-        <maven.test.skip>true</maven.test.skip>
-      </properties>
-      <build>
-        <defaultGoal>integration-test</defaultGoal>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn -q -Pbench-failover: from a leader's death to the next acknowledged write, beside Apache Kafka. -->
-      <id>bench-failover</id>
-      <modules>
-        <module>broker/benchmarks</module>
-      </modules>
-      <properties>
-        <maven.test.skip>true</maven.test.skip>
-      </properties>
-      <build>
-        <defaultGoal>integration-test</defaultGoal>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn -q -Pbench-start -pl fixture-core/containers -am: the start of three nodes on each backend. -->
-      <id>bench-start</id>
-      <properties>
-        <maven.test.skip>true</maven.test.skip>
-      </properties>
-      <build>
-        <defaultGoal>integration-test</defaultGoal>
-      </build>
     </profile>
     <profile>
       <!-- mvn -Prelease clean deploy: signed artifacts in a folder; see .ci/released/README.md. -->

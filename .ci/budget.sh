@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Keeps the long checks within their time. A soak tries fresh seeds for a fixed time, and a matrix runs a share of its cases.
+# Keeps the night within its time. A soak tries fresh seeds for a fixed time, and a matrix runs a share of its cases.
 #   BUDGET  scales all times and shares, in percent. It is 100 by default; 300 gives three times as much.
 #   TURN    chooses the shares. .ci/full takes the number of the day, so that consecutive nights cover each case.
 #           Without it, a script runs all cases of its matrix.

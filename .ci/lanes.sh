@@ -44,14 +44,6 @@ await_lanes() {
   while [ ${#beside[@]} -gt 0 ]; do await_lane; done
 }
 
-# in_built_copy COMMAND...   Runs a command in its own copy of the built checkout, so that it changes no file under another step.
-in_built_copy() {
-  local copy=$work/copy-$BASHPID
-  cp -a "$work/built" "$copy"
-  inside "$copy" "$@"
-  rm -rf "$copy"
-}
-
 # From here on, Maven compiles only the sources that are newer than their classes. By default it compiles a whole module again in
 # another folder, or when a dependency is a jar instead of a folder.
 reuse_classes() {

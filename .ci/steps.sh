@@ -126,6 +126,29 @@ without_skips() {
   fi
 }
 
+# modules_with TAG...   Prints the modules that have a test with one of these tags.
+modules_with() {
+  git grep --untracked -lE "^ *@Tag\(\"($(IFS='|'; echo "$*"))\"\)" -- '*.java' | sed 's,/src/test/.*,,' | sort -u
+}
+
+# tagged_tests PROFILE TAGS MODULE...   Runs the tests with these tags against the jars in TIDEMARK_FROM, one module after the other.
+# In one build, a module would wait for the tests of the modules that it depends on.
+tagged_tests() {
+  local module log status=0
+  for module in "${@:3}"; do
+    log=$work/${module//\//-}.log
+    if ! mvn -B "-P$1" "-Dgroups=$2" -pl "$module" "-Dmaven.repo.local=$TIDEMARK_FROM" -Dmaven.test.redirectTestOutputToFile verify 2>&1 \
+      | tee "$log" | grep --line-buffered -E 'Building Tidemark|Tests run:|ERROR|Total time'; then
+      inside "$module" print_failed_reports
+      status=1
+    elif ! grep -q 'Tests run: [1-9]' "$log"; then
+      echo "FAILED: no test of $module with the tags [$2] has run" >&2
+      status=1
+    fi
+  done
+  return "$status"
+}
+
 # exclude_other_tests COPY N FOLDER...   Makes Maven in a copy of the sources run only this turn's share of the test classes in these folders.
 exclude_other_tests() {
   other_test_classes "${@:2}" > "$1.excluded"
@@ -152,10 +175,6 @@ inside() (
 # Copies the sources to a folder, with CRLF in all text files but scripts.
 copy_with_crlf() {
   copy_sources "$1"
-  convert_to_crlf "$1"
-}
-
-convert_to_crlf() {
   grep -rIlZ --exclude-dir={.ci,.git,target} '' "$1" | xargs -0 perl -0777 -pi -e 's/\r?\n/\r\n/g unless /\A#!/'
 }
 

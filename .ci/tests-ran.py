@@ -19,7 +19,7 @@ def named(arguments):
             if pattern != "none" and not pattern.startswith("!"):
                 classes, _, methods = pattern.partition("#")
                 for method in methods.split("+"):
-                    yield classes.partition("$")[0], method or "*"
+                    yield classes.partition("$")[0].replace("**/", "").replace("/", "."), method or "*"
 
 
 def reported(folder, stamp, may_abort):

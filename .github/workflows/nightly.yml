@@ -30,7 +30,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # The gate counts the commits.
+          # A benchmark builds an earlier release.
           fetch-depth: 0
       - uses: actions/setup-java@v5
         with:

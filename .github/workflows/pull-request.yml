@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
+        os: [macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     env:
@@ -38,18 +38,28 @@ jobs:
             **/target/*-reports
             **/target/tidemark
 
-  checks:
-    name: Lint and API
+  gate:
+    name: The gate
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
-          cache: maven
+          # The last one is the default.
+          java-version: |
+            25
+            17
       - uses: mamba-org/setup-micromamba@v2
-      - run: .ci/lint-scripts
-      - run: mvn -B -Plint package
-      - run: .ci/api
+      # As root, the gate installs what it needs.
+      - run: |
+          sudo git config --system --add safe.directory "$PWD"
+          sudo --set-home env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "JAVA_HOME_25=$JAVA_HOME_25_X64" CI=true .ci/run
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: reports-gate
+          path: |
+            **/target/*-reports
+            **/target/tidemark

@@ -121,7 +121,10 @@
   <profiles>
     <profile>
       <!-- mvn -q -Pbench: the same steps on ours and on Apache Kafka's test kit, in one run. -->
-      <id>bench</id>
+      <id>bench-clusters</id>
+      <activation>
+        <activeByDefault>true</activeByDefault>
+      </activation>
       <properties>
         <!-- The newest whose test kit runs from published jars alone: later ones make TLS keys with classes that are not
              published, which would also be measured. -->
@@ -149,7 +152,7 @@
       </dependencies>
     </profile>
     <profile>
-      <!-- mvn -q -Pbench-log: the same records through our log and through Apache Kafka's UnifiedLog, in one run. -->
+      <!-- mvn -q -Pbench,bench-log: the same records through our log and through Apache Kafka's UnifiedLog, in one run. -->
       <id>bench-log</id>
       <properties>
         <!-- What to measure: all, or a part of the name, such as append, read, lookup or recovery. -->
@@ -163,7 +166,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn -q -Pbench-failover: from a leader's death to the next acknowledged write, on ours and on Apache Kafka. -->
+      <!-- mvn -q -Pbench,bench-failover: from a leader's death to the next acknowledged write, on ours and on Apache Kafka. -->
       <id>bench-failover</id>
       <properties>
         <bench.kills>20</bench.kills>

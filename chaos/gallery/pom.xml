@@ -10,7 +10,7 @@
 
   <artifactId>tidemark-gallery</artifactId>
   <name>Tidemark gallery</name>
-  <description>Correct and subtly wrong applications, on which the verdicts of ExactlyOnce are tested. Run by .ci/verdicts.</description>
+  <description>Correct and subtly wrong applications, on which the verdicts of ExactlyOnce are tested.</description>
 
   <properties>
     <module.name>io.tidemark.gallery</module.name>
@@ -86,19 +86,21 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <tidemark.gallery.short>${gallery.short}</tidemark.gallery.short>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
-    <profile>
-      <!-- Other profiles only compile the tests. -->
-      <id>gallery</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <profile>
       <!-- For .ci/verdicts benchmark. -->
       <id>bench-verdicts</id>

@@ -129,7 +129,7 @@
 
   <profiles>
     <profile>
-      <!-- mvn -q -Pbench-start -pl fixture-core/containers -am: how soon three nodes are ready, on each backend. -->
+      <!-- mvn -q -Pbench,bench-start -pl fixture-core/containers -am: how soon three nodes are ready, on each backend. -->
       <id>bench-start</id>
       <properties>
         <maven.test.skip>false</maven.test.skip>

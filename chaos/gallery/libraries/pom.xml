@@ -70,22 +70,19 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <test>${library.test}</test>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
-    <profile>
-      <!-- Other profiles only compile the tests. -->
-      <id>gallery</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <test>${library.test}</test>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <profile>
       <id>old-parallel-consumer</id>
       <properties>

@@ -102,7 +102,7 @@ class ClusterSecurityIT {
 
     /** With users that only the controller knows at first, a few of these logins would fail. */
     @Test
-    @Tag("slow")
+    @Tag("long")
     @Timeout(240)
     void declaredUsersCanLogInAfterEveryStart() throws Exception {
         for (int start = 0; start < 100; start++) {

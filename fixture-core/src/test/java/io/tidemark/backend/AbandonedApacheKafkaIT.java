@@ -3,7 +3,7 @@ package io.tidemark.backend;
 import io.tidemark.settings.BackendType;
 import org.junit.jupiter.api.Tag;
 
-@Tag("slow")
+@Tag("long")
 class AbandonedApacheKafkaIT extends AbandonedNodesContract {
     AbandonedApacheKafkaIT() {
         super(BackendType.APACHE_KAFKA);

@@ -19,7 +19,7 @@ class SmallHeapIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void accountOfManyRecordsStaysSmallAndNamesTheLastRefusal(@TempDir Path folder) throws Exception {
         assertThat(outputOf(ManyRecords.class, folder))
                 .contains("refused with MESSAGE_TOO_LARGE", "lacks the older writes of clients")

@@ -4,7 +4,7 @@ import io.tidemark.settings.BackendType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Isolated;
 
-@Tag("slow")
+@Tag("long")
 @Isolated("the start of a process of Apache Kafka keeps two cores busy")
 class ApacheKafkaSecurityPluginsIT extends SecurityPluginContract {
     @Override

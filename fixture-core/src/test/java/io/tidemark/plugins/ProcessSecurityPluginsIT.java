@@ -3,7 +3,7 @@ package io.tidemark.plugins;
 import io.tidemark.settings.BackendType;
 import org.junit.jupiter.api.Tag;
 
-@Tag("slow")
+@Tag("long")
 class ProcessSecurityPluginsIT extends SecurityPluginContract {
     @Override
     BackendType backend() {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a failing test with large logs in a JVM with a small heap. */
-@Tag("slow")
+@Tag("long")
 class LargeEvidenceIT {
     @Test
     void aTestThatWrote150MegabytesLeavesItsPageInAHeapOf256(@TempDir Path folder) throws Exception {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the recorded ones. The broker's tests compare Tidemark with the same file. To record the answers of a new version of
  * Kafka or to a new request, run with {@code -Dtidemark.golden.write=true}.
  */
-@Tag("slow")
+@Tag("long")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class AccessBesideKafkaIT {
     private static final Path RECORDED =

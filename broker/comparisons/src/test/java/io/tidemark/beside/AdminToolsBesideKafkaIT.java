@@ -20,7 +20,7 @@ import org.springframework.kafka.core.KafkaAdmin;
  * Makes the admin calls of application frameworks and of web interfaces to Tidemark and to Apache Kafka, and compares the
  * results. Two consumers read a topic meanwhile, one with each protocol.
  */
-@Tag("slow")
+@Tag("long")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class AdminToolsBesideKafkaIT {
     @TempDir

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Flips one bit in each of many equal logs, and compares the files that the cleaners of Tidemark and Apache Kafka leave. */
-@Tag("slow")
+@Tag("long")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DamagedLogsBesideKafkaIT {
     /** The keys of each batch. Compaction removes the first batch, rewrites the second, and copies the third. */

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that Tidemark and Apache Kafka can serve the same data folder in turn, and that clients read the same from
  * both.
  */
-@Tag("slow")
+@Tag("long")
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DataFolderMovesIT {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);

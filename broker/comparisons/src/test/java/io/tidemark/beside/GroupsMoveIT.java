@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that Apache Kafka continues the groups of a killed Tidemark broker, and the other way round. The broker is the
  * coordinator of the groups and the leader of their partitions, and the consumers do not notice the change.
  */
-@Tag("slow")
+@Tag("long")
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class GroupsMoveIT {
     private static final String CONSUMER_GROUP = "billing";

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares what the coordinators of Tidemark and Apache Kafka do with records above {@code max.message.bytes}, and after them. */
-@Tag("slow")
+@Tag("long")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LargeRecordsBesideKafkaIT {
     private static final int LIMIT_BYTES = 2_000;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that Apache Kafka's tool kafka-metadata-quorum can change the voters of Tidemark's quorum (KIP-853). */
-@Tag("slow")
+@Tag("long")
 @Timeout(300)
 class QuorumCommandIT {
     private static final String TOOL = "org.apache.kafka.tools.MetadataQuorumCommand";

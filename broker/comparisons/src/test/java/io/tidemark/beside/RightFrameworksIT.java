@@ -26,7 +26,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * Tests that the exactly-once check finds no fault in the exactly-once modes of Kafka Streams and Spring, whose clients
  * log in. The build tries one seed for each, {@code .ci/soak verdict} tries fresh ones.
  */
-@Tag("slow")
+@Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 class RightFrameworksIT {
     private static final int SEEDS = Integer.getInteger("tidemark.right.seeds", 1);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the same scripts of logins, delegation tokens and quotas against Tidemark and Apache Kafka. */
-@Tag("slow")
+@Tag("long")
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SecurityBesideKafkaIT {
     @TempDir

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that Tidemark reads metadata snapshots of Apache Kafka, and the other way round. */
-@Tag("slow")
+@Tag("long")
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SnapshotsMoveIT {
     private static final String METADATA = "__cluster_metadata-0";

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests Kafka Streams with each group protocol, with state, exactly-once processing and a death of the coordinator. */
-@Tag("slow")
+@Tag("long")
 @Timeout(240)
 class StreamsProtocolsIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Clients request more than a broker with a heap of 256 MB can hold, and the broker still serves another client. */
-@Tag("slow")
+@Tag("long")
 @Isolated
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class OverloadIT {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The same connector passes the verdict only on a worker with exactly-once support (KIP-618). */
-@Tag("slow")
+@Tag("long")
 class ExactlyOnceSourceIT {
     private Lines table;
     private Map<String, String> config;

@@ -8,10 +8,12 @@ import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
 import io.tidemark.gallery.spring.BoundedRetryApplication;
 import io.tidemark.requests.ClientFault;
 import io.tidemark.spring.SpringBootPipeline;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that an outage whose pauses are skipped tells a short retry from a patient one, as an outage in real time does. */
+@Tag("long")
 class BackOffsIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

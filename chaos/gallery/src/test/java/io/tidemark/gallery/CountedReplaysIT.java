@@ -12,18 +12,25 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that a replay gives each place of a {@link CountedPair} its true guarantee, and that its own count agrees. */
+@Tag("slow")
 class CountedReplaysIT {
+    /** The gate has a changed table and a lost call. */
+    private static final Set<CountedPair> SHORT = Set.of(CountedPair.ORDER_COUNT, CountedPair.SHARED_KEY);
+
     static Stream<Arguments> cases() {
         return Stream.of(CountedPair.values())
+                .filter(pair -> !VerdictsIT.IS_SHORT || SHORT.contains(pair))
                 .filter(pair -> pair.name().matches(System.getProperty("tidemark.gallery.pairs", ".*")))
                 .flatMap(pair -> VerdictsIT.forms().map(form -> Arguments.of(pair, form)));
     }

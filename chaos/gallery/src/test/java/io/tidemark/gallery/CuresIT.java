@@ -16,11 +16,13 @@ import io.tidemark.requests.ClientFault;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.kafka.support.serializer.ErrorHandlingDeserializer;
 
 /** For each cure, tests that a wrong application is given it, and that the finding goes when it is applied. */
+@Tag("long")
 class CuresIT {
     private static final String KILL = "a kill before OFFSET_COMMIT";
 

@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that a verdict without a description of the output accepts each correct application, and convicts the wrong ones. */
+@Tag("slow")
 class EffectsIT {
     /** The gate has one pair for each kind of effect. */
     private static final Set<Pair> SHORT =

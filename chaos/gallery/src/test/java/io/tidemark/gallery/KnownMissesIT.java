@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that a verdict finds each {@link KnownMiss} in a layout that cannot hide it. */
+@Tag("slow")
 class KnownMissesIT {
     static Stream<Arguments> cases() {
         return VerdictsIT.seeds()

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.gallery.spring.TransactionalApplication;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows without {@code ExactlyOnce} that each wrong application is wrong, and that an ordinary test would not notice. */
+@Tag("long")
 class MistakesIT {
     private static final String PAIRS = "io.tidemark.gallery.Pair#chosen";
 

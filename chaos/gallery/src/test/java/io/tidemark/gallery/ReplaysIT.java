@@ -9,14 +9,21 @@ import io.tidemark.chaos.judge.exact.Guarantee;
 import io.tidemark.chaos.judge.exact.Guarantees.Finding;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that the replay of a test with five records accepts each correct application, and convicts the wrong ones. */
+@Tag("slow")
 class ReplaysIT {
+    /** The gate has one pair for each kind of place: a topic, a table and a service. */
+    private static final Set<Pair> SHORT =
+            Set.of(Pair.TRANSACTIONS, Pair.IDEMPOTENT_CONSUMER, Pair.FRESH_IDEMPOTENCY_KEY);
+
     /** A join needs two records for each output. */
     private static final List<ProducerRecord<String, String>> PAID_ORDERS = List.of(
             new ProducerRecord<>("orders", 0, "0", "0"),
@@ -47,6 +54,7 @@ class ReplaysIT {
     /** An application that is only called has no input to replay. */
     static Stream<Arguments> cases() {
         return Pair.chosen()
+                .filter(pair -> !VerdictsIT.IS_SHORT || SHORT.contains(pair))
                 .filter(pair -> pair.promise != Promise.BILLS_OF_CALLS)
                 .flatMap(pair -> VerdictsIT.forms().map(form -> Arguments.of(pair, form)));
     }

@@ -17,11 +17,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that a verdict accepts each correct application, and names the damage of each wrong one. */
+@Tag("slow")
 class VerdictsIT {
     private static final long FIRST_SEED = Long.getLong("tidemark.gallery.seed", 1);
     private static final int SEEDS = Integer.getInteger("tidemark.gallery.seeds", 1);

@@ -7,7 +7,6 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
@@ -77,11 +76,6 @@ final class ProxiedService implements AutoCloseable {
     void heal() {
         fault = exchange -> {};
         gateways.loop().execute(gateway::resume);
-    }
-
-    /** Returns what {@code .ci/services} says about a server that it has started. */
-    static String variable(String name) {
-        return Objects.requireNonNull(System.getenv(name), name + " is not set: run this test with .ci/services");
     }
 
     @Override

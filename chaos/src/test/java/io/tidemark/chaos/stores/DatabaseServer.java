@@ -3,6 +3,7 @@ package io.tidemark.chaos.stores;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.chaos.Servers;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -11,7 +12,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The servers of {@code .ci/services}, and H2, as their administrator uses them. A database has a user and a second schema. */
@@ -32,7 +32,7 @@ enum DatabaseServer {
     }
 
     private String serverUrl() {
-        return Objects.requireNonNull(System.getenv(variable), "Run .ci/services");
+        return Servers.variable(variable);
     }
 
     String adminUrl(String database) {

@@ -2,6 +2,7 @@ package io.tidemark.chaos.stores;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.tidemark.chaos.Servers;
 import io.tidemark.chaos.gateway.redis.RedisLogin;
 import io.tidemark.chaos.judge.restore.SavedStores;
 import java.net.InetSocketAddress;
@@ -10,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Random;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
@@ -38,7 +38,7 @@ final class GeneratedRedis implements GeneratedStore {
             "PFADD visitors #",
             "EXISTS " + SHORT_LIVED);
 
-    private final URI url = URI.create(Objects.requireNonNull(System.getenv("TIDEMARK_REDIS_URL"), "Run .ci/services"));
+    private final URI url = URI.create(Servers.variable("TIDEMARK_REDIS_URL"));
     private final Jedis admin = new Jedis(url, 60_000);
     private final String user = "undo" + UUID.randomUUID();
     private final List<String> commands;

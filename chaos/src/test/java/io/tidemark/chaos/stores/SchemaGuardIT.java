@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
+import io.tidemark.chaos.NeedsServers;
 import io.tidemark.chaos.engine.instances.H2Server;
 import io.tidemark.chaos.gateway.Gateway;
 import io.tidemark.chaos.gateway.Gateways;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Starts that drop parts of the schema, behind the real proxy. On MySQL, the URL leaves TLS to the driver. */
 @ParameterizedClass
 @MethodSource("io.tidemark.chaos.stores.GeneratedUndoIT#databases")
+@NeedsServers
 class SchemaGuardIT {
     private static final String VIEW = "create view paid as select id from payment";
 

@@ -3,6 +3,7 @@ package io.tidemark.chaos.stores;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
+import io.tidemark.chaos.NeedsServers;
 import io.tidemark.chaos.generated.MutantLoader;
 import java.nio.file.Path;
 import java.util.function.LongFunction;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests the tests of the undo: without any one of its rules, a generated run fails. {@code .ci/services} adds the servers. */
+/** Tests the tests of the undo: without any one of its rules, a generated run fails. */
 @Tag("slow")
 class UndoMutationIT {
     private static final int MOST_SEEDS = 500;
@@ -34,14 +35,29 @@ class UndoMutationIT {
         }
     }
 
-    static Stream<UndoMutant> mutants() {
-        return Stream.of(UndoMutant.values())
-                .filter(mutant -> GeneratedUndoIT.stores().anyMatch(mutant.store::equals));
+    static Stream<UndoMutant> ofH2() {
+        return Stream.of(UndoMutant.values()).filter(mutant -> mutant.store.equals("H2"));
+    }
+
+    static Stream<UndoMutant> ofServers() {
+        return Stream.of(UndoMutant.values()).filter(mutant -> !mutant.store.equals("H2"));
     }
 
     @ParameterizedTest
-    @MethodSource("mutants")
+    @MethodSource("ofH2")
     void mutantIsDetected(UndoMutant mutant, @TempDir Path folder) throws Exception {
+        assertDetected(mutant, folder);
+    }
+
+    @Tag("long")
+    @NeedsServers
+    @ParameterizedTest
+    @MethodSource("ofServers")
+    void mutantIsDetectedOnItsServer(UndoMutant mutant, @TempDir Path folder) throws Exception {
+        assertDetected(mutant, folder);
+    }
+
+    private static void assertDetected(UndoMutant mutant, Path folder) throws Exception {
         try (Cluster cluster = Cluster.builder().start();
                 MutantLoader loader =
                         new MutantLoader("stores/" + mutant.source, mutant.snippet, mutant.replacement, folder)) {

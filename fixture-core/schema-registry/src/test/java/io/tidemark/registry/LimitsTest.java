@@ -287,7 +287,7 @@ class LimitsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     @Timeout(360)
     void largestSchemasAreCheckedAtTheSameTime() throws Exception {
         SchemaSource large = json("'anyOf':[" + "{},".repeat(240_000) + "{}]");

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>The system properties {@code tidemark.sweep.requests}, {@code .threads}, {@code .seed} and {@code .scenes} select
  * another run. Each round of a scene has the next seed: {@code scenes=topics seed=17 requests=1} repeats {@code topics-17}.
  */
-@Tag("slow")
+@Tag("long")
 class AnswersBesideKafkaIT {
     /** The scenes, each with its percentage of the requests. Changes of the metadata take long. */
     private static final Map<String, Integer> SHARES = new TreeMap<>(Map.ofEntries(

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Checks that the simulation detects mutants: brokers from which one rule was removed. Each mutant is slow, because it
  * runs in a new class loader without compiled code. So by default none runs, and {@code -Dtidemark.simulation.mutations=all}
- * runs all. With {@code some}, as in the gate's part {@code mutants}, only those run that a scenario or the first seed
+ * runs all. With {@code some}, only those run that a scenario or the first seed
  * detects; of the latter only one per invariant for transactions, and one per part of the broker for groups.
  */
 @Tag("slow")

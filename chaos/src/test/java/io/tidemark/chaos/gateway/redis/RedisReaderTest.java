@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the reader against a server that is broken. {@code RedisTables} has a real one. */
+/** Tests the reader against a server that is broken. {@code RedisTablesIT} has a real one. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class RedisReaderTest {
     @ParameterizedTest

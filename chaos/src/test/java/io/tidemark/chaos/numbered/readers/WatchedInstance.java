@@ -19,7 +19,6 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -44,11 +43,6 @@ final class WatchedInstance implements AutoCloseable {
                 new Allowances(Set.of(ignored), Set.of(), false),
                 List.of("orders"),
                 new RecordDecoding(List.of(), Map.of(), value -> Optional.empty()));
-    }
-
-    /** Returns what {@code .ci/services} says about a server that it has started. */
-    static String variable(String name) {
-        return Objects.requireNonNull(System.getenv(name), name + " is not set: run this test with .ci/services");
     }
 
     /** Connects as an application does whose login the test knows. */

@@ -10,9 +10,11 @@ import io.tidemark.chaos.exactlyonce.Pipeline;
 import java.time.Duration;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the verdicts on Parallel Consumer 0.5.3.3 and Reactor Kafka 1.3.23. */
+@Tag("long")
 class LibrariesIT {
     @Test
     void parallelConsumerRepeatsRecordsWithTwoInstances() throws Exception {

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -22,6 +23,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
  * Runs an ordinary test of Parallel Consumer 0.5.1.0 under {@code tidemark.manners=worst}. That version cannot commit
  * while the record after a gap in the offsets is unfinished. Needs {@code -Pold-parallel-consumer}.
  */
+@Tag("long")
 class ParallelConsumerHabitsIT {
     @Test
     void ordinaryTestFailsAndNamesTheHabit() {

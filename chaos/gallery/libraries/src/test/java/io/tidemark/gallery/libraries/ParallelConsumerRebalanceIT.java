@@ -15,9 +15,11 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Shows without {@code ExactlyOnce} that Parallel Consumer 0.5.3.3 repeats records that are in flight at a rebalance. */
+@Tag("long")
 class ParallelConsumerRebalanceIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final int ORDERS = 200;

@@ -2,6 +2,8 @@ package io.tidemark.chaos.numbered.readers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.chaos.NeedsServers;
+import io.tidemark.chaos.Servers;
 import io.tidemark.chaos.judge.effects.Place;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -10,19 +12,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Needs the server that {@code .ci/services} starts. Its name keeps the class out of all other builds. */
 @ParameterizedClass
 @ValueSource(strings = {"mariadb", "mysql"})
-class MariaDbWrites extends DatabaseWrites {
+@NeedsServers
+class MariaDbWritesIT extends DatabaseWrites {
     private final String driver;
 
-    MariaDbWrites(String driver) {
+    MariaDbWritesIT(String driver) {
         this.driver = driver;
     }
 
     @Override
     String create() throws SQLException {
-        String server = WatchedInstance.variable("TIDEMARK_MARIADB_URL");
+        String server = Servers.variable("TIDEMARK_MARIADB_URL");
         try (Connection connection = DriverManager.getConnection(server)) {
             run(connection, "create database " + database);
         }

@@ -3,25 +3,25 @@ package io.tidemark.chaos.stores;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.chaos.NeedsServers;
+import io.tidemark.chaos.Servers;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Needs the server that {@code .ci/services} starts. Its name keeps the class out of all other builds. */
 @ParameterizedClass
 @ValueSource(strings = {"mariadb", "mysql"})
-class MariaDbRestores extends DatabaseRestores {
+@NeedsServers
+class MariaDbRestoresIT extends DatabaseRestores {
     private final String url;
 
-    MariaDbRestores(String driver) {
-        url = Objects.requireNonNull(System.getenv("TIDEMARK_MARIADB_URL"), "Run .ci/services")
-                .replace("jdbc:mariadb", "jdbc:" + driver);
+    MariaDbRestoresIT(String driver) {
+        url = Servers.variable("TIDEMARK_MARIADB_URL").replace("jdbc:mariadb", "jdbc:" + driver);
     }
 
     private void administer(String sql) throws SQLException {

@@ -10,13 +10,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.h2.tools.Server;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
-/** Gets a verdict in a heap of 256 MB, on a large database that another JVM serves. {@code .ci/verdicts heap} runs it. */
+/** Gets a verdict in a heap of 256 MB, on a large database that another JVM serves. */
 @Timeout(900)
-class SmallHeap {
+@Tag("long")
+@Isolated
+class SmallHeapVerdictIT {
     private static final String DOCUMENT =
             IntStream.range(0, 80).mapToObj(n -> "\"f" + n + "\":" + n).collect(Collectors.joining(",", "{", "}"));
 

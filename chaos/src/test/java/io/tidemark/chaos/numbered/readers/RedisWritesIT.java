@@ -2,6 +2,8 @@ package io.tidemark.chaos.numbered.readers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.chaos.NeedsServers;
+import io.tidemark.chaos.Servers;
 import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.numbered.twins.Rounds;
 import io.tidemark.chaos.numbered.twins.Write;
@@ -15,13 +17,13 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Transaction;
 import redis.clients.jedis.params.SetParams;
 
-/** Needs the server that {@code .ci/services} starts. Its name keeps the class out of all other builds. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class RedisWrites {
+@NeedsServers
+class RedisWritesIT {
     /** No other test uses it. */
     private static final int DATABASE = 10;
 
-    private final URI url = URI.create(WatchedInstance.variable("TIDEMARK_REDIS_URL"));
+    private final URI url = URI.create(Servers.variable("TIDEMARK_REDIS_URL"));
     private final WatchedInstance instance = new WatchedInstance();
     private final Jedis direct = new Jedis(URI.create(url + "/" + DATABASE), 60_000);
     private final Jedis application = new Jedis(

@@ -3,6 +3,8 @@ package io.tidemark.chaos.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.chaos.NeedsServers;
+import io.tidemark.chaos.Servers;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,18 +23,18 @@ import redis.clients.jedis.Transaction;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** Needs the server that {@code .ci/services} starts. Its name keeps the class out of all other builds. */
 @ParameterizedClass
 @ValueSource(ints = {2, 3})
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class RedisFaults {
+@NeedsServers
+class RedisFaultsIT {
     private final String key = UUID.randomUUID().toString();
     private final ProxiedService proxy = new ProxiedService();
     private final Jedis direct;
     private final Jedis client;
 
-    RedisFaults(int version) {
-        URI url = URI.create(ProxiedService.variable("TIDEMARK_REDIS_URL"));
+    RedisFaultsIT(int version) {
+        URI url = URI.create(Servers.variable("TIDEMARK_REDIS_URL"));
         int port = proxy.addressOf(url.getHost(), url.getPort()).getPort();
         direct = new Jedis(url, 60_000);
         client = new Jedis(

@@ -3,15 +3,17 @@ package io.tidemark.chaos.gateway;
 import static io.tidemark.chaos.gateway.DatabaseFaults.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.chaos.NeedsServers;
+import io.tidemark.chaos.Servers;
 import java.sql.SQLException;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Needs the server that {@code .ci/services} starts. Its name keeps the class out of all other builds. */
-class PostgresTables extends DatabaseTables {
+@NeedsServers
+class PostgresTablesIT extends DatabaseTables {
     @Override
     String url() {
-        return ProxiedService.variable("TIDEMARK_POSTGRES_URL");
+        return Servers.variable("TIDEMARK_POSTGRES_URL");
     }
 
     @Override

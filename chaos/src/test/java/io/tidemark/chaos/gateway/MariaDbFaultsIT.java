@@ -3,6 +3,8 @@ package io.tidemark.chaos.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.chaos.NeedsServers;
+import io.tidemark.chaos.Servers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -11,7 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Needs the server that {@code .ci/services} starts. Its name keeps the class out of all other builds. */
 @ParameterizedClass
 @CsvSource({
     "mariadb, useServerPrepStmts=false",
@@ -20,11 +21,12 @@ import org.junit.jupiter.params.provider.CsvSource;
     "mysql, rewriteBatchedStatements=true",
     "mysql, useServerPrepStmts=true&useCursorFetch=true&defaultFetchSize=100"
 })
-class MariaDbFaults extends DatabaseFaults {
+@NeedsServers
+class MariaDbFaultsIT extends DatabaseFaults {
     private final String url;
 
-    MariaDbFaults(String driver, String options) {
-        url = ProxiedService.variable("TIDEMARK_MARIADB_URL").replace("jdbc:mariadb", "jdbc:" + driver)
+    MariaDbFaultsIT(String driver, String options) {
+        url = Servers.variable("TIDEMARK_MARIADB_URL").replace("jdbc:mariadb", "jdbc:" + driver)
                 + "&allowMultiQueries=true&allowLoadLocalInfile=true&" + options;
     }
 

@@ -3,6 +3,8 @@ package io.tidemark.chaos.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.chaos.NeedsServers;
+import io.tidemark.chaos.Servers;
 import io.tidemark.chaos.gateway.redis.RedisLogin;
 import io.tidemark.chaos.gateway.redis.RedisReader;
 import io.tidemark.chaos.gateway.redis.ScannedKeys;
@@ -21,13 +23,13 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** Needs the server that {@code .ci/services} starts. Its name keeps the class out of all other builds. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class RedisTables {
+@NeedsServers
+class RedisTablesIT {
     /** No other test uses it. */
     private static final int DATABASE = 9;
 
-    private final URI url = URI.create(ProxiedService.variable("TIDEMARK_REDIS_URL"));
+    private final URI url = URI.create(Servers.variable("TIDEMARK_REDIS_URL"));
     private final InetSocketAddress server = new InetSocketAddress(url.getHost(), url.getPort());
     private final RedisLogin login = new RedisLogin("default", url.getUserInfo().split(":", 2)[1], DATABASE);
     private final Jedis direct = new Jedis(URI.create(url + "/" + DATABASE), 60_000);

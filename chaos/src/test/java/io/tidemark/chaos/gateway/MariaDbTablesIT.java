@@ -3,25 +3,27 @@ package io.tidemark.chaos.gateway;
 import static io.tidemark.chaos.gateway.DatabaseFaults.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.chaos.NeedsServers;
+import io.tidemark.chaos.Servers;
 import java.sql.SQLException;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Needs the server that {@code .ci/services} starts. Its name keeps the class out of all other builds. */
 @ParameterizedClass
 @ValueSource(strings = {"mariadb", "mysql"})
-class MariaDbTables extends DatabaseTables {
+@NeedsServers
+class MariaDbTablesIT extends DatabaseTables {
     private final String driver;
 
-    MariaDbTables(String driver) {
+    MariaDbTablesIT(String driver) {
         this.driver = driver;
     }
 
     @Override
     String url() {
-        return ProxiedService.variable("TIDEMARK_MARIADB_URL").replace("jdbc:mariadb", "jdbc:" + driver);
+        return Servers.variable("TIDEMARK_MARIADB_URL").replace("jdbc:mariadb", "jdbc:" + driver);
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.tidemark.chaos.numbered.readers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.chaos.NeedsServers;
+import io.tidemark.chaos.Servers;
 import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.numbered.twins.Write;
 import java.sql.Connection;
@@ -10,11 +12,11 @@ import java.sql.SQLException;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Needs the server that {@code .ci/services} starts. Its name keeps the class out of all other builds. */
-class PostgresWrites extends DatabaseWrites {
+@NeedsServers
+class PostgresWritesIT extends DatabaseWrites {
     @Override
     String create() throws SQLException {
-        String server = WatchedInstance.variable("TIDEMARK_POSTGRES_URL");
+        String server = Servers.variable("TIDEMARK_POSTGRES_URL");
         try (Connection connection = DriverManager.getConnection(server)) {
             run(connection, "create database " + database);
         }
@@ -89,7 +91,7 @@ class PostgresWrites extends DatabaseWrites {
 
     @Test
     void encryptedRequestsLeadToTheTablesThatChange() throws SQLException {
-        String secure = WatchedInstance.variable("TIDEMARK_POSTGRES_TLS_URL")
+        String secure = Servers.variable("TIDEMARK_POSTGRES_TLS_URL")
                 .replace("/postgres?", "/" + database + "?")
                 .replace("verify-full", "require");
         application.close();

@@ -3,6 +3,8 @@ package io.tidemark.chaos.exactlyonce;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.chaos.Conclusion;
+import io.tidemark.chaos.NeedsServers;
+import io.tidemark.chaos.Servers;
 import io.tidemark.requests.ClientFault;
 import java.net.URI;
 import org.junit.jupiter.api.Timeout;
@@ -11,10 +13,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Transaction;
 
-/** Tests verdicts on a client that sends several requests before it reads an answer. Needs {@code .ci/services}. */
+/** Tests verdicts on a client that sends several requests before it reads an answer. */
 @Timeout(300)
-class RedisVerdicts extends Bookshop {
-    private final URI server = URI.create(System.getenv("TIDEMARK_REDIS_URL") + "/1");
+@NeedsServers
+class RedisVerdictsIT extends Bookshop {
+    private final URI server = URI.create(Servers.variable("TIDEMARK_REDIS_URL") + "/1");
 
     @ParameterizedTest
     @CsvSource({"true, HOLDS", "false, BROKEN"})

@@ -3,19 +3,22 @@ package io.tidemark.chaos.exactlyonce;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.chaos.Conclusion;
+import io.tidemark.chaos.NeedsServers;
+import io.tidemark.chaos.Servers;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests a verdict without a description on MariaDB. Needs {@code .ci/services}. */
+/** Tests a verdict without a description on MariaDB. */
 @Timeout(300)
-class MariaDbVerdicts extends Bookshop {
+@NeedsServers
+class MariaDbVerdictsIT extends Bookshop {
     @ParameterizedTest
     @CsvSource({"true, HOLDS", "false, BROKEN"})
     void comparesABalance(boolean checksForRepeats, Conclusion expected) throws Exception {
-        String real = System.getenv("TIDEMARK_MARIADB_URL");
+        String real = Servers.variable("TIDEMARK_MARIADB_URL");
         try (Connection own = DriverManager.getConnection(real)) {
             run(own, "create or replace table paid(id varchar(20) primary key)");
             run(own, "create or replace table account(balance decimal(12, 2)) as select 0 as balance");

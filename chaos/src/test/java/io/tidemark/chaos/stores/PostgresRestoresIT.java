@@ -2,6 +2,8 @@ package io.tidemark.chaos.stores;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.chaos.NeedsServers;
+import io.tidemark.chaos.Servers;
 import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.judge.restore.Checkpoint;
 import java.sql.Connection;
@@ -9,22 +11,21 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Needs the server that {@code .ci/services} starts. Its name keeps the class out of all other builds. */
 @ParameterizedClass
 @ValueSource(strings = {"superuser", "owner", "writer"})
-class PostgresRestores extends DatabaseRestores {
-    private final String url = Objects.requireNonNull(System.getenv("TIDEMARK_POSTGRES_URL"), "Run .ci/services");
+@NeedsServers
+class PostgresRestoresIT extends DatabaseRestores {
+    private final String url = Servers.variable("TIDEMARK_POSTGRES_URL");
     /** What the user of the stores is. */
     private final String role;
 
-    PostgresRestores(String role) {
+    PostgresRestoresIT(String role) {
         this.role = role;
     }
 

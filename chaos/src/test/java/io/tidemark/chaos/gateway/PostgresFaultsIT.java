@@ -3,6 +3,8 @@ package io.tidemark.chaos.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.chaos.NeedsServers;
+import io.tidemark.chaos.Servers;
 import java.io.IOException;
 import java.io.StringReader;
 import java.sql.Connection;
@@ -11,11 +13,11 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
 
-/** Needs the server that {@code .ci/services} starts. Its name keeps the class out of all other builds. */
-class PostgresFaults extends DatabaseFaults {
+@NeedsServers
+class PostgresFaultsIT extends DatabaseFaults {
     @Override
     String url() {
-        return ProxiedService.variable("TIDEMARK_POSTGRES_URL");
+        return Servers.variable("TIDEMARK_POSTGRES_URL");
     }
 
     @Override
@@ -52,7 +54,7 @@ class PostgresFaults extends DatabaseFaults {
 
     @Test
     void verifiesTheHostNameAndBreaksAnEncryptedConnection() throws SQLException {
-        try (Connection encrypted = proxy.connect(ProxiedService.variable("TIDEMARK_POSTGRES_TLS_URL"))) {
+        try (Connection encrypted = proxy.connect(Servers.variable("TIDEMARK_POSTGRES_TLS_URL"))) {
             proxy.requests().clear();
             book(encrypted, 1);
             proxy.fail("");

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.chaos.NeedsServers;
+import io.tidemark.chaos.Servers;
 import io.tidemark.chaos.gateway.redis.RedisCommand;
 import io.tidemark.chaos.gateway.redis.RedisLogin;
 import io.tidemark.chaos.gateway.service.ServiceRequest;
@@ -25,7 +27,6 @@ import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
@@ -41,11 +42,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.StreamEntryID;
 
-/** Needs the server that {@code .ci/services} starts. Its name keeps the class out of all other builds. */
-class RedisRestores {
+@NeedsServers
+class RedisRestoresIT {
     private static final int DATABASE = 11;
 
-    private final URI url = URI.create(Objects.requireNonNull(System.getenv("TIDEMARK_REDIS_URL"), "Run .ci/services"));
+    private final URI url = URI.create(Servers.variable("TIDEMARK_REDIS_URL"));
     private final InetSocketAddress address = new InetSocketAddress(url.getHost(), url.getPort());
     private final RedisLogin login = new RedisLogin("default", url.getUserInfo().split(":")[1], DATABASE);
     private final Jedis redis = new Jedis(url, 60_000);
