@@ -58,6 +58,9 @@ class ChaosRulesTest {
     private static final String RECORDED =
             "records the calls of any version of kafka-clients, whose interfaces have different methods";
 
+    private static final String RELEASED =
+            "the two are one package, of which the classes that released signatures reach have to keep their old names";
+
     private static final ModuleCode MODULE = ModuleCode.ofThisModule();
 
     @Test
@@ -65,6 +68,10 @@ class ChaosRulesTest {
         GeneralRules.check(
                 MODULE,
                 Map.of(
+                        GeneralRules.NO_PACKAGE_CYCLES,
+                        Map.of(
+                                "io.tidemark.chaos.judge.exact -> io.tidemark.chaos.replay.comparison", RELEASED,
+                                "io.tidemark.chaos.judge.restore -> io.tidemark.chaos.stores", RELEASED),
                         GeneralRules.NO_REFLECTION,
                         Map.of(
                                 "H2Server",

@@ -1,6 +1,6 @@
 package io.tidemark.chaos.exactlyonce;
 
-import io.tidemark.chaos.frameworks.Serializers;
+import io.tidemark.chaos.frameworks.input.Serializers;
 import io.tidemark.chaos.judge.run.Program;
 import io.tidemark.chaos.numbered.Description;
 import java.util.List;

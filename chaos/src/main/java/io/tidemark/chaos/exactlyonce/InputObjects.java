@@ -2,7 +2,7 @@ package io.tidemark.chaos.exactlyonce;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tidemark.chaos.frameworks.Serializers;
+import io.tidemark.chaos.frameworks.input.Serializers;
 import io.tidemark.chaos.judge.run.Program;
 import io.tidemark.chaos.numbered.Description;
 import java.util.List;

@@ -84,8 +84,8 @@ final class RecordedTest implements TestReplayer.Recording {
         suite.add(result);
         test.demands()
                 .filter(demands -> own.hasWrites() || demands.needsInput())
-                .filter(demands ->
-                        !result.obstacle().isEmpty() || !result.unmet(demands).isEmpty())
+                .filter(demands -> !result.obstacle().isEmpty()
+                        || !ReplayJudgement.unmet(result, demands).isEmpty())
                 .ifPresent(demands -> {
                     throw new AssertionError(ResultText.failure(result, demands));
                 });
@@ -104,7 +104,9 @@ final class RecordedTest implements TestReplayer.Recording {
             output.print("Tidemark replays " + name);
             TestResult result = new TestReplay(test, own, applications(), suite.firstTests(), output).play(name);
             String page = output.publish(
-                            test.name(), result.report(test.demands().orElse(NONE)), summary -> {})
+                            test.name(),
+                            ReplayJudgement.report(result, test.demands().orElse(NONE)),
+                            summary -> {})
                     .page();
             return new TestResult(name, result.bursts(), result.obstacle(), page);
         }

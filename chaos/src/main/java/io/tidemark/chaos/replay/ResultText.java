@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Writes the result of a test for the console, the report of the run, and a failure. */
-public final class ResultText {
+final class ResultText {
     private static final int LONGEST_LINE = 500;
 
     /** A generated statement may fill the whole line, and leave no room for what has happened. */
@@ -62,7 +62,7 @@ public final class ResultText {
     }
 
     /** Returns a line for each result of each place, the worst first, and one for each cure. */
-    public static List<String> rows(BurstResult burst) {
+    static List<String> rows(BurstResult burst) {
         Map<Target, List<Finding>> findings = burst.guarantees().findings();
         int width = findings.keySet().stream()
                         .mapToInt(target -> target.toString().length())

@@ -1,6 +1,6 @@
 package io.tidemark.spring;
 
-import io.tidemark.chaos.frameworks.Serializers;
+import io.tidemark.chaos.frameworks.input.Serializers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

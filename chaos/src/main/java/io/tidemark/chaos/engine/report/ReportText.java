@@ -79,14 +79,10 @@ public final class ReportText {
         return report.conclusion()
                 + (report.questions().isEmpty()
                         ? ""
-                        : " with " + countOf(report.questions().size()))
+                        : " with " + Question.countOf(report.questions().size()))
                 + " after " + tried.size()
                 + (tried.size() == 1 ? " trial, which took " : " trials, which took ")
                 + seconds(tried.stream().map(TrialResult::time).reduce(Duration.ZERO, Duration::plus));
-    }
-
-    public static String countOf(int questions) {
-        return questions + (questions == 1 ? " open question" : " open questions");
     }
 
     /** Returns what was seen, the question, and the line to paste. */

@@ -1,17 +1,6 @@
 package io.tidemark.chaos.judge.replay;
 
-import io.tidemark.chaos.judge.exact.Guarantee;
-import io.tidemark.chaos.judge.exact.Guarantees.Finding;
-import io.tidemark.chaos.judge.report.Gap;
-import io.tidemark.chaos.judge.report.Report;
-import io.tidemark.chaos.judge.report.TrialResult;
-import io.tidemark.chaos.judge.report.Violation;
-import io.tidemark.chaos.replay.ResultText;
-import io.tidemark.spi.TestReplayer.Demands;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What the replays of one test have shown.
@@ -20,66 +9,4 @@ import java.util.stream.Stream;
  * @param obstacle why it was not replayed, or not to its end; else empty
  * @param page the address of its page; empty if it has none
  */
-public record TestResult(String name, List<BurstResult> bursts, String obstacle, String page) {
-    /** Returns the findings that an annotation does not allow. */
-    public List<Finding> unmet(Demands demands) {
-        return bursts.stream()
-                .filter(burst -> burst.sameStepsAs().isEmpty())
-                .flatMap(burst -> burst.guarantees().findings().values().stream())
-                .flatMap(List::stream)
-                .filter(finding -> !allows(demands, finding))
-                .toList();
-    }
-
-    private static boolean allows(Demands demands, Finding finding) {
-        String name = finding.difference().target().name();
-        return switch (finding.guarantee()) {
-            case EXACTLY_ONCE -> true;
-            case AT_LEAST_ONCE -> demands.atLeastOnce().contains(name);
-            case DEAD_LETTER -> demands.deadLetters();
-            case NOT_SEEN -> demands.notSeen().contains(name);
-            case CHANGED, LOST -> false;
-        };
-    }
-
-    /** Returns the report from which the page is made. */
-    public Report report(Demands demands) {
-        List<Finding> unmet = unmet(demands);
-        List<Violation> violations = new ArrayList<>();
-        List<TrialResult> trials = new ArrayList<>();
-        List<Gap> gaps = new ArrayList<>();
-        List<String> compared = new ArrayList<>();
-        for (BurstResult burst : bursts) {
-            List<Violation> harm = unmet.stream()
-                    .flatMap(finding -> Stream.ofNullable(burst.explained().get(finding)))
-                    .toList();
-            violations.addAll(harm);
-            burst.trials()
-                    .trials()
-                    .forEach(trial -> trials.add(
-                            harm.stream().anyMatch(one -> one.cause().trial().equals(trial.name()))
-                                    ? trial.with(TrialResult.Outcome.HARMED, trial.story())
-                                    : trial));
-            gaps.addAll(burst.trials().gaps(Gap.Kind.NOT_TRIED));
-            compared.addAll(ResultText.rows(burst));
-            burst.guarantees().reliedOn().forEach(rule -> gaps.add(new Gap(Gap.Kind.NOT_CHECKED, rule, "relied on")));
-            burst.needsMoreInput()
-                    .forEach(mistake -> gaps.add(new Gap(Gap.Kind.NOT_CHECKED, mistake, "needs more input")));
-        }
-        unmet.stream()
-                .filter(finding -> finding.guarantee() == Guarantee.NOT_SEEN)
-                .map(finding -> finding.difference().target() + ": "
-                        + finding.difference().text())
-                .distinct()
-                .forEach(why -> gaps.add(new Gap(Gap.Kind.NOT_SHOWN, "", why)));
-        gaps.add(new Gap(
-                Gap.Kind.NOT_CHECKED,
-                "static fields and files",
-                "they survive a kill of an instance in the JVM of the test"));
-        if (!obstacle.isEmpty()) {
-            gaps.add(new Gap(Gap.Kind.NOT_SHOWN, "", obstacle));
-        }
-        String title = "Replayed: " + bursts.stream().map(BurstResult::input).collect(Collectors.joining(", then "));
-        return new Report(title, 0, 0, violations, trials, gaps, compared, List.of(), List.of(), List.of(), "");
-    }
-}
+public record TestResult(String name, List<BurstResult> bursts, String obstacle, String page) {}

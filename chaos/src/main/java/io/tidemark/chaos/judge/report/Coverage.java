@@ -1,6 +1,5 @@
 package io.tidemark.chaos.judge.report;
 
-import io.tidemark.chaos.engine.report.ReportText;
 import io.tidemark.chaos.judge.report.Policy.Option;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -196,7 +195,7 @@ public final class Coverage {
                     + atOutput.get(0).story());
         }
         if (policy.has(Option.NEEDS_ANSWERS) && !questions.isEmpty()) {
-            notShown(ReportText.countOf(questions.size())
+            notShown(Question.countOf(questions.size())
                     + ". Mend the application or the test, or paste the line of each question"
                     + " whose answer is yes");
         }

@@ -22,4 +22,9 @@ public record Question(String difference, String seen, String text) {
     public static String lineFor(String difference) {
         return ".allowing(" + Cause.literal(Secrets.UNKNOWN.hide(difference)) + ")";
     }
+
+    /** Returns for example {@code 2 open questions}. */
+    public static String countOf(int questions) {
+        return questions + (questions == 1 ? " open question" : " open questions");
+    }
 }

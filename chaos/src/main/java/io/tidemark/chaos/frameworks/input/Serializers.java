@@ -1,4 +1,4 @@
-package io.tidemark.chaos.frameworks;
+package io.tidemark.chaos.frameworks.input;
 
 import org.apache.kafka.common.header.Headers;
 
