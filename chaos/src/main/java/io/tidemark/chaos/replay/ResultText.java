@@ -109,7 +109,7 @@ final class ResultText {
 
     /** Returns the message of a test that does not meet its annotation. */
     static String failure(TestResult test, Demands demands) {
-        List<Finding> unmet = test.unmet(demands);
+        List<Finding> unmet = ReplayJudgement.unmet(test, demands);
         List<String> attributes = new ArrayList<>();
         attribute("atLeastOnce", unmet, Guarantee.AT_LEAST_ONCE, demands.atLeastOnce())
                 .ifPresent(attributes::add);
