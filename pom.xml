@@ -736,7 +736,7 @@
                   <doclint>none</doclint>
                   <quiet>true</quiet>
                   <use>false</use>
-                  <!-- The API, as the profile api lists it. The tag @hidden leaves out its internal types. -->
+                  <!-- The API, as samples/docs/versions.md lists it. The tag @hidden leaves out its internal types. -->
                   <sourceFileIncludes>
                     <sourceFileInclude>io/tidemark/*.java</sourceFileInclude>
                     <sourceFileInclude>io/tidemark/assertions/*.java</sourceFileInclude>
