@@ -38,6 +38,9 @@ public final class KnownSecrets {
     /** Most values need no search for forms, which is slow. */
     private static final Pattern MAY_HAVE_A_FORM = Pattern.compile("[=<\"']|:[/ ]");
 
+    /** It names only code. A retry topic may have thousands of records, each with a stack trace in a header. */
+    private static final Pattern STACK_FRAME = Pattern.compile("\n\tat [\\w.$/<>]++\\([\\w. ]++(?::\\d++)?\\)");
+
     private static final SecretValues OF_SETTINGS = new SecretValues();
 
     /** The newer and the older half. */
@@ -87,7 +90,9 @@ public final class KnownSecrets {
     public static void noteRecord(ReplicaRecord record) {
         noteContent("key", RecordText.exactKey(record));
         noteContent("value", RecordText.exactValue(record));
-        record.headers()
+        // Spring adds the same headers again at each attempt.
+        record.headers().stream()
+                .distinct()
                 .forEach(header ->
                         noteContent(header.name(), header.value() == null ? null : RecordText.shown(header.value())));
     }
@@ -154,8 +159,11 @@ public final class KnownSecrets {
         }
         if (isSecret) {
             addWithParts(value, known);
-        } else if (MAY_HAVE_A_FORM.matcher(value).find() || SecretRule.looksRandom(value)) {
-            noteForms(value, SecretForms.IN_TEXT.find(value), known);
+            return;
+        }
+        String text = STACK_FRAME.matcher(value).replaceAll("");
+        if (MAY_HAVE_A_FORM.matcher(text).find() || SecretRule.looksRandom(text)) {
+            noteForms(text, SecretForms.IN_TEXT.find(text), known);
         }
     }
 

@@ -28,6 +28,7 @@ class KnownSecretsTest {
                 "{\"database\": \"postgres://shop:VALUE@db/orders\"}",
                 "{\"webhookUrl\": \"https://chat/hooks/VALUE\"}",
                 "user=ann&access_token=VALUE",
+                "Failed\n\tat shop.Billing.<init>(Billing.java:7)\nCaused by: password=VALUE\n\tat shop.Db.open(Native Method)",
                 "<login><password>VALUE</password></login>"
             })
     void aSecretOfARecordIsHiddenWithoutItsName(String content) {
