@@ -25,6 +25,9 @@ public final class EntryDifferences {
     private final Map<Target, Set<String>> changedPaths = new TreeMap<>();
     private DeadLetteredEntries deadLettered = DeadLetteredEntries.NONE;
 
+    /** True if leaving a record out changes entries that others write too, such as a row with the id of the last order. */
+    private boolean hasSharedEntries;
+
     public EntryDifferences(List<Template> templates, List<Entry> entries) {
         this.templates = templates;
         this.entries = entries;
@@ -34,6 +37,8 @@ public final class EntryDifferences {
     /** Lets dead letters explain what an undisturbed run without their input records lacks too. */
     public void explainDeadLettersBy(EntryDifferences ofOtherInput) {
         deadLettered = new DeadLetteredEntries(lacking(), ofOtherInput.lacking());
+        hasSharedEntries = ofOtherInput.entries.size()
+                > templates.size() - ofOtherInput.lacking().size();
     }
 
     /** Returns the fields of a place in which {@link #inContent} has found another value. */
@@ -143,11 +148,13 @@ public final class EntryDifferences {
                 .findFirst();
         if (text.isPresent()
                 || uses.stream().allMatch(use -> matching.dissentersOf(use).isEmpty())) {
-            add(
-                    template,
-                    Guarantee.CHANGED,
-                    Form.OTHER_VALUE,
-                    text.orElse("generated values are equal that differ without a fault, or the reverse"));
+            String why = text.orElse("generated values are equal that differ without a fault, or the reverse");
+            if (text.isPresent() && !hasSharedEntries) {
+                // A dead letter explains that an order lacks its bill, but not that its bill has a wrong id.
+                add(template.entry(), Guarantee.CHANGED, Form.OTHER_VALUE, why);
+            } else {
+                add(template, Guarantee.CHANGED, Form.OTHER_VALUE, why);
+            }
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -208,6 +209,19 @@ class ExpectationTest {
                 .containsExactly(
                         "table payment DEAD_LETTER: the row [n=a] is not written",
                         "table payment LOST: the row [n=b] is not written");
+    }
+
+    @Test
+    void deadLetterDoesNotExplainAnIdThatDisagrees() {
+        Expectation expected = expect(run -> {
+            String id = UUID.randomUUID().toString();
+            return linked(id, "%s", id);
+        });
+        Outcome disagreeing =
+                linked(UUID.randomUUID().toString(), "%s", UUID.randomUUID().toString());
+
+        assertThat(differences(expected, disagreeing, of()))
+                .containsExactly("topic mails CHANGED: text is not the generated value that is in table payment");
     }
 
     @Test
