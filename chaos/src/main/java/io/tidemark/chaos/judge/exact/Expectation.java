@@ -172,8 +172,8 @@ public final class Expectation {
     }
 
     /** Returns why a time in a place may be wrong. */
-    Map<Target, String> doubtfulTimes(Outcome outcome) {
-        return times.doubts(outcome, entries.of(outcome));
+    Map<Target, String> doubtfulTimes(Outcome outcome, boolean isAfterKill) {
+        return times.doubts(outcome, entries.of(outcome), isAfterKill);
     }
 
     MessageCounts messages() {
@@ -210,12 +210,17 @@ public final class Expectation {
      *     explains nothing
      */
     public List<Difference> differences(Outcome outcome, boolean mayOvertake, Optional<Outcome> ofOtherInput) {
+        return differences(outcome, mayOvertake, false, ofOtherInput);
+    }
+
+    List<Difference> differences(
+            Outcome outcome, boolean mayOvertake, boolean isAfterKill, Optional<Outcome> ofOtherInput) {
         EntryDifferences found = compare(outcome);
         ofOtherInput.map(this::compare).ifPresent(found::explainDeadLettersBy);
         List<Difference> all = new ArrayList<>(found.inContent());
         all.addAll(found.inOrder(orders, mayOvertake));
-        all.addAll(times.differences(
-                outcome, entries.of(outcome), ofOtherInput.isPresent() ? Guarantee.DEAD_LETTER : Guarantee.CHANGED));
+        Guarantee ofOtherTime = ofOtherInput.isPresent() ? Guarantee.DEAD_LETTER : Guarantee.CHANGED;
+        all.addAll(times.differences(outcome, entries.of(outcome), ofOtherTime, isAfterKill));
         all.addAll(messages.differences(outcome, ofOtherInput));
         return all.stream()
                 .map(one -> isDeadLetter(one.target(), outcome)

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.judge.exact;
 
+import io.tidemark.requests.ClientFault;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,7 +20,11 @@ public record ReplayHistory(Outcome original, List<Outcome> undisturbed, List<Di
      * @param target the topic or the service to which the step writes; else empty
      * @param mayOvertake true if the fault lets a record overtake another in every application, as a failed send does
      */
-    public record Fault(String name, String kind, String target, boolean mayOvertake) {}
+    public record Fault(String name, String kind, String target, boolean mayOvertake) {
+        boolean isKill() {
+            return kind.equals(ClientFault.KILL.name());
+        }
+    }
 
     /** How a replay has come to its end. */
     public enum Ending {
@@ -44,7 +49,7 @@ public record ReplayHistory(Outcome original, List<Outcome> undisturbed, List<Di
     public record Disturbed(Fault fault, Outcome outcome, Ending ending, Optional<Outcome> ofOtherInput) {
         /** Returns how it differs from the undisturbed runs. */
         public List<Difference> differencesFrom(Expectation expected) {
-            return expected.differences(outcome, fault.mayOvertake(), ofOtherInput);
+            return expected.differences(outcome, fault.mayOvertake(), fault.isKill(), ofOtherInput);
         }
     }
 }

@@ -14,13 +14,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
  * Compares how far each generated time is from its run. A subscription that ends 30 days after a run without a fault must not end 60
  * days after a trial. But a correct application moves the time of its next attempt, or the end of a lease, after a fault. So only a
- * long period that has become another one is harm. Immutable. All numbers are seconds.
+ * long period that has become another one is harm, and a short one that has doubled although nothing has failed. Immutable. All numbers are seconds.
  */
 public final class TimeDistances {
     private static final long MINUTE = 60;
@@ -36,6 +38,8 @@ public final class TimeDistances {
     /** No time zone is further from UTC. */
     private static final long FURTHEST_ZONE = 15 * HOUR;
 
+    private static final Pattern COUNT = Pattern.compile("\\d{1,3}");
+
     private final List<Template> templates;
     private final Outcome first;
 
@@ -47,6 +51,8 @@ public final class TimeDistances {
         /** The time is the present without a fault, and is another one in the trial. */
         POSTPONED,
         DOUBTFUL,
+        /** A period of minutes or hours has doubled, as a repeat doubles it, and a back-off too. */
+        DOUBLED,
         HARMFUL
     }
 
@@ -92,18 +98,21 @@ public final class TimeDistances {
         }
     }
 
-    /** @param guarantee that of a place with another period */
-    public List<Difference> differences(Outcome run, List<Entry> entries, Guarantee guarantee) {
-        return with(Shift.HARMFUL, run, entries)
+    /**
+     * @param guarantee that of a place with another period
+     * @param isAfterKill true if the application has seen no failure, and has lost its memory
+     */
+    public List<Difference> differences(Outcome run, List<Entry> entries, Guarantee guarantee, boolean isAfterKill) {
+        return with(Shift.HARMFUL, run, entries, isAfterKill)
                 .map(moved ->
                         new Difference(moved.field().target(), guarantee, Difference.Form.OTHER_VALUE, moved.text()))
                 .toList();
     }
 
     /** Returns why a time of a place may or may not be right. */
-    public Map<Target, String> doubts(Outcome run, List<Entry> entries) {
+    public Map<Target, String> doubts(Outcome run, List<Entry> entries, boolean isAfterKill) {
         Map<Target, String> doubts = new TreeMap<>();
-        with(Shift.DOUBTFUL, run, entries)
+        with(Shift.DOUBTFUL, run, entries, isAfterKill)
                 .forEach(moved -> doubts.putIfAbsent(
                         moved.field().target(),
                         moved.text()
@@ -114,7 +123,7 @@ public final class TimeDistances {
 
     public List<String> reliedOn(Outcome run, List<Entry> entries) {
         return Stream.concat(
-                        with(Shift.POSTPONED, run, entries)
+                        with(Shift.POSTPONED, run, entries, false)
                                 .map(moved -> "a fault may move the time in "
                                         + moved.field().name() + ", as it moves that of a next attempt"),
                         unsteady.stream()
@@ -123,8 +132,34 @@ public final class TimeDistances {
                 .toList();
     }
 
-    private Stream<Moved> with(Shift shift, Outcome run, List<Entry> entries) {
-        return movedIn(run, entries).stream().filter(moved -> moved.shift() == shift);
+    private Stream<Moved> with(Shift shift, Outcome run, List<Entry> entries, boolean isAfterKill) {
+        return movedIn(run, entries).stream().filter(moved -> judged(moved, run, isAfterKill) == shift);
+    }
+
+    /** A back-off grows with a number of attempts, which is either in memory or beside the time. The test may leave that field out. */
+    private Shift judged(Moved moved, Outcome run, boolean isAfterKill) {
+        if (moved.shift() != Shift.DOUBLED) {
+            return moved.shift();
+        }
+        Target target = moved.field().target();
+        return isAfterKill && countsIn(first, target).containsAll(countsIn(run, target))
+                ? Shift.HARMFUL
+                : Shift.DOUBTFUL;
+    }
+
+    /** Returns the fields of a place that hold a small number, each with its value. */
+    private static Set<Map.Entry<String, List<String>>> countsIn(Outcome run, Target target) {
+        Stream<Map.Entry<String, List<String>>> ofPlace = run.places().stream()
+                .filter(place -> Target.of(place).equals(target))
+                .flatMap(place -> place.effects().stream()
+                        .flatMap(effect -> effect.fields().entrySet().stream())
+                        .filter(field -> !place.generated().contains(field.getKey())));
+        Stream<Map.Entry<String, List<String>>> ofRequests = run.requests().stream()
+                .filter(request -> request.target().equals(target))
+                .flatMap(request -> request.fields().entrySet().stream());
+        return Stream.concat(ofPlace, ofRequests)
+                .filter(field -> field.getValue().stream().allMatch(COUNT.asMatchPredicate()))
+                .collect(Collectors.toSet());
     }
 
     /** Of several templates that differ only in generated values, an entry gets the one that suits it best. */
@@ -185,6 +220,6 @@ public final class TimeDistances {
         boolean isAddedAgain = usual.size() + usual.error() >= SHORTEST_PERIOD && actual.isAbout(usual, 2);
         boolean differsByDays = LongStream.of(usual.size(), actual.size(), Math.abs(actual.middle() - usual.middle()))
                 .allMatch(size -> size > FURTHEST_ZONE);
-        return isAddedAgain || differsByDays ? Shift.HARMFUL : Shift.DOUBTFUL;
+        return differsByDays ? Shift.HARMFUL : isAddedAgain ? Shift.DOUBLED : Shift.DOUBTFUL;
     }
 }

@@ -6,6 +6,7 @@ import io.tidemark.chaos.judge.exact.Guarantees;
 import io.tidemark.chaos.judge.exact.Outcome;
 import io.tidemark.chaos.judge.exact.ReplayHistory;
 import io.tidemark.chaos.judge.exact.ReplayHistory.Disturbed;
+import io.tidemark.requests.ClientFault;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +24,12 @@ final class Runs {
 
     /** Returns the findings. Run 0 is the test's own, and runs 1 and 2 are the replays without a fault. */
     static List<String> findings(IntFunction<Outcome> runs, Outcome trial, String... ignored) {
+        return findings(ClientFault.KILL, runs, trial, ignored);
+    }
+
+    static List<String> findings(ClientFault fault, IntFunction<Outcome> runs, Outcome trial, String... ignored) {
         Disturbed disturbed = new Disturbed(
-                new ReplayHistory.Fault("a kill", "kill", "shop", false),
+                new ReplayHistory.Fault("a fault", fault.name(), "shop", false),
                 trial,
                 ReplayHistory.Ending.FINISHED,
                 Optional.empty());

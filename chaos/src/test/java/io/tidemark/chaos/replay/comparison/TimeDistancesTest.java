@@ -3,6 +3,7 @@ package io.tidemark.chaos.replay.comparison;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.chaos.judge.exact.Outcome;
+import io.tidemark.requests.ClientFault;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -43,6 +44,28 @@ class TimeDistancesTest {
         assertThat(findings(usual, actual, Instant::toString)).isEmpty();
         assertThat(findings(usual, actual, time -> time.truncatedTo(ChronoUnit.MINUTES)))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "KILL, PT1H, 1, CHANGED",
+        "KILL, PT1H, 2, reports NOT_SEEN",
+        "SERVICE_ERROR, PT1H, 1, reports NOT_SEEN",
+        "SERVICE_ERROR, P30D, 2, CHANGED"
+    })
+    void doubledHoursMayBeABackOffAfterAnErrorOrAFurtherAttempt(
+            ClientFault fault, Duration usual, int attempts, String result) {
+        assertThat(Runs.findings(
+                        fault,
+                        run -> {
+                            Instant start = Runs.FIRST.plusSeconds(55L * run);
+                            return run(start, 3, start.plus(usual) + ";attempts=1");
+                        },
+                        run(TRIAL, 3, TRIAL.plus(usual.multipliedBy(2)) + ";attempts=" + attempts),
+                        "shop.attempts"))
+                .singleElement()
+                .asString()
+                .startsWith(result);
     }
 
     @Test
