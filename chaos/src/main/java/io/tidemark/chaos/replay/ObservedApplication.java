@@ -24,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives the loop what the threads, the timers and the requests of the instances of one replay show. */
 final class ObservedApplication implements ApplicationView {
-    /** A consumer that polls fetches at least this often. */
-    private static final Duration BETWEEN_FETCHES = Duration.ofSeconds(2);
-
     private final RunningCopy run;
     private final Burst burst;
     private final StoreChanges stores;
@@ -36,6 +33,7 @@ final class ObservedApplication implements ApplicationView {
     private final Set<String> earlierWrites;
     private final Supplier<List<PartitionState>> lagging;
     private final List<ProducerRecord<byte[], byte[]>> copies = new ArrayList<>();
+    private int timesSentAgain;
     private @Nullable Long restNanos;
     private long restingAt;
     private List<Step> beforeTimers = List.of();
@@ -62,20 +60,15 @@ final class ObservedApplication implements ApplicationView {
     }
 
     void beforeInput() {
-        threads.look();
+        threads.beforeInput();
     }
 
     @Override
     public boolean shows(Sign sign) {
         return switch (sign) {
-            case RESTS -> restsExcept(Set.of()) && !run.services.awaitsResponse();
+            case RESTS -> rests() && !run.services.awaitsResponse();
             case HAS_OTHER_TIMER -> threads.hasTimer() || tasks.hasSlowTask(patience.toMillis());
-
             case IN_LONG_WAIT -> threads.isConsumerInLongWait();
-            case FETCHES ->
-                run.instances.running().stream()
-                        .anyMatch(started -> !run.instances.hasLostItsConsumers(started)
-                                && run.traffic.of(started.instance()).group().hasFetchedWithin(BETWEEN_FETCHES));
             case COMMITS_BY_TIMER ->
                 IntStream.range(0, run.instances.stages())
                         .anyMatch(stage -> run.traffic.cycle(stage).commitsPeriodically());
@@ -83,12 +76,19 @@ final class ObservedApplication implements ApplicationView {
     }
 
     @Override
+    public boolean hasFetchedWithin(long timeMs) {
+        return run.instances.running().stream()
+                .anyMatch(started -> !run.instances.hasLostItsConsumers(started)
+                        && run.traffic.of(started.instance()).group().hasFetchedWithin(Duration.ofMillis(timeMs)));
+    }
+
+    @Override
     public boolean isConsumerPausing() {
         return threads.isConsumerPausing();
     }
 
-    private boolean restsExcept(Set<Thread> held) {
-        return threads.restExcept(held) && !tasks.hasSlowTask(patience.toMillis());
+    private boolean rests() {
+        return threads.rest() && !tasks.hasSlowTask(patience.toMillis());
     }
 
     /** Gives the timers the runs that they would have in an outage of this length. Returns true when they have had them. */
@@ -100,7 +100,7 @@ final class ObservedApplication implements ApplicationView {
 
     /** Returns true if the application has stayed at rest for longer than a consumer needs to fetch a record again. */
     boolean hasGivenUp() {
-        if (restNanos == null || restingAt != run.traffic.fetches() || !restsExcept(Set.of())) {
+        if (restNanos == null || restingAt != run.traffic.fetches() || !rests()) {
             restNanos = SystemTime.nanos();
             restingAt = run.traffic.fetches();
         }
@@ -169,7 +169,7 @@ final class ObservedApplication implements ApplicationView {
     }
 
     @Override
-    public void sendUncommittedAgain() {
+    public void sendUncommittedAgain(Copy copy) {
         if (copies.isEmpty()) {
             for (PartitionState partition : lagging.get()) {
                 run.logs.of(partition).stream()
@@ -178,7 +178,15 @@ final class ObservedApplication implements ApplicationView {
                                 copies.add(RunningCopy.copyOf(partition.topic(), partition.partition(), record)));
             }
         }
-        run.sendRecords(copies);
+        timesSentAgain++;
+        run.sendRecords(copies.stream()
+                .map(record -> VariedRecords.of(record, copy, timesSentAgain))
+                .toList());
+    }
+
+    @Override
+    public boolean canVary(Copy copy) {
+        return copies.stream().anyMatch(record -> VariedRecords.differs(record, copy));
     }
 
     @Override

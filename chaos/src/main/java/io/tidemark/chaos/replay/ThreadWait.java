@@ -32,17 +32,29 @@ enum ThreadWait {
             ".*\\.ThreadPoolExecutor\\.getTask|.*\\.ForkJoinPool\\.awaitWork|.*ReferenceQueue\\.remove|.*ServerSocket\\w*\\.accept"
                     + "|sun\\.nio\\.ch\\.SelectorImpl\\.select|io\\.netty\\..*\\.(epollWait|kqueueWait|takeTask)");
 
+    private static final Pattern AWAITS_TASK_OF_POOL =
+            Pattern.compile(".*\\.ThreadPoolExecutor\\.getTask|java\\.util\\.TimerThread\\.mainLoop");
+
     static boolean isShared(Thread thread) {
         return SHARED.matcher(thread.getName()).matches();
+    }
+
+    /** Returns true if it belongs to an executor or a timer, and waits for its next task. */
+    static boolean isOfPool(Thread thread) {
+        return callsOf(thread).stream().anyMatch(AWAITS_TASK_OF_POOL.asMatchPredicate());
+    }
+
+    private static List<String> callsOf(Thread thread) {
+        return Stream.of(thread.getStackTrace())
+                .map(frame -> frame.getClassName() + "." + frame.getMethodName())
+                .toList();
     }
 
     static ThreadWait of(Thread thread) {
         if (HOUSEKEEPING.matcher(thread.getName()).matches()) {
             return NOTHING;
         }
-        List<String> calls = Stream.of(thread.getStackTrace())
-                .map(frame -> frame.getClassName() + "." + frame.getMethodName())
-                .toList();
+        List<String> calls = callsOf(thread);
         if (calls.contains("org.apache.kafka.clients.consumer.KafkaConsumer.poll")) {
             return calls.contains(
                             "org.springframework.kafka.listener.KafkaMessageListenerContainer$ListenerConsumer.doPoll")

@@ -9,9 +9,11 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Follows what the threads of the instances of one replay wait for. */
@@ -25,6 +27,10 @@ final class ThreadWatch {
     private final ScheduledTasks tasks;
     private final Map<Thread, ThreadWait> own = new HashMap<>();
     private final Map<Thread, LastWait> consumers = new HashMap<>();
+
+    /** The threads of pools and timers that had no task before the input. One in a static field serves all instances, whatever its name. */
+    private final Set<Thread> idleWorkers = new HashSet<>();
+
     private boolean hasOtherWork;
     private boolean hasOtherTask;
     private @Nullable Long lookNanos;
@@ -37,8 +43,15 @@ final class ThreadWatch {
         this.tasks = tasks;
     }
 
-    /** Call it before the input too, when the consumers show by their polls. */
-    void look() {
+    /** Before the input, the consumers show by their polls. */
+    void beforeInput() {
+        Stream.of(InstanceThreads.allThreads())
+                .filter(thread -> thread.getState() == Thread.State.WAITING && ThreadWait.isOfPool(thread))
+                .forEach(idleWorkers::add);
+        look();
+    }
+
+    private void look() {
         if (lookNanos != null && !SystemTime.hasPassed(BETWEEN_LOOKS, lookNanos)) {
             return;
         }
@@ -58,12 +71,17 @@ final class ThreadWatch {
                         .anyMatch(thread.getName()::startsWith);
                 own.put(thread, wait == ThreadWait.TIMER && isOfScheduler ? ThreadWait.NOTHING : wait);
                 noteConsumer(thread, wait);
-            } else if (!hasOtherWork && thread != Thread.currentThread() && ThreadWait.isShared(thread)) {
+            } else if (!hasOtherWork && thread != Thread.currentThread() && mayServeInstance(thread)) {
                 hasOtherWork = ThreadWait.of(thread) != ThreadWait.NOTHING;
             }
         }
         consumers.keySet().retainAll(own.keySet());
         lookNanos = SystemTime.nanos();
+    }
+
+    private boolean mayServeInstance(Thread thread) {
+        return ThreadWait.isShared(thread)
+                || (idleWorkers.contains(thread) && thread.getState() != Thread.State.WAITING);
     }
 
     private void noteConsumer(Thread thread, ThreadWait wait) {
@@ -79,15 +97,12 @@ final class ThreadWatch {
         }
     }
 
-    /** Returns true if there is a listener, and all threads but these wait for records or tasks. */
-    boolean restExcept(Set<Thread> held) {
+    /** Returns true if there is a listener, and all threads wait for records or tasks. */
+    boolean rest() {
         look();
         return !hasOtherWork
                 && !consumers.isEmpty()
-                && own.entrySet().stream()
-                        .allMatch(one -> held.contains(one.getKey())
-                                || one.getValue() == ThreadWait.RECORDS
-                                || one.getValue() == ThreadWait.NOTHING);
+                && own.values().stream().allMatch(wait -> wait == ThreadWait.RECORDS || wait == ThreadWait.NOTHING);
     }
 
     boolean hasTimer() {

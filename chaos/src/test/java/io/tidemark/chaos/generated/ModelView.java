@@ -19,6 +19,7 @@ final class ModelView implements ApplicationView {
     private final Runnable beforeCopies;
     private List<Order> copies = List.of();
     private long longestPeriodMs = Long.MAX_VALUE;
+    private int timesSentAgain;
     private int earlierRuns;
     private long earlyRunMs;
 
@@ -36,12 +37,15 @@ final class ModelView implements ApplicationView {
         Scheduler scheduler = shop.timer().scheduler();
         return switch (sign) {
             case RESTS -> scheduler == Scheduler.FRAMEWORK && model.waitsForRecords() && !shows(Sign.HAS_OTHER_TIMER);
-
             case HAS_OTHER_TIMER -> shop.hasTimer() && scheduler != Scheduler.POLL_LOOP && !canRunEarly();
             case IN_LONG_WAIT -> model.hasPausedFor(A_WHILE_MS);
-            case FETCHES -> !model.worker.hasStopped() && backend.nowMs - backend.fetchMs < A_WHILE_MS;
             case COMMITS_BY_TIMER -> shop.commit() == Shop.Commit.ON_TIMER;
         };
+    }
+
+    @Override
+    public boolean hasFetchedWithin(long timeMs) {
+        return !model.worker.hasStopped() && backend.nowMs - backend.fetchMs < timeMs;
     }
 
     private boolean canRunEarly() {
@@ -77,6 +81,13 @@ final class ModelView implements ApplicationView {
     }
 
     @Override
+    public boolean hasTimerBeyond(long periodMs) {
+        return shop.hasTimer()
+                && shop.timer().scheduler() == Scheduler.FRAMEWORK
+                && shop.delays().relayMs() > periodMs;
+    }
+
+    @Override
     public void countTimerRuns(long periodMs) {
         longestPeriodMs = periodMs;
         earlierRuns = model.worker.timer.runs();
@@ -96,7 +107,7 @@ final class ModelView implements ApplicationView {
     }
 
     @Override
-    public void sendUncommittedAgain() {
+    public void sendUncommittedAgain(Copy copy) {
         beforeCopies.run();
         if (copies.isEmpty()) {
             Set<String> backlog = backend.backlog();
@@ -104,7 +115,17 @@ final class ModelView implements ApplicationView {
                     .filter(order -> backlog.contains(ModelShopBackend.partitionOf(order)))
                     .toList();
         }
-        copies.forEach(backend::append);
+        timesSentAgain++;
+        copies.forEach(order -> backend.append(new Order(
+                order.id() + (copy == Copy.OTHER_NUMBERS ? "/" + timesSentAgain : ""),
+                order.customer() + (copy == Copy.OTHER_KEY ? "/" + timesSentAgain : ""),
+                order.amount(),
+                order.origin())));
+    }
+
+    @Override
+    public boolean canVary(Copy copy) {
+        return true;
     }
 
     boolean hasSentCopies() {

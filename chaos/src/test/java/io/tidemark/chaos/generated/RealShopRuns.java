@@ -57,12 +57,15 @@ final class RealShopRuns {
         readInto(withoutRedelivery);
     }
 
-    /** Unlike a repeat by the shop, a copy has the time of its original. */
+    /** Unlike a repeat by the shop, a copy has the time of its original, or another customer or amount. */
     boolean hasCopies() {
         List<String> records = current.topic(Shop.INPUT).readCommittedRecords().stream()
                 .map(record -> record.timestampMs() + " " + Encoding.JSON.decode(record.value()))
                 .toList();
-        return records.stream().distinct().count() < records.size();
+        return records.stream().distinct().count() < records.size()
+                || recordsOf(Shop.INPUT).anyMatch(row -> shop.input().stream()
+                        .noneMatch(order -> order.customer().equals(row.get("customer"))
+                                && Long.toString(order.amount()).equals(row.get("amount"))));
     }
 
     /** Leaves out a run that has got only a part of its burst. */

@@ -16,8 +16,11 @@ class ReplayModelsTest {
                 Seeds.chosenOr(LongStream.concat(
                         LongStream.range(0, 30),
                         LongStream.of(
+                                222,
                                 227,
                                 1_687,
+                                2_866,
+                                2_929,
                                 4_660,
                                 93_030_895,
                                 93_031_376,

@@ -16,9 +16,14 @@ public interface ApplicationView {
 
         /** A consumer has been in one and the same wait for a while, such as a sleep or that for a lock. */
         IN_LONG_WAIT,
-        /** A consumer keeps asking for further records. */
-        FETCHES,
         COMMITS_BY_TIMER
+    }
+
+    /** How a further record differs from the uncommitted one that it is made from. */
+    enum Copy {
+        EQUAL,
+        OTHER_KEY,
+        OTHER_NUMBERS
     }
 
     /** What {@link #runTimer} has done. */
@@ -40,6 +45,11 @@ public interface ApplicationView {
     }
 
     default boolean shows(Sign sign) {
+        return false;
+    }
+
+    /** Returns true if a consumer that still runs has asked for records in the last milliseconds. */
+    default boolean hasFetchedWithin(long timeMs) {
         return false;
     }
 
@@ -75,8 +85,13 @@ public interface ApplicationView {
         return TimerState.ALL_HAVE_RUN;
     }
 
-    /** Sends a copy of the records of each partition that is not committed. */
-    default void sendUncommittedAgain() {}
+    /** Sends a copy of the records of each partition that is not committed. Copies that are not equal also differ from call to call. */
+    default void sendUncommittedAgain(Copy copy) {}
+
+    /** Returns true if the records that were sent again have what such a copy changes. It may be asked after the run has ended. */
+    default boolean canVary(Copy copy) {
+        return false;
+    }
 
     /** Returns how many records each topic has got, and how often a service has answered each kind of request. */
     default Map<String, Long> requestCounts() {

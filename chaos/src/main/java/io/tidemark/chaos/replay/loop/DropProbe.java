@@ -1,5 +1,6 @@
 package io.tidemark.chaos.replay.loop;
 
+import io.tidemark.chaos.replay.loop.ApplicationView.Copy;
 import io.tidemark.chaos.replay.loop.ApplicationView.Sign;
 import io.tidemark.chaos.time.Time;
 import java.time.Duration;
@@ -12,6 +13,9 @@ import java.util.Set;
  * again. In production the next record comes first, and its commit passes the earlier ones.
  *
  * <p>The further records are copies, since only these are known to be valid. They write what is missing, so the run has no outcome afterwards.
+ *
+ * <p>An application that keeps failed records in a map replaces a record by its copy, which looks like a drop. So a drop gets a second probe, whose
+ * copies have another key or other numbers. These may be invalid, so they count only if the application commits them.
  */
 final class DropProbe {
     /** The first copy may fail too, on another broken connection of a pool. */
@@ -27,6 +31,10 @@ final class DropProbe {
     private final Time time;
     private final LearnedWaits learned;
     private final ProgressTimer progress;
+    private final Copy copy;
+
+    /** The silence at the first fetch after the last progress; negative until then. That poll may only have handed the copy over. */
+    private long takenMs;
 
     /** What has become of the uncommitted input. */
     enum Result {
@@ -40,7 +48,8 @@ final class DropProbe {
     /** What one copy has caused, by the kind of request. */
     record Requests(Map<String, Long> counts, Map<String, Long> volumes) {}
 
-    DropProbe(ReplayDriver driver, Time time, LearnedWaits learned) {
+    DropProbe(ReplayDriver driver, Time time, LearnedWaits learned, Copy copy) {
+        this.copy = copy;
         this.driver = driver;
         this.view = driver.view();
         this.time = time;
@@ -56,6 +65,12 @@ final class DropProbe {
             if (progress.isCaughtUp()) {
                 return first.counts().isEmpty() ? Result.DROPPED : compare(first, requestsForCopy(polls));
             }
+        }
+        if (copy != Copy.EQUAL) {
+            return Result.DROPPED;
+        }
+        if (takenMs < 0 && view.isConsumerPausing()) {
+            return Result.UNDECIDED;
         }
         return progress.status().backlog().containsAll(uncommitted) ? Result.KEPT : Result.UNDECIDED;
     }
@@ -86,16 +101,27 @@ final class DropProbe {
         Map<String, Long> before = view.requestCounts();
         long longestSilenceMs =
                 (view.shows(Sign.COMMITS_BY_TIMER) ? LearnedWaits.COMMIT_MS : REACTION_MS) + 2 * learned.durationMs;
-        view.sendUncommittedAgain();
+        view.sendUncommittedAgain(copy);
         progress.reset();
+        takenMs = -1;
         time.until(Duration.ofMillis(learned.idleMs() + longestSilenceMs), () -> {
-            progress.onStatus(driver.look());
-            return progress.isCaughtUp()
-                    ? progress.silenceMs() >= learned.quietMs()
-                    : progress.silenceMs() >= longestSilenceMs && view.shows(Sign.FETCHES);
+            if (progress.onStatus(driver.look())) {
+                takenMs = -1;
+            } else if (takenMs < 0 && view.hasFetchedWithin(progress.silenceMs())) {
+                takenMs = progress.silenceMs();
+            }
+            return progress.isCaughtUp() ? progress.silenceMs() >= learned.quietMs() : hasPassedOver(longestSilenceMs);
         });
         return new Requests(
                 increase(before, view.requestCounts(), polls), increase(volumesBefore, view.requestVolumes(), polls));
+    }
+
+    /** Returns true if a later poll has followed the one that took the copy. One poll may fetch from several brokers at once. */
+    private boolean hasPassedOver(long longestSilenceMs) {
+        long sinceTakenMs = progress.silenceMs() - takenMs;
+        return takenMs >= 0
+                && sinceTakenMs >= longestSilenceMs
+                && view.hasFetchedWithin(sinceTakenMs - REACTION_MS / 2);
     }
 
     private static Map<String, Long> increase(Map<String, Long> before, Map<String, Long> after, Set<String> polls) {

@@ -15,6 +15,9 @@ final class Idleness {
     /** A request that follows progress so closely belongs to it, and is no poll. */
     private static final long WORK_MS = 100;
 
+    /** A consumer that does not sleep between its polls fetches at least this often. */
+    private static final long BETWEEN_FETCHES_MS = 2_000;
+
     private final ApplicationView view;
     private final ProgressTimer progress;
     private final LearnedWaits learned;
@@ -63,7 +66,9 @@ final class Idleness {
                 && faultKind.filter(learned.stallingFaults::contains).isPresent()) {
             return progress.silenceMs() >= RESTART_MS + learned.durationMs;
         }
-        return sinceWorkMs() >= (hasRestarted ? RESTART_MS + 2 * learned.tailMs : learned.idleMs());
+        // A sleep between two polls is part of the duration of a run without a fault.
+        long forNextPollMs = progress.isCaughtUp() ? 0 : 2 * learned.durationMs;
+        return sinceWorkMs() >= (hasRestarted ? RESTART_MS + 2 * learned.tailMs : learned.idleMs() + forNextPollMs);
     }
 
     /** What the application wrote in the test took no longer than the test, apart from the phase of a timer. */
@@ -76,8 +81,13 @@ final class Idleness {
 
     /** A query is work only if it keeps a consumer from fetching. Any other may be that of a poller that finds nothing. */
     private long sinceWorkMs() {
-        boolean isConsumerAtWork = !progress.isCaughtUp() && !view.shows(Sign.FETCHES);
+        boolean isConsumerAtWork = !progress.isCaughtUp() && !view.hasFetchedWithin(BETWEEN_FETCHES_MS);
         return Math.min(progress.silenceMs(), isConsumerAtWork ? progress.sinceRequestMs() : progress.sinceWriteMs());
+    }
+
+    /** Returns true if a consumer has asked for further records during the silence, however long it sleeps between its polls. */
+    boolean hasPolledOn() {
+        return view.hasFetchedWithin(Math.max(BETWEEN_FETCHES_MS, progress.silenceMs() - BETWEEN_FETCHES_MS));
     }
 
     boolean isConsumerWaiting() {

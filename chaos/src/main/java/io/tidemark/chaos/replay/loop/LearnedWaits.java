@@ -1,6 +1,10 @@
 package io.tidemark.chaos.replay.loop;
 
+import io.tidemark.chaos.replay.loop.ApplicationView.Copy;
+import java.util.ArrayDeque;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 
 /** What the earlier runs have shown of an application, and the waits that follow from it. */
@@ -25,6 +29,9 @@ final class LearnedWaits {
 
     /** The kinds of faults after which the application has needed a restart. */
     final Set<String> stallingFaults = new HashSet<>();
+
+    /** The copies that may still show that the application keeps a record which it seems to drop. */
+    final Queue<Copy> otherCopies = new ArrayDeque<>(List.of(Copy.OTHER_KEY, Copy.OTHER_NUMBERS));
 
     /** True if the application has not finished its input in some run. */
     boolean hasBeenStuck;

@@ -15,10 +15,12 @@ import io.tidemark.chaos.engine.waiting.Timeouts;
 import io.tidemark.chaos.judge.exact.Outcome;
 import io.tidemark.chaos.judge.exact.ReplayHistory.Ending;
 import io.tidemark.chaos.judge.exact.ReplayHistory.Fault;
+import io.tidemark.chaos.replay.loop.ApplicationView.Copy;
 import io.tidemark.chaos.replay.loop.ApplicationView.Sign;
 import io.tidemark.chaos.time.Time;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +74,8 @@ abstract class OneReplay implements TrialLoop.Run {
         /** Finds out how late the application writes, and what it leaves uncommitted. */
         FIRST,
         USUAL,
+        /** Repeats a fault whose probe has found a loss, with copies that differ from the input. */
+        SECOND_PROBE,
         /** Repeats a fault whose probe has found no loss. */
         AFTER_PROBE,
         /** Has no fault, but ends with a restart as many trials do. */
@@ -399,14 +403,18 @@ abstract class OneReplay implements TrialLoop.Run {
                 return;
             }
             readOutput();
+            // A slow reading is no silence of the application.
+            progress.onStatus(driver.look());
             boolean mayHideLoss =
                     !missing.isEmpty() && !progress.status().backlog().isEmpty();
             // One that still moves its records, as through a retry topic, has given none up.
-            boolean pollsOn = (isIdle() || progress.silenceMs() >= learned.idleMs())
-                    && view.shows(Sign.FETCHES)
-                    && !idleness.isConsumerWaiting();
+            // The shortest wait lasts the idle time, and begins before the silence.
+            boolean pollsOn = (isIdle() || progress.silenceMs() >= learned.idleMs() / 2) && idleness.hasPolledOn();
             if (mayHideLoss && pollsOn && hasInputLeft() && purpose != Purpose.AFTER_PROBE) {
-                probed = new DropProbe(driver, time, learned).run(idleness.polls());
+                Set<String> polls = idleness.polls();
+                runSlowTimers();
+                Copy copy = purpose == Purpose.SECOND_PROBE ? learned.otherCopies.element() : Copy.EQUAL;
+                probed = new DropProbe(driver, time, learned, copy).run(polls);
                 beforeDoubtfulStep = probed == DropProbe.Result.KEPT ? null : lastRead;
                 return;
             }
@@ -419,6 +427,20 @@ abstract class OneReplay implements TrialLoop.Run {
             driver.restart();
             progress.reset();
             timers.reset();
+        }
+
+        /** They have waited for the input, which may never be finished. A row that they would relay is no harm. */
+        private void runSlowTimers() {
+            if (!view.hasTimerBeyond(learned.idleMs())) {
+                return;
+            }
+            timers.limitTo(learned.longestTimerMs);
+            time.until(Duration.ofMillis(learned.idleMs()), () -> {
+                progress.onStatus(driver.look());
+                timers.advance(true, true);
+                return timers.areDone();
+            });
+            readOutput();
         }
     }
 }

@@ -61,6 +61,9 @@ public final class ReplaySequence implements TrialLoop.RunSequence {
     /** A trial with dead letters that waits for the run of its other input. */
     private @Nullable Disturbed trialWithDeadLetters;
 
+    /** A trial with a dropped record that waits for its second probe. */
+    private @Nullable Disturbed seeminglyDropped;
+
     private Purpose nextPurpose = Purpose.USUAL;
     private boolean hasTriedRestart;
     private boolean isOver;
@@ -85,7 +88,7 @@ public final class ReplaySequence implements TrialLoop.RunSequence {
         if (nextPurpose != Purpose.USUAL) {
             Purpose purpose = nextPurpose;
             nextPurpose = Purpose.USUAL;
-            fault = fault.filter(last -> purpose == Purpose.AFTER_PROBE);
+            fault = fault.filter(last -> purpose != Purpose.RESTART);
             fault.ifPresent(last -> driver.repeatFault());
             driver.open(Pace.AT_ONCE, fault);
             return Optional.of(new Replay(fault, purpose));
@@ -121,6 +124,7 @@ public final class ReplaySequence implements TrialLoop.RunSequence {
         @Override
         void onSpoiled() {
             driver.close();
+            seeminglyDropped = null;
             if (fault.isPresent()) {
                 beforeDoubtfulStep().ifPresent(early -> trials.add(trialOf(early, Ending.UNDECIDED)));
                 nextPurpose = Purpose.AFTER_PROBE;
@@ -131,6 +135,10 @@ public final class ReplaySequence implements TrialLoop.RunSequence {
         public void abandon(NotRestarted failure) {
             if (purpose == Purpose.RESTART) {
                 driver.close();
+                return;
+            }
+            if (purpose == Purpose.SECOND_PROBE) {
+                closeRun(this, Ending.UNFINISHED);
                 return;
             }
             if (fault.isEmpty() || trialWithDeadLetters != null) {
@@ -147,6 +155,9 @@ public final class ReplaySequence implements TrialLoop.RunSequence {
         if (trialWithDeadLetters != null) {
             ofParts.put(trialWithDeadLetters.outcome().deadLetters().otherInput(), end.outcome());
             addTrial(trialOf(trialWithDeadLetters.outcome(), trialWithDeadLetters.ending()));
+        } else if (seeminglyDropped != null) {
+            learned.otherCopies.remove();
+            onDrop(seeminglyDropped);
         } else if (replay.purpose == Purpose.RESTART) {
             baseline.addRestarted(end.outcome());
         } else if (learned.longestTimerMs == learned.patienceMs && baseline.isOnlyTidiedUp(end.outcome(), replay)) {
@@ -156,12 +167,24 @@ public final class ReplaySequence implements TrialLoop.RunSequence {
             isOver = (baseline.runs().size() > FIRST_RUNS.size() && !isRecheck) || hasNothingToCompare();
             isRecheck = false;
         } else if (ending == Ending.DROPPED) {
-            addTrial(trialOf(replay.beforeDoubtfulStep().orElseThrow(), ending));
+            learned.otherCopies.removeIf(copy -> !driver.view().canVary(copy));
+            onDrop(trialOf(replay.beforeDoubtfulStep().orElseThrow(), ending));
         } else if (end.wasInjected()) {
             replay.beforeDoubtfulStep()
                     .filter(early -> differencesWorthAWait(end.outcome()).isEmpty())
                     .ifPresent(early -> trials.add(trialOf(early, Ending.UNDECIDED)));
             addTrial(trialOf(end.outcome(), ending));
+        }
+    }
+
+    /** The trial counts once no other copy is left that could show the opposite. */
+    private void onDrop(Disturbed trial) {
+        if (learned.otherCopies.isEmpty()) {
+            seeminglyDropped = null;
+            addTrial(trial);
+        } else {
+            seeminglyDropped = trial;
+            nextPurpose = Purpose.SECOND_PROBE;
         }
     }
 

@@ -10,6 +10,10 @@ import io.tidemark.junit5.Replay;
 import io.tidemark.junit5.Topic;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -126,6 +130,49 @@ class ReplayedWaitsIT {
     @Test
     void replayThatRunsOutOfTimeIsNotGreen() {
         assertThat(failureOf(Keeps.class, "limit.seconds", "1")).contains("the replays have used their 1 s");
+    }
+
+    /** Gives an order up after three attempts. The thread that makes them belongs to no instance. */
+    @EnableAutoConfiguration
+    static class RetryingElsewhere {
+        private static ScheduledExecutorService retries;
+
+        @Autowired
+        JdbcTemplate jdbc;
+
+        @KafkaListener(topics = "orders", groupId = "shop")
+        void pay(String order, Acknowledgment done) {
+            attempt(order, done, 1);
+        }
+
+        private void attempt(String order, Acknowledgment done, int number) {
+            try {
+                jdbc.update("merge into payment values (?)", order);
+            } catch (DataAccessException e) {
+                if (number < 3) {
+                    Future<?> unused = retries.schedule(() -> attempt(order, done, number + 1), 2, TimeUnit.SECONDS);
+                    return;
+                }
+            }
+            done.acknowledge();
+        }
+    }
+
+    @SpringBootTest(classes = RetryingElsewhere.class, properties = "spring.kafka.listener.ack-mode=manual")
+    static class StaticPool extends OneOrder {}
+
+    @Test
+    void outageOutlastsTheRetriesInAPoolOfAnyName() {
+        var pool = new ScheduledThreadPoolExecutor(1, task -> new Thread(task, "billing-retry"));
+        pool.prestartCoreThread();
+        RetryingElsewhere.retries = pool;
+        try {
+            assertThat(failureOf(StaticPool.class, "fault", "an outage"))
+                    .contains("table payment  LOST after an outage")
+                    .doesNotContain("the next record commits past it");
+        } finally {
+            pool.shutdownNow();
+        }
     }
 
     @EnableAutoConfiguration

@@ -1,0 +1,97 @@
+package io.tidemark.chaos.replay;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.tidemark.chaos.replay.loop.ApplicationView.Copy;
+import java.util.Arrays;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes a record look like one about another order or customer. A digit becomes a digit and a letter a letter, so each length stays, and most
+ * formats can still be read.
+ */
+final class VariedRecords {
+    /** The last digit of a number or a word. Dates and the names of JSON fields are matched first, so that they stay. */
+    private static final Pattern LAST_DIGIT =
+            Pattern.compile("\\d{4}-\\d\\d-\\d\\d(?![\\d-])[T \\d:.+-]*+|\"\\w++\"\\s*+:|\\\\u\\w{4}|(\\d)(?!\\d)");
+
+    private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\x00-\\x08\\x0E-\\x1F]");
+    private static final Pattern LAST_LETTER_OR_DIGIT = Pattern.compile("(?s).*([A-Za-z0-9])");
+
+    private VariedRecords() {}
+
+    /** @param number from 1 to 5; each gives another record */
+    static ProducerRecord<byte[], byte[]> of(ProducerRecord<byte[], byte[]> record, Copy copy, int number) {
+        String key = textOf(record.key());
+        String value = textOf(record.value());
+        String otherKey = copy == Copy.OTHER_KEY ? otherKey(key, number) : key;
+        String otherValue =
+                switch (copy) {
+                    case EQUAL -> value;
+                    case OTHER_KEY -> withKey(value, key, otherKey);
+                    case OTHER_NUMBERS -> otherNumbers(value, number);
+                };
+        return new ProducerRecord<>(
+                record.topic(),
+                record.partition(),
+                record.timestamp(),
+                record.key() == null ? null : otherKey.getBytes(ISO_8859_1),
+                record.value() == null ? null : otherValue.getBytes(ISO_8859_1),
+                record.headers());
+    }
+
+    static boolean differs(ProducerRecord<byte[], byte[]> record, Copy copy) {
+        ProducerRecord<byte[], byte[]> other = of(record, copy, 1);
+        return !Arrays.equals(other.key(), record.key()) || !Arrays.equals(other.value(), record.value());
+    }
+
+    /** This character set has one character for each byte. */
+    private static String textOf(byte @Nullable [] bytes) {
+        return bytes == null ? "" : new String(bytes, ISO_8859_1);
+    }
+
+    private static String otherKey(String key, int number) {
+        if (key.isEmpty()) {
+            return key;
+        }
+        Matcher last = LAST_LETTER_OR_DIGIT.matcher(key);
+        boolean isText = !CONTROL_CHARACTER.matcher(key).find() && last.lookingAt();
+        int index = isText ? last.start(1) : key.length() - 1;
+        char old = key.charAt(index);
+        return key.substring(0, index)
+                + (isText ? other(old, number) : (char) (old ^ number))
+                + key.substring(index + 1);
+    }
+
+    /** Replaces the key where it is a word of its own. */
+    private static String withKey(String value, String key, String otherKey) {
+        return key.isEmpty()
+                ? value
+                : value.replaceAll(
+                        "(?<![A-Za-z0-9])" + Pattern.quote(key) + "(?![A-Za-z0-9])",
+                        Matcher.quoteReplacement(otherKey));
+    }
+
+    /** In a binary value, the byte of a digit may be a length or a tag. */
+    private static String otherNumbers(String value, int number) {
+        return CONTROL_CHARACTER.matcher(value).find()
+                ? value
+                : LAST_DIGIT
+                        .matcher(value)
+                        .replaceAll(found -> found.group(1) == null
+                                ? "$0"
+                                : String.valueOf(other(found.group(1).charAt(0), number)));
+    }
+
+    /** Gives no zero, and only the letters that a hexadecimal number may have. */
+    private static char other(char old, int number) {
+        if (Character.isDigit(old)) {
+            return (char) ('1' + Math.floorMod(old - '1' + number, 9));
+        }
+        char first = Character.isUpperCase(old) ? 'A' : 'a';
+        return (char) (first + (old - first + number) % 6);
+    }
+}

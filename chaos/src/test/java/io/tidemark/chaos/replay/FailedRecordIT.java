@@ -1,0 +1,181 @@
+package io.tidemark.chaos.replay;
+
+import static io.tidemark.chaos.replay.SagaService.sql;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.Cluster;
+import io.tidemark.chaos.exactlyonce.Pipeline;
+import io.tidemark.chaos.exactlyonce.TestReplays;
+import io.tidemark.chaos.exactlyonce.TestedApplication;
+import io.tidemark.chaos.judge.exact.Guarantee;
+import io.tidemark.chaos.judge.exact.Guarantees.Finding;
+import io.tidemark.chaos.judge.exact.Target;
+import io.tidemark.chaos.judge.replay.BurstResult;
+import io.tidemark.chaos.judge.replay.TestRecording;
+import io.tidemark.spi.TestReplayer;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Replays one record with an error of the database, after which the application polls on without a commit. */
+@Isolated
+@Tag("long")
+@Timeout(600)
+class FailedRecordIT {
+    private static final String FAULT = "tidemark.replay.fault";
+
+    enum Form {
+        DROPS(false, 0),
+        DROPS_AND_SLEEPS_BETWEEN_POLLS(false, 4),
+        KEEPS_BY_KEY(true, 0),
+        KEEPS_BY_ID_IN_THE_VALUE(true, 0);
+
+        final boolean keeps;
+        final int sleepSeconds;
+
+        Form(boolean keeps, int sleepSeconds) {
+            this.keeps = keeps;
+            this.sleepSeconds = sleepSeconds;
+        }
+    }
+
+    @BeforeAll
+    static void tryOnlyErrors() {
+        System.setProperty(FAULT, "an error of");
+    }
+
+    @AfterAll
+    static void tryAllFaults() {
+        System.clearProperty(FAULT);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void recordIsLostOnlyIfTheNextOneCommitsPastIt(Form form) throws Exception {
+        BurstResult burst = replay(form);
+
+        assertThat(burst.trials().trials()).singleElement().matches(trial -> trial.wasInjected());
+        assertThat(burst.guarantees().findings().get(new Target(Target.Kind.TABLE, "payment")))
+                .filteredOn(finding -> !finding.trial().isEmpty())
+                .extracting(Finding::guarantee)
+                .isEqualTo(form.keeps ? List.of() : List.of(Guarantee.LOST));
+    }
+
+    private BurstResult replay(Form form) throws Exception {
+        String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";USER=shop;PASSWORD=shop";
+        try (Cluster cluster = Cluster.builder()
+                        .brokers(1)
+                        .topic("orders", topic -> topic.partitions(1))
+                        .start();
+                Connection db = DriverManager.getConnection(url);
+                TestRecording recording = new TestReplays()
+                        .record(new TestReplayer.Test(
+                                form.name(),
+                                this,
+                                List.of(cluster),
+                                Optional.empty(),
+                                Map.of(),
+                                List.of(),
+                                Duration.ofSeconds(30)));
+                TestedApplication application = TestedApplication.on(cluster)) {
+            sql(db, "create table payment(order_id varchar primary key)");
+            application.startPipeline(instance ->
+                    Pipeline.of(() -> new Payments(form, instance.bootstrapServers(), instance.jdbcUrl("db", url))));
+            cluster.clients()
+                    .producer(String.class, String.class)
+                    .send(new ProducerRecord<>("orders", "ann", "order-1"));
+            cluster.group("shop").awaitCommitted("orders", 0, 1, Duration.ofSeconds(60));
+            List<BurstResult> bursts = recording.result().bursts();
+            assertThat(bursts).hasSize(1);
+            return bursts.get(0);
+        }
+    }
+
+    /** Writes its pending orders whenever a poll has brought a new one. */
+    private static final class Payments implements AutoCloseable {
+        private final Form form;
+        private final String url;
+        private final Map<String, String> pending = new LinkedHashMap<>();
+        private final CountDownLatch closed = new CountDownLatch(1);
+        private final Thread thread;
+
+        Payments(Form form, String servers, String url) {
+            this.form = form;
+            this.url = url;
+            this.thread = new Thread(() -> run(servers), "payments");
+            thread.start();
+        }
+
+        private void run(String servers) {
+            Map<String, Object> config = Map.of(
+                    "bootstrap.servers",
+                    servers,
+                    "group.id",
+                    "shop",
+                    "auto.offset.reset",
+                    "earliest",
+                    "enable.auto.commit",
+                    false);
+            try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+                consumer.subscribe(List.of("orders"));
+                while (closed.getCount() > 0) {
+                    if (pay(consumer.poll(Duration.ofMillis(300)))) {
+                        consumer.commitSync();
+                    }
+                    for (int second = 0; second < form.sleepSeconds; second++) {
+                        if (closed.await(1, TimeUnit.SECONDS)) {
+                            return;
+                        }
+                    }
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+
+        private boolean pay(ConsumerRecords<String, String> orders) {
+            if (orders.isEmpty()) {
+                return false;
+            }
+            if (!form.keeps) {
+                pending.clear();
+            }
+            orders.forEach(
+                    order -> pending.put(form == Form.KEEPS_BY_KEY ? order.key() : order.value(), order.value()));
+            try (Connection db = DriverManager.getConnection(url)) {
+                for (String order : pending.values()) {
+                    sql(db, "merge into payment values (?)", order);
+                }
+                pending.clear();
+                return true;
+            } catch (SQLException e) {
+                return false;
+            }
+        }
+
+        @Override
+        public void close() throws InterruptedException {
+            closed.countDown();
+            thread.join();
+        }
+    }
+}
