@@ -8,14 +8,13 @@ import io.tidemark.chaos.replay.comparison.Template.Use;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -38,9 +37,8 @@ public final class TimeDistances {
     /** No time zone is further from UTC. */
     private static final long FURTHEST_ZONE = 15 * HOUR;
 
-    private static final Pattern COUNT = Pattern.compile("\\d{1,3}");
-
     private final List<Template> templates;
+    private final List<Outcome> replays;
     private final Outcome first;
 
     /** The fields whose distance varies without a fault, as with a random delay or a clock of the test. */
@@ -79,8 +77,10 @@ public final class TimeDistances {
             return Math.abs(middle);
         }
 
-        String text() {
-            long unit = size() > 2 * DAY ? DAY : size() > 3 * HOUR ? HOUR : size() > 3 * MINUTE ? MINUTE : 1;
+        /** Two distances of one sentence get the same unit. */
+        String textBeside(Distance other) {
+            long smaller = Math.min(size(), other.size());
+            long unit = smaller > 2 * DAY ? DAY : smaller > 3 * HOUR ? HOUR : smaller > 3 * MINUTE ? MINUTE : 1;
             return Math.round((double) size() / unit) + " "
                     + Map.of(DAY, "days", HOUR, "hours", MINUTE, "minutes", 1L, "seconds")
                             .get(unit) + (middle < 0 ? " before" : " after");
@@ -92,6 +92,7 @@ public final class TimeDistances {
         this.templates = templates.stream()
                 .filter(template -> !template.open().isEmpty())
                 .toList();
+        this.replays = List.copyOf(replays);
         this.first = replays.get(0);
         for (int run = 1; run < replays.size(); run++) {
             movedIn(replays.get(run), entries.get(run)).forEach(moved -> unsteady.add(moved.field()));
@@ -136,19 +137,27 @@ public final class TimeDistances {
         return movedIn(run, entries).stream().filter(moved -> judged(moved, run, isAfterKill) == shift);
     }
 
-    /** A back-off grows with a number of attempts, which is either in memory or beside the time. The test may leave that field out. */
+    /** A back-off grows with the attempts. Their number is in memory, or beside the time in a field that the test may leave out. */
     private Shift judged(Moved moved, Outcome run, boolean isAfterKill) {
-        if (moved.shift() != Shift.DOUBLED) {
+        if (moved.shift().compareTo(Shift.DOUBLED) < 0) {
             return moved.shift();
         }
-        Target target = moved.field().target();
-        return isAfterKill && countsIn(first, target).containsAll(countsIn(run, target))
-                ? Shift.HARMFUL
-                : Shift.DOUBTFUL;
+        boolean mayBeInMemory = moved.shift() == Shift.DOUBLED && !isAfterKill;
+        return mayBeInMemory || hasOtherChange(moved.field().target(), run) ? Shift.DOUBTFUL : Shift.HARMFUL;
     }
 
-    /** Returns the fields of a place that hold a small number, each with its value. */
-    private static Set<Map.Entry<String, List<String>>> countsIn(Outcome run, Target target) {
+    /** Returns true if a field has a new value, although it has the same ones in all runs without a fault. */
+    private boolean hasOtherChange(Target target, Outcome run) {
+        Map<String, Set<String>> actual = valuesIn(run, target);
+        Map<String, Set<String>> steady = valuesIn(first, target);
+        replays.forEach(
+                replay -> steady.entrySet().retainAll(valuesIn(replay, target).entrySet()));
+        return steady.entrySet().stream()
+                .anyMatch(field -> !field.getValue().containsAll(actual.getOrDefault(field.getKey(), Set.of())));
+    }
+
+    /** Returns the values of each field of a place, apart from times and the keys that a database chooses. */
+    private static Map<String, Set<String>> valuesIn(Outcome run, Target target) {
         Stream<Map.Entry<String, List<String>>> ofPlace = run.places().stream()
                 .filter(place -> Target.of(place).equals(target))
                 .flatMap(place -> place.effects().stream()
@@ -157,9 +166,12 @@ public final class TimeDistances {
         Stream<Map.Entry<String, List<String>>> ofRequests = run.requests().stream()
                 .filter(request -> request.target().equals(target))
                 .flatMap(request -> request.fields().entrySet().stream());
-        return Stream.concat(ofPlace, ofRequests)
-                .filter(field -> field.getValue().stream().allMatch(COUNT.asMatchPredicate()))
-                .collect(Collectors.toSet());
+        Map<String, Set<String>> values = new HashMap<>();
+        Stream.concat(ofPlace, ofRequests).forEach(field -> field.getValue().stream()
+                .filter(value -> WrittenTime.readingsOf(value).isEmpty())
+                .forEach(value -> values.computeIfAbsent(field.getKey(), path -> new HashSet<>())
+                        .add(value)));
+        return values;
     }
 
     /** Of several templates that differ only in generated values, an entry gets the one that suits it best. */
@@ -210,7 +222,8 @@ public final class TimeDistances {
         return Optional.of(new Moved(
                 field,
                 shiftOf(usual, actual),
-                field.path() + " is " + actual.text() + " the run instead of " + usual.text() + " it"));
+                field.path() + " is " + actual.textBeside(usual) + " the run instead of " + usual.textBeside(actual)
+                        + " it"));
     }
 
     private static Shift shiftOf(Distance usual, Distance actual) {

@@ -51,9 +51,11 @@ class TimeDistancesTest {
         "KILL, PT1H, 1, CHANGED",
         "KILL, PT1H, 2, reports NOT_SEEN",
         "SERVICE_ERROR, PT1H, 1, reports NOT_SEEN",
-        "SERVICE_ERROR, P30D, 2, CHANGED"
+        "KILL, PT1H, 7200, reports NOT_SEEN",
+        "KILL, P1D, 2, reports NOT_SEEN",
+        "SERVICE_ERROR, P30D, 1, CHANGED"
     })
-    void doubledHoursMayBeABackOffAfterAnErrorOrAFurtherAttempt(
+    void doubledPeriodMayBeABackOffAfterAnErrorOrAFurtherAttempt(
             ClientFault fault, Duration usual, int attempts, String result) {
         assertThat(Runs.findings(
                         fault,
