@@ -45,7 +45,7 @@ final class BurstResults {
                 .findFirst()
                 .ifPresent(trial -> guarantees
                         .reliedOn()
-                        .add("something restarts the application when it stops working, as it did after "
+                        .add("something restarts the application when it stops or falls behind, as it did after "
                                 + trial.fault().name()));
         int size = burst.input().size();
         return new BurstResult(

@@ -100,7 +100,7 @@ public final class ResultText {
             all.forEach(one -> byGuarantee
                     .computeIfAbsent(one.guarantee(), first -> new ArrayList<>())
                     .add(one));
-            byGuarantee.values().forEach(same -> {
+            byGuarantee.values().stream().flatMap(ResultText::withDoubtsApart).forEach(same -> {
                 lines.add(shortened(sentence(same), same.get(0).guarantee()));
                 codeOf(same, burst).ifPresent(code -> lines.add("  " + code));
                 Optional.ofNullable(burst.explained().get(same.get(0)))
@@ -119,6 +119,15 @@ public final class ResultText {
             }
         });
         return rows;
+    }
+
+    /** A run that is incomplete must still show what its faults have left in doubt. */
+    private static Stream<List<Finding>> withDoubtsApart(List<Finding> same) {
+        return Stream.of(false, true)
+                .map(isDoubt -> same.stream()
+                        .filter(one -> isDoubt == (one.onlyReports() && one.guarantee() == Guarantee.NOT_SEEN))
+                        .toList())
+                .filter(some -> !some.isEmpty());
     }
 
     private static String shortened(String sentence, Guarantee guarantee) {

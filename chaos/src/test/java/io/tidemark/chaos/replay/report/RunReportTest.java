@@ -203,6 +203,17 @@ class RunReportTest {
     }
 
     @Test
+    void anIncompleteRunShowsItsDoubtsToo() {
+        BurstResult burst = burst("");
+        burst.guarantees().addDoubt(BILLS, "it comes late", "a kill");
+        burst.guarantees().addUnseen(BILLS, "only one fault was tried", "");
+
+        assertThat(ResultText.lines(test("A.one", burst), false))
+                .anyMatch(line -> line.endsWith("only one fault was tried"))
+                .anyMatch(line -> line.endsWith("it comes late"));
+    }
+
+    @Test
     void noFileHasASecretAndNoNameBecomesMarkup() throws IOException {
         fork().add(
                         test("A.one", burst("", new Target(Target.Kind.REQUESTS, "PUT /<b>|/made-up-9f3k2"))),
