@@ -33,7 +33,6 @@ final class ObservedApplication implements ApplicationView {
     private final Set<String> earlierWrites;
     private final Supplier<List<PartitionState>> lagging;
     private final List<ProducerRecord<byte[], byte[]>> copies = new ArrayList<>();
-    private int timesSentAgain;
     private @Nullable Long restNanos;
     private long restingAt;
     private List<Step> beforeTimers = List.of();
@@ -178,10 +177,8 @@ final class ObservedApplication implements ApplicationView {
                                 copies.add(RunningCopy.copyOf(partition.topic(), partition.partition(), record)));
             }
         }
-        timesSentAgain++;
-        run.sendRecords(copies.stream()
-                .map(record -> VariedRecords.of(record, copy, timesSentAgain))
-                .toList());
+        run.sendRecords(
+                copies.stream().map(record -> VariedRecords.of(record, copy)).toList());
     }
 
     @Override

@@ -23,16 +23,15 @@ final class VariedRecords {
 
     private VariedRecords() {}
 
-    /** @param number from 1 to 5; each gives another record */
-    static ProducerRecord<byte[], byte[]> of(ProducerRecord<byte[], byte[]> record, Copy copy, int number) {
+    static ProducerRecord<byte[], byte[]> of(ProducerRecord<byte[], byte[]> record, Copy copy) {
         String key = textOf(record.key());
         String value = textOf(record.value());
-        String otherKey = copy == Copy.OTHER_KEY ? otherKey(key, number) : key;
+        String otherKey = copy == Copy.OTHER_KEY ? otherKey(key) : key;
         String otherValue =
                 switch (copy) {
                     case EQUAL -> value;
                     case OTHER_KEY -> withKey(value, key, otherKey);
-                    case OTHER_NUMBERS -> otherNumbers(value, number);
+                    case OTHER_NUMBERS -> otherNumbers(value);
                 };
         return new ProducerRecord<>(
                 record.topic(),
@@ -44,7 +43,7 @@ final class VariedRecords {
     }
 
     static boolean differs(ProducerRecord<byte[], byte[]> record, Copy copy) {
-        ProducerRecord<byte[], byte[]> other = of(record, copy, 1);
+        ProducerRecord<byte[], byte[]> other = of(record, copy);
         return !Arrays.equals(other.key(), record.key()) || !Arrays.equals(other.value(), record.value());
     }
 
@@ -53,7 +52,7 @@ final class VariedRecords {
         return bytes == null ? "" : new String(bytes, ISO_8859_1);
     }
 
-    private static String otherKey(String key, int number) {
+    private static String otherKey(String key) {
         if (key.isEmpty()) {
             return key;
         }
@@ -61,9 +60,7 @@ final class VariedRecords {
         boolean isText = !CONTROL_CHARACTER.matcher(key).find() && last.lookingAt();
         int index = isText ? last.start(1) : key.length() - 1;
         char old = key.charAt(index);
-        return key.substring(0, index)
-                + (isText ? other(old, number) : (char) (old ^ number))
-                + key.substring(index + 1);
+        return key.substring(0, index) + (isText ? other(old) : (char) (old ^ 1)) + key.substring(index + 1);
     }
 
     /** Replaces the key where it is a word of its own. */
@@ -76,22 +73,22 @@ final class VariedRecords {
     }
 
     /** In a binary value, the byte of a digit may be a length or a tag. */
-    private static String otherNumbers(String value, int number) {
+    private static String otherNumbers(String value) {
         return CONTROL_CHARACTER.matcher(value).find()
                 ? value
                 : LAST_DIGIT
                         .matcher(value)
                         .replaceAll(found -> found.group(1) == null
                                 ? "$0"
-                                : String.valueOf(other(found.group(1).charAt(0), number)));
+                                : String.valueOf(other(found.group(1).charAt(0))));
     }
 
     /** Gives no zero, and only the letters that a hexadecimal number may have. */
-    private static char other(char old, int number) {
+    private static char other(char old) {
         if (Character.isDigit(old)) {
-            return (char) ('1' + Math.floorMod(old - '1' + number, 9));
+            return (char) ('1' + (old - '0') % 9);
         }
         char first = Character.isUpperCase(old) ? 'A' : 'a';
-        return (char) (first + (old - first + number) % 6);
+        return (char) (first + (old - first + 1) % 6);
     }
 }

@@ -19,7 +19,6 @@ final class ModelView implements ApplicationView {
     private final Runnable beforeCopies;
     private List<Order> copies = List.of();
     private long longestPeriodMs = Long.MAX_VALUE;
-    private int timesSentAgain;
     private int earlierRuns;
     private long earlyRunMs;
 
@@ -115,10 +114,9 @@ final class ModelView implements ApplicationView {
                     .filter(order -> backlog.contains(ModelShopBackend.partitionOf(order)))
                     .toList();
         }
-        timesSentAgain++;
         copies.forEach(order -> backend.append(new Order(
-                order.id() + (copy == Copy.OTHER_NUMBERS ? "/" + timesSentAgain : ""),
-                order.customer() + (copy == Copy.OTHER_KEY ? "/" + timesSentAgain : ""),
+                order.id() + (copy == Copy.OTHER_NUMBERS ? "/2" : ""),
+                order.customer() + (copy == Copy.OTHER_KEY ? "/2" : ""),
                 order.amount(),
                 order.origin())));
     }

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -43,18 +44,24 @@ import org.junit.jupiter.params.provider.EnumSource;
 class FailedRecordIT {
     private static final String FAULT = "tidemark.replay.fault";
 
+    /** The key of a record is a customer, and its value an order. */
     enum Form {
-        DROPS(false, 0),
-        DROPS_AND_SLEEPS_BETWEEN_POLLS(false, 4),
-        KEEPS_BY_KEY(true, 0),
-        KEEPS_BY_ID_IN_THE_VALUE(true, 0);
+        DROPS(Guarantee.LOST),
+        DROPS_AT_TWO_STATEMENTS(Guarantee.LOST, Guarantee.LOST),
+        DROPS_AND_SLEEPS_BETWEEN_POLLS(Guarantee.LOST),
+        DROPS_AND_KNOWS_ONE_CUSTOMER(Guarantee.LOST),
+        KEEPS_BY_CUSTOMER,
+        KEEPS_BY_ORDER,
+        KEEPS_AND_KNOWS_ONE_CUSTOMER(Guarantee.NOT_SEEN);
 
-        final boolean keeps;
-        final int sleepSeconds;
+        final List<Guarantee> findings;
 
-        Form(boolean keeps, int sleepSeconds) {
-            this.keeps = keeps;
-            this.sleepSeconds = sleepSeconds;
+        Form(Guarantee... findings) {
+            this.findings = List.of(findings);
+        }
+
+        boolean knowsOneCustomer() {
+            return this == DROPS_AND_KNOWS_ONE_CUSTOMER || this == KEEPS_AND_KNOWS_ONE_CUSTOMER;
         }
     }
 
@@ -73,11 +80,11 @@ class FailedRecordIT {
     void recordIsLostOnlyIfTheNextOneCommitsPastIt(Form form) throws Exception {
         BurstResult burst = replay(form);
 
-        assertThat(burst.trials().trials()).singleElement().matches(trial -> trial.wasInjected());
+        assertThat(burst.trials().trials()).isNotEmpty().allMatch(trial -> trial.wasInjected());
         assertThat(burst.guarantees().findings().get(new Target(Target.Kind.TABLE, "payment")))
                 .filteredOn(finding -> !finding.trial().isEmpty())
                 .extracting(Finding::guarantee)
-                .isEqualTo(form.keeps ? List.of() : List.of(Guarantee.LOST));
+                .isEqualTo(form.findings);
     }
 
     private BurstResult replay(Form form) throws Exception {
@@ -97,7 +104,10 @@ class FailedRecordIT {
                                 List.of(),
                                 Duration.ofSeconds(30)));
                 TestedApplication application = TestedApplication.on(cluster)) {
-            sql(db, "create table payment(order_id varchar primary key)");
+            sql(db, "create table payment(order_id varchar primary key, customer varchar)");
+            if (form.knowsOneCustomer()) {
+                sql(db, "alter table payment add check (customer = 'ann')");
+            }
             application.startPipeline(instance ->
                     Pipeline.of(() -> new Payments(form, instance.bootstrapServers(), instance.jdbcUrl("db", url))));
             cluster.clients()
@@ -114,7 +124,7 @@ class FailedRecordIT {
     private static final class Payments implements AutoCloseable {
         private final Form form;
         private final String url;
-        private final Map<String, String> pending = new LinkedHashMap<>();
+        private final Map<String, ConsumerRecord<String, String>> pending = new LinkedHashMap<>();
         private final CountDownLatch closed = new CountDownLatch(1);
         private final Thread thread;
 
@@ -141,7 +151,7 @@ class FailedRecordIT {
                     if (pay(consumer.poll(Duration.ofMillis(300)))) {
                         consumer.commitSync();
                     }
-                    for (int second = 0; second < form.sleepSeconds; second++) {
+                    for (int second = 0; second < 4 && form == Form.DROPS_AND_SLEEPS_BETWEEN_POLLS; second++) {
                         if (closed.await(1, TimeUnit.SECONDS)) {
                             return;
                         }
@@ -156,14 +166,16 @@ class FailedRecordIT {
             if (orders.isEmpty()) {
                 return false;
             }
-            if (!form.keeps) {
+            if (form.findings.contains(Guarantee.LOST)) {
                 pending.clear();
             }
-            orders.forEach(
-                    order -> pending.put(form == Form.KEEPS_BY_KEY ? order.key() : order.value(), order.value()));
+            orders.forEach(order -> pending.put(form == Form.KEEPS_BY_ORDER ? order.value() : order.key(), order));
             try (Connection db = DriverManager.getConnection(url)) {
-                for (String order : pending.values()) {
-                    sql(db, "merge into payment values (?)", order);
+                if (form == Form.DROPS_AT_TWO_STATEMENTS) {
+                    sql(db, "select count(*) from payment");
+                }
+                for (ConsumerRecord<String, String> order : pending.values()) {
+                    sql(db, "merge into payment values (?, ?)", order.value(), order.key());
                 }
                 pending.clear();
                 return true;

@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.chaos.replay.loop.ApplicationView.Copy;
-import java.nio.ByteBuffer;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +21,7 @@ class VariedRecordsTest {
                     EQUAL         | o-1 | o-1                            | o-1 | o-1
                     """)
     void changesOnlyWhatNamesTheRecord(Copy copy, String key, String value, String otherKey, String otherValue) {
-        ProducerRecord<byte[], byte[]> other = VariedRecords.of(record(key.getBytes(UTF_8), value), copy, 1);
+        ProducerRecord<byte[], byte[]> other = VariedRecords.of(record(key.getBytes(UTF_8), value), copy);
 
         assertThat(other.key()).asString(UTF_8).isEqualTo(otherKey);
         assertThat(other.value()).asString(UTF_8).isEqualTo(otherValue);
@@ -31,15 +29,12 @@ class VariedRecordsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0", "9", "a", "f", "z", "Z", "--", "\0\0\0\1"})
-    void theCopiesOfOneProbeDifferFromTheRecordAndFromEachOther(String key) {
-        ProducerRecord<byte[], byte[]> record = record(key.getBytes(UTF_8), "");
+    void anotherKeyHasTheSameLength(String text) {
+        byte[] key = text.getBytes(UTF_8);
 
-        assertThat(IntStream.rangeClosed(1, 3)
-                        .mapToObj(number -> ByteBuffer.wrap(
-                                VariedRecords.of(record, Copy.OTHER_KEY, number).key())))
-                .doesNotHaveDuplicates()
-                .doesNotContain(ByteBuffer.wrap(record.key()))
-                .allMatch(other -> other.remaining() == key.length());
+        assertThat(VariedRecords.of(record(key, ""), Copy.OTHER_KEY).key())
+                .isNotEqualTo(key)
+                .hasSameSizeAs(key);
     }
 
     @Test

@@ -85,7 +85,7 @@ public interface ApplicationView {
         return TimerState.ALL_HAVE_RUN;
     }
 
-    /** Sends a copy of the records of each partition that is not committed. Copies that are not equal also differ from call to call. */
+    /** Sends a copy of the records of each partition that is not committed. */
     default void sendUncommittedAgain(Copy copy) {}
 
     /** Returns true if the records that were sent again have what such a copy changes. It may be asked after the run has ended. */

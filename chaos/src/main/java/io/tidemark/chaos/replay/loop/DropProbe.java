@@ -15,7 +15,7 @@ import java.util.Set;
  * <p>The further records are copies, since only these are known to be valid. They write what is missing, so the run has no outcome afterwards.
  *
  * <p>An application that keeps failed records in a map replaces a record by its copy, which looks like a drop. So a drop gets a second probe, whose
- * copies have another key or other numbers. These may be invalid, so they count only if the application commits them.
+ * copies have another key or other numbers.
  */
 final class DropProbe {
     /** The first copy may fail too, on another broken connection of a pool. */
@@ -31,7 +31,6 @@ final class DropProbe {
     private final Time time;
     private final LearnedWaits learned;
     private final ProgressTimer progress;
-    private final Copy copy;
 
     /** The silence at the first fetch after the last progress; negative until then. That poll may only have handed the copy over. */
     private long takenMs;
@@ -48,8 +47,7 @@ final class DropProbe {
     /** What one copy has caused, by the kind of request. */
     record Requests(Map<String, Long> counts, Map<String, Long> volumes) {}
 
-    DropProbe(ReplayDriver driver, Time time, LearnedWaits learned, Copy copy) {
-        this.copy = copy;
+    DropProbe(ReplayDriver driver, Time time, LearnedWaits learned) {
         this.driver = driver;
         this.view = driver.view();
         this.time = time;
@@ -58,16 +56,26 @@ final class DropProbe {
     }
 
     /** @param polls the requests that the application also sends without input */
-    Result run(Set<String> polls) {
+    Result run(Copy copy, Set<String> polls) {
         Set<String> uncommitted = driver.look().backlog();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            Requests first = requestsForCopy(polls);
+            Requests first = requestsFor(copy, polls);
             if (progress.isCaughtUp()) {
-                return first.counts().isEmpty() ? Result.DROPPED : compare(first, requestsForCopy(polls));
+                if (copy == Copy.EQUAL) {
+                    learned.requestsForCopy = first.counts();
+                }
+                if (first.counts().isEmpty()) {
+                    return Result.DROPPED;
+                }
+                Requests second = requestsFor(copy, polls);
+                Result result = compare(first, second);
+                return result == Result.DROPPED && hasSkippedEqualCopy(first, second) ? Result.UNDECIDED : result;
             }
         }
         if (copy != Copy.EQUAL) {
-            return Result.DROPPED;
+            // It cannot process these copies. If it keeps what has failed, they now block a valid one too.
+            boolean hasTried = !requestsFor(Copy.EQUAL, polls).counts().isEmpty();
+            return hasTried && !progress.isCaughtUp() ? Result.UNDECIDED : Result.DROPPED;
         }
         if (takenMs < 0 && view.isConsumerPausing()) {
             return Result.UNDECIDED;
@@ -90,13 +98,20 @@ final class DropProbe {
                 : Result.DROPPED;
     }
 
+    /** Returns true if a request that the application never repeats has come more often for a varied copy than for an equal one. */
+    private boolean hasSkippedEqualCopy(Requests first, Requests second) {
+        Map<String, Long> unrepeated = new HashMap<>(learned.requestsForCopy);
+        unrepeated.keySet().removeAll(second.counts().keySet());
+        return kindsWithMore(first.counts(), unrepeated, 1) > 0;
+    }
+
     private static long kindsWithMore(Map<String, Long> first, Map<String, Long> second, double factor) {
         return second.entrySet().stream()
                 .filter(kind -> first.getOrDefault(kind.getKey(), 0L) > factor * kind.getValue())
                 .count();
     }
 
-    private Requests requestsForCopy(Set<String> polls) {
+    private Requests requestsFor(Copy copy, Set<String> polls) {
         Map<String, Long> volumesBefore = view.requestVolumes();
         Map<String, Long> before = view.requestCounts();
         long longestSilenceMs =

@@ -4,6 +4,7 @@ import io.tidemark.chaos.replay.loop.ApplicationView.Copy;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 
@@ -32,6 +33,12 @@ final class LearnedWaits {
 
     /** The copies that may still show that the application keeps a record which it seems to drop. */
     final Queue<Copy> otherCopies = new ArrayDeque<>(List.of(Copy.OTHER_KEY, Copy.OTHER_NUMBERS));
+
+    /** The numbers of the requests that an equal copy has caused in the last probe, by their kind. */
+    Map<String, Long> requestsForCopy = Map.of();
+
+    /** True if the application has committed past a record that it had given up. */
+    boolean hasDropped;
 
     /** True if the application has not finished its input in some run. */
     boolean hasBeenStuck;

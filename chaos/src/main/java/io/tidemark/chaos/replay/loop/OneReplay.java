@@ -405,8 +405,9 @@ abstract class OneReplay implements TrialLoop.Run {
             readOutput();
             // A slow reading is no silence of the application.
             progress.onStatus(driver.look());
-            boolean mayHideLoss =
-                    !missing.isEmpty() && !progress.status().backlog().isEmpty();
+            // A loss that is proven is not waited for, so it does not count as missing.
+            boolean mayHideLoss = (!missing.isEmpty() || learned.hasDropped)
+                    && !progress.status().backlog().isEmpty();
             // One that still moves its records, as through a retry topic, has given none up.
             // The shortest wait lasts the idle time, and begins before the silence.
             boolean pollsOn = (isIdle() || progress.silenceMs() >= learned.idleMs() / 2) && idleness.hasPolledOn();
@@ -414,7 +415,7 @@ abstract class OneReplay implements TrialLoop.Run {
                 Set<String> polls = idleness.polls();
                 runSlowTimers();
                 Copy copy = purpose == Purpose.SECOND_PROBE ? learned.otherCopies.element() : Copy.EQUAL;
-                probed = new DropProbe(driver, time, learned, copy).run(polls);
+                probed = new DropProbe(driver, time, learned).run(copy, polls);
                 beforeDoubtfulStep = probed == DropProbe.Result.KEPT ? null : lastRead;
                 return;
             }

@@ -180,6 +180,7 @@ public final class ReplaySequence implements TrialLoop.RunSequence {
     /** The trial counts once no other copy is left that could show the opposite. */
     private void onDrop(Disturbed trial) {
         if (learned.otherCopies.isEmpty()) {
+            learned.hasDropped = true;
             seeminglyDropped = null;
             addTrial(trial);
         } else {
