@@ -3,7 +3,7 @@ package io.tidemark.chaos.generated;
 /** Switches off one rule by which a replay treats uncommitted records and timers. Its fields are those of a {@link ReplayMutant}. */
 enum LoopMutant {
     RESTART_HIDES_A_DROPPED_RECORD("OneReplay", "purpose != Purpose.AFTER_PROBE", "false", 34),
-    PROBE_CONVICTS_A_KEPT_RECORD("DropProbe", "if (more > 0)", "if (false)", 67),
+    PROBE_CONVICTS_A_KEPT_RECORD("DropProbe", "if (more > 0)", "if (false)", 98),
     PROBE_CONVICTS_A_HELD_COMMIT(
             "DropProbe",
             "(uncommitted) ? Result.KEPT : Result.UNDECIDED",

@@ -36,9 +36,9 @@ public final class EntryDifferences {
 
     /** Lets dead letters explain what an undisturbed run without their input records lacks too. */
     public void explainDeadLettersBy(EntryDifferences ofOtherInput) {
-        deadLettered = new DeadLetteredEntries(lacking(), ofOtherInput.lacking());
-        hasSharedEntries = ofOtherInput.entries.size()
-                > templates.size() - ofOtherInput.lacking().size();
+        List<Template> explained = ofOtherInput.lacking();
+        deadLettered = new DeadLetteredEntries(lacking(), explained);
+        hasSharedEntries = ofOtherInput.entries.size() > templates.size() - explained.size();
     }
 
     /** Returns the fields of a place in which {@link #inContent} has found another value. */
