@@ -18,6 +18,10 @@ final class VariedRecords {
     private static final Pattern LAST_DIGIT =
             Pattern.compile("\\d{4}-\\d\\d-\\d\\d(?![\\d-])[T \\d:.+-]*+|\"\\w++\"\\s*+:|\\\\u\\w{4}|(\\d)(?!\\d)");
 
+    /** The first letter of a word. The names and literals of JSON stay, and so do constants such as {@code PAID} and the domain of an address. */
+    private static final Pattern FIRST_LETTER = Pattern.compile(
+            "\"[\\w-]++\"\\s*+:|\\b(?:true|false|null)\\b|(?<![\\w\\\\@.])([A-Za-z])(?=[a-z]++(?![\\d-]))");
+
     private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\x00-\\x08\\x0E-\\x1F]");
     private static final Pattern LAST_LETTER_OR_DIGIT = Pattern.compile("(?s).*([A-Za-z0-9])");
 
@@ -31,7 +35,8 @@ final class VariedRecords {
                 switch (copy) {
                     case EQUAL -> value;
                     case OTHER_KEY -> withKey(value, key, otherKey);
-                    case OTHER_NUMBERS -> otherNumbers(value);
+                    case OTHER_NUMBERS -> withOther(LAST_DIGIT, value);
+                    case OTHER_WORDS -> withOther(FIRST_LETTER, value);
                 };
         return new ProducerRecord<>(
                 record.topic(),
@@ -73,10 +78,10 @@ final class VariedRecords {
     }
 
     /** In a binary value, the byte of a digit may be a length or a tag. */
-    private static String otherNumbers(String value) {
+    private static String withOther(Pattern character, String value) {
         return CONTROL_CHARACTER.matcher(value).find()
                 ? value
-                : LAST_DIGIT
+                : character
                         .matcher(value)
                         .replaceAll(found -> found.group(1) == null
                                 ? "$0"

@@ -123,7 +123,7 @@ final class ModelView implements ApplicationView {
 
     @Override
     public boolean canVary(Copy copy) {
-        return true;
+        return copy != Copy.OTHER_WORDS;
     }
 
     boolean hasSentCopies() {

@@ -52,12 +52,17 @@ class FailedRecordIT {
         DROPS_AND_KNOWS_ONE_CUSTOMER(Guarantee.LOST),
         KEEPS_BY_CUSTOMER,
         KEEPS_BY_ORDER,
+        KEEPS_BY_ORDER_WITHOUT_A_NUMBER,
         KEEPS_AND_KNOWS_ONE_CUSTOMER(Guarantee.NOT_SEEN);
 
         final List<Guarantee> findings;
 
         Form(Guarantee... findings) {
             this.findings = List.of(findings);
+        }
+
+        boolean keepsByOrder() {
+            return this == KEEPS_BY_ORDER || this == KEEPS_BY_ORDER_WITHOUT_A_NUMBER;
         }
 
         boolean knowsOneCustomer() {
@@ -112,7 +117,8 @@ class FailedRecordIT {
                     Pipeline.of(() -> new Payments(form, instance.bootstrapServers(), instance.jdbcUrl("db", url))));
             cluster.clients()
                     .producer(String.class, String.class)
-                    .send(new ProducerRecord<>("orders", "ann", "order-1"));
+                    .send(new ProducerRecord<>(
+                            "orders", "ann", form == Form.KEEPS_BY_ORDER_WITHOUT_A_NUMBER ? "lamp" : "order-1"));
             cluster.group("shop").awaitCommitted("orders", 0, 1, Duration.ofSeconds(60));
             List<BurstResult> bursts = recording.result().bursts();
             assertThat(bursts).hasSize(1);
@@ -169,7 +175,7 @@ class FailedRecordIT {
             if (form.findings.contains(Guarantee.LOST)) {
                 pending.clear();
             }
-            orders.forEach(order -> pending.put(form == Form.KEEPS_BY_ORDER ? order.value() : order.key(), order));
+            orders.forEach(order -> pending.put(form.keepsByOrder() ? order.value() : order.key(), order));
             try (Connection db = DriverManager.getConnection(url)) {
                 if (form == Form.DROPS_AT_TWO_STATEMENTS) {
                     sql(db, "select count(*) from payment");

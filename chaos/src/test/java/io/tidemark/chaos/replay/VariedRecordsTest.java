@@ -18,6 +18,8 @@ class VariedRecordsTest {
                     OTHER_KEY     | Zoë | Zoë pays $1                    | Zdë | Zdë pays $1
                     OTHER_NUMBERS | o-1 | {"id":"o-19","line1":0}        | o-1 | {"id":"o-11","line1":1}
                     OTHER_NUMBERS | k   | ["2027-01-31T23:59:59Z",7]     | k   | ["2027-01-31T23:59:59Z",8]
+                    OTHER_WORDS   | k   | {"to":"ann@shop.com","ok":true} | k  | {"to":"bnn@shop.com","ok":true}
+                    OTHER_WORDS   | k   | Ann,PAID,order-1               | k   | Bnn,PAID,order-1
                     EQUAL         | o-1 | o-1                            | o-1 | o-1
                     """)
     void changesOnlyWhatNamesTheRecord(Copy copy, String key, String value, String otherKey, String otherValue) {

@@ -23,7 +23,8 @@ public interface ApplicationView {
     enum Copy {
         EQUAL,
         OTHER_KEY,
-        OTHER_NUMBERS
+        OTHER_NUMBERS,
+        OTHER_WORDS
     }
 
     /** What {@link #runTimer} has done. */

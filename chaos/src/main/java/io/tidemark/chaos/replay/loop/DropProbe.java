@@ -15,7 +15,7 @@ import java.util.Set;
  * <p>The further records are copies, since only these are known to be valid. They write what is missing, so the run has no outcome afterwards.
  *
  * <p>An application that keeps failed records in a map replaces a record by its copy, which looks like a drop. So a drop gets a second probe, whose
- * copies have another key or other numbers.
+ * copies have another key, other numbers or other words.
  */
 final class DropProbe {
     /** The first copy may fail too, on another broken connection of a pool. */

@@ -32,7 +32,7 @@ final class LearnedWaits {
     final Set<String> stallingFaults = new HashSet<>();
 
     /** The copies that may still show that the application keeps a record which it seems to drop. */
-    final Queue<Copy> otherCopies = new ArrayDeque<>(List.of(Copy.OTHER_KEY, Copy.OTHER_NUMBERS));
+    final Queue<Copy> otherCopies = new ArrayDeque<>(List.of(Copy.OTHER_KEY, Copy.OTHER_NUMBERS, Copy.OTHER_WORDS));
 
     /** The numbers of the requests that an equal copy has caused in the last probe, by their kind. */
     Map<String, Long> requestsForCopy = Map.of();
