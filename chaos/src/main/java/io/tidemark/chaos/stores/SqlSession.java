@@ -66,11 +66,11 @@ public final class SqlSession implements AutoCloseable {
                 return work.run();
             } catch (SQLException e) {
                 if (attempt == SavedStore.MOST_ATTEMPTS) {
-                    throw new CannotRestore(
-                            job + " the database " + name + " has failed " + attempt
-                                    + " times, at last with SQL state " + e.getSQLState() + " and error code "
-                                    + e.getErrorCode()
-                                    + ". Check that it runs, that the test may log in, and that no open transaction holds locks");
+                    throw new CannotRestore(job + " the database " + name + " has failed " + attempt
+                            + " times, at last with SQL state " + e.getSQLState() + " and error code "
+                            + e.getErrorCode()
+                            + ". Check that it runs, and that no open transaction holds locks."
+                            + " The login must be in its URL, or come from ReplayedStore.database");
                 }
             } finally {
                 rollBack();
