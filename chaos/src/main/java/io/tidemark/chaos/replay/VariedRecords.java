@@ -22,6 +22,10 @@ final class VariedRecords {
     private static final Pattern FIRST_LETTER = Pattern.compile(
             "\"[\\w-]++\"\\s*+:|\\b(?:true|false|null)\\b|(?<![\\w\\\\@.])([A-Za-z])(?=[a-z]++(?![\\d-]))");
 
+    /** The first letter of a code such as {@code USD}. It has its own copy, since an unknown constant often makes a record invalid. */
+    private static final Pattern FIRST_CAPITAL =
+            Pattern.compile("\"[\\w-]++\"\\s*+:|(?<![\\w\\\\])([A-Z])(?=[A-Z]++\\b)");
+
     private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\x00-\\x08\\x0E-\\x1F]");
     private static final Pattern LAST_LETTER_OR_DIGIT = Pattern.compile("(?s).*([A-Za-z0-9])");
 
@@ -37,6 +41,7 @@ final class VariedRecords {
                     case OTHER_KEY -> withKey(value, key, otherKey);
                     case OTHER_NUMBERS -> withOther(LAST_DIGIT, value);
                     case OTHER_WORDS -> withOther(FIRST_LETTER, value);
+                    case OTHER_CODES -> withOther(FIRST_CAPITAL, value);
                 };
         return new ProducerRecord<>(
                 record.topic(),

@@ -123,7 +123,7 @@ final class ModelView implements ApplicationView {
 
     @Override
     public boolean canVary(Copy copy) {
-        return copy != Copy.OTHER_WORDS;
+        return copy == Copy.OTHER_KEY || copy == Copy.OTHER_NUMBERS;
     }
 
     boolean hasSentCopies() {

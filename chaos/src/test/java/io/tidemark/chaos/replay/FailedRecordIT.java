@@ -50,9 +50,10 @@ class FailedRecordIT {
         DROPS_AT_TWO_STATEMENTS(Guarantee.LOST, Guarantee.LOST),
         DROPS_AND_SLEEPS_BETWEEN_POLLS(Guarantee.LOST),
         DROPS_AND_KNOWS_ONE_CUSTOMER(Guarantee.LOST),
-        KEEPS_BY_CUSTOMER,
-        KEEPS_BY_ORDER,
-        KEEPS_BY_ORDER_WITHOUT_A_NUMBER,
+        KEEPS_ALL,
+        KEEPS_BY_CUSTOMER(Guarantee.NOT_SEEN),
+        KEEPS_BY_ORDER(Guarantee.NOT_SEEN),
+        KEEPS_BY_ORDER_WITHOUT_A_NUMBER(Guarantee.NOT_SEEN),
         KEEPS_AND_KNOWS_ONE_CUSTOMER(Guarantee.NOT_SEEN);
 
         final List<Guarantee> findings;
@@ -61,8 +62,12 @@ class FailedRecordIT {
             this.findings = List.of(findings);
         }
 
-        boolean keepsByOrder() {
-            return this == KEEPS_BY_ORDER || this == KEEPS_BY_ORDER_WITHOUT_A_NUMBER;
+        String idOf(ConsumerRecord<String, String> order) {
+            return switch (this) {
+                case KEEPS_ALL -> Long.toString(order.offset());
+                case KEEPS_BY_ORDER, KEEPS_BY_ORDER_WITHOUT_A_NUMBER -> order.value();
+                default -> order.key();
+            };
         }
 
         boolean knowsOneCustomer() {
@@ -157,7 +162,7 @@ class FailedRecordIT {
                     if (pay(consumer.poll(Duration.ofMillis(300)))) {
                         consumer.commitSync();
                     }
-                    for (int second = 0; second < 4 && form == Form.DROPS_AND_SLEEPS_BETWEEN_POLLS; second++) {
+                    for (int second = 0; second < 7 && form == Form.DROPS_AND_SLEEPS_BETWEEN_POLLS; second++) {
                         if (closed.await(1, TimeUnit.SECONDS)) {
                             return;
                         }
@@ -175,7 +180,7 @@ class FailedRecordIT {
             if (form.findings.contains(Guarantee.LOST)) {
                 pending.clear();
             }
-            orders.forEach(order -> pending.put(form.keepsByOrder() ? order.value() : order.key(), order));
+            orders.forEach(order -> pending.put(form.idOf(order), order));
             try (Connection db = DriverManager.getConnection(url)) {
                 if (form == Form.DROPS_AT_TWO_STATEMENTS) {
                     sql(db, "select count(*) from payment");

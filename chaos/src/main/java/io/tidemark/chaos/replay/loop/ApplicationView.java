@@ -24,7 +24,8 @@ public interface ApplicationView {
         EQUAL,
         OTHER_KEY,
         OTHER_NUMBERS,
-        OTHER_WORDS
+        OTHER_WORDS,
+        OTHER_CODES
     }
 
     /** What {@link #runTimer} has done. */
@@ -52,6 +53,11 @@ public interface ApplicationView {
     /** Returns true if a consumer that still runs has asked for records in the last milliseconds. */
     default boolean hasFetchedWithin(long timeMs) {
         return false;
+    }
+
+    /** Returns false if all consumers have ended. */
+    default boolean hasConsumer() {
+        return hasFetchedWithin(Integer.MAX_VALUE);
     }
 
     /** Returns true if a consumer sleeps outside of its poll, as in a back-off. */

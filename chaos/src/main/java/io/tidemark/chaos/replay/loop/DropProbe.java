@@ -15,7 +15,7 @@ import java.util.Set;
  * <p>The further records are copies, since only these are known to be valid. They write what is missing, so the run has no outcome afterwards.
  *
  * <p>An application that keeps failed records in a map replaces a record by its copy, which looks like a drop. So a drop gets a second probe, whose
- * copies have another key, other numbers or other words.
+ * copies have another key or other content. If it then shows the record to be kept, nobody knows which later record may replace it.
  */
 final class DropProbe {
     /** The first copy may fail too, on another broken connection of a pool. */
@@ -69,7 +69,12 @@ final class DropProbe {
                 }
                 Requests second = requestsFor(copy, polls);
                 Result result = compare(first, second);
-                return result == Result.DROPPED && hasSkippedEqualCopy(first, second) ? Result.UNDECIDED : result;
+                boolean isInMap = copy != Copy.EQUAL && (result == Result.KEPT || hasSkippedEqualCopy(first, second));
+                return isInMap ? Result.UNDECIDED : result;
+            }
+            if (takenMs < 0 && copy == Copy.EQUAL && mayBeAsleep()) {
+                // It would take a further copy together with this one.
+                return Result.UNDECIDED;
             }
         }
         if (copy != Copy.EQUAL) {
@@ -77,10 +82,11 @@ final class DropProbe {
             boolean hasTried = !requestsFor(Copy.EQUAL, polls).counts().isEmpty();
             return hasTried && !progress.isCaughtUp() ? Result.UNDECIDED : Result.DROPPED;
         }
-        if (takenMs < 0 && view.isConsumerPausing()) {
-            return Result.UNDECIDED;
-        }
         return progress.status().backlog().containsAll(uncommitted) ? Result.KEPT : Result.UNDECIDED;
+    }
+
+    private boolean mayBeAsleep() {
+        return view.isConsumerPausing() || (learned.sleepsBetweenPolls && view.hasConsumer());
     }
 
     /** The second copy shows the requests of a copy alone. If the first has caused more of them, the earlier input had its turn too. */
@@ -102,7 +108,8 @@ final class DropProbe {
     private boolean hasSkippedEqualCopy(Requests first, Requests second) {
         Map<String, Long> unrepeated = new HashMap<>(learned.requestsForCopy);
         unrepeated.keySet().removeAll(second.counts().keySet());
-        return kindsWithMore(first.counts(), unrepeated, 1) > 0;
+        // Of several records, it rightly skips those that it had finished.
+        return view.inputRecords() == 1 && kindsWithMore(first.counts(), unrepeated, 1) > 0;
     }
 
     private static long kindsWithMore(Map<String, Long> first, Map<String, Long> second, double factor) {
@@ -119,7 +126,8 @@ final class DropProbe {
         view.sendUncommittedAgain(copy);
         progress.reset();
         takenMs = -1;
-        time.until(Duration.ofMillis(learned.idleMs() + longestSilenceMs), () -> {
+        long limitMs = learned.sleepsBetweenPolls ? learned.patienceMs : learned.idleMs();
+        time.until(Duration.ofMillis(limitMs + longestSilenceMs), () -> {
             if (progress.onStatus(driver.look())) {
                 takenMs = -1;
             } else if (takenMs < 0 && view.hasFetchedWithin(progress.silenceMs())) {

@@ -66,9 +66,7 @@ final class Idleness {
                 && faultKind.filter(learned.stallingFaults::contains).isPresent()) {
             return progress.silenceMs() >= RESTART_MS + learned.durationMs;
         }
-        // A sleep between two polls is part of the duration of a run without a fault.
-        long forNextPollMs = progress.isCaughtUp() ? 0 : 2 * learned.durationMs;
-        return sinceWorkMs() >= (hasRestarted ? RESTART_MS + 2 * learned.tailMs : learned.idleMs() + forNextPollMs);
+        return sinceWorkMs() >= (hasRestarted ? RESTART_MS + 2 * learned.tailMs : learned.idleMs());
     }
 
     /** What the application wrote in the test took no longer than the test, apart from the phase of a timer. */
@@ -85,9 +83,18 @@ final class Idleness {
         return Math.min(progress.silenceMs(), isConsumerAtWork ? progress.sinceRequestMs() : progress.sinceWriteMs());
     }
 
-    /** Returns true if a consumer has asked for further records during the silence, however long it sleeps between its polls. */
-    boolean hasPolledOn() {
-        return view.hasFetchedWithin(Math.max(BETWEEN_FETCHES_MS, progress.silenceMs() - BETWEEN_FETCHES_MS));
+    /** Is called during a run without a fault. */
+    void learnSleeps() {
+        learned.sleepsBetweenPolls |= progress.isCaughtUp()
+                && progress.silenceMs() >= BETWEEN_FETCHES_MS
+                && !view.hasFetchedWithin(BETWEEN_FETCHES_MS)
+                && view.hasConsumer();
+    }
+
+    /** Returns true if a consumer has asked for further records during the silence, or may only be asleep until its next poll. */
+    boolean pollsOn() {
+        return view.hasFetchedWithin(Math.max(BETWEEN_FETCHES_MS, progress.silenceMs() - BETWEEN_FETCHES_MS))
+                || (learned.sleepsBetweenPolls && view.hasConsumer());
     }
 
     boolean isConsumerWaiting() {

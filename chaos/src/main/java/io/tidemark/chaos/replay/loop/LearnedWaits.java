@@ -2,8 +2,8 @@ package io.tidemark.chaos.replay.loop;
 
 import io.tidemark.chaos.replay.loop.ApplicationView.Copy;
 import java.util.ArrayDeque;
+import java.util.EnumSet;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
@@ -32,10 +32,13 @@ final class LearnedWaits {
     final Set<String> stallingFaults = new HashSet<>();
 
     /** The copies that may still show that the application keeps a record which it seems to drop. */
-    final Queue<Copy> otherCopies = new ArrayDeque<>(List.of(Copy.OTHER_KEY, Copy.OTHER_NUMBERS, Copy.OTHER_WORDS));
+    final Queue<Copy> otherCopies = new ArrayDeque<>(EnumSet.complementOf(EnumSet.of(Copy.EQUAL)));
 
     /** The numbers of the requests that an equal copy has caused in the last probe, by their kind. */
     Map<String, Long> requestsForCopy = Map.of();
+
+    /** True if a consumer that has nothing to do lets seconds pass between its polls. */
+    boolean sleepsBetweenPolls;
 
     /** True if the application has committed past a record that it had given up. */
     boolean hasDropped;

@@ -298,6 +298,9 @@ abstract class OneReplay implements TrialLoop.Run {
             progress.onWrites(view.writes());
             boolean wasCaughtUp = progress.isCaughtUp();
             boolean hasProgress = progress.onStatus(driver.look());
+            if (isFirst) {
+                idleness.learnSleeps();
+            }
             // The look that sees the last commit reads nothing, so that a slow reading falls into the quiet time.
             hasJustRead = !isFaultDue()
                     && !isAtWork()
@@ -410,7 +413,7 @@ abstract class OneReplay implements TrialLoop.Run {
                     && !progress.status().backlog().isEmpty();
             // One that still moves its records, as through a retry topic, has given none up.
             // The shortest wait lasts the idle time, and begins before the silence.
-            boolean pollsOn = (isIdle() || progress.silenceMs() >= learned.idleMs() / 2) && idleness.hasPolledOn();
+            boolean pollsOn = (isIdle() || progress.silenceMs() >= learned.idleMs() / 2) && idleness.pollsOn();
             if (mayHideLoss && pollsOn && hasInputLeft() && purpose != Purpose.AFTER_PROBE) {
                 Set<String> polls = idleness.polls();
                 runSlowTimers();
