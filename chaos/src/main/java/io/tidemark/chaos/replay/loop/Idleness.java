@@ -46,7 +46,9 @@ final class Idleness {
     }
 
     boolean isIdle(Awaited awaited, boolean hasRestarted) {
-        if (!progress.isCaughtUp() && (hasRestarted || isConsumerWaiting())) {
+        // Before a fault, a consumer that sleeps has yet to poll its input.
+        boolean isAsleep = !progress.status().hasFaultBegun() && view.isConsumerPausing();
+        if (!progress.isCaughtUp() && (hasRestarted || isAsleep || isConsumerWaiting())) {
             return false;
         }
         Polling polling = pollingOf(awaited);
