@@ -18,9 +18,12 @@ final class VariedRecords {
     private static final Pattern LAST_DIGIT =
             Pattern.compile("\\d{4}-\\d\\d-\\d\\d(?![\\d-])[T \\d:.+-]*+|\"\\w++\"\\s*+:|\\\\u\\w{4}|(\\d)(?!\\d)");
 
-    /** The first letter of a word. The names and literals of JSON stay, and so do constants such as {@code PAID} and the domain of an address. */
+    /**
+     * The first letter of a plain word. Names and the prefixes of tokens stay, so that a changed secret is still recognized and hidden. So do the
+     * literals of JSON and the domain of an address.
+     */
     private static final Pattern FIRST_LETTER = Pattern.compile(
-            "\"[\\w-]++\"\\s*+:|\\b(?:true|false|null)\\b|(?<![\\w\\\\@.])([A-Za-z])(?=[a-z]++(?![\\d-]))");
+            "\"[\\w-]++\"\\s*+:|\\b(?:true|false|null)\\b|(?<![\\w\\\\@.])([A-Za-z])(?=[a-z]++(?![\\w=:-]))");
 
     /** The first letter of a code such as {@code USD}. It has its own copy, since an unknown constant often makes a record invalid. */
     private static final Pattern FIRST_CAPITAL =

@@ -20,6 +20,7 @@ class VariedRecordsTest {
                     OTHER_NUMBERS | k   | ["2027-01-31T23:59:59Z",7]     | k   | ["2027-01-31T23:59:59Z",8]
                     OTHER_WORDS   | k   | {"to":"ann@shop.com","ok":true} | k  | {"to":"bnn@shop.com","ok":true}
                     OTHER_WORDS   | k   | Ann,PAID,order-1               | k   | Bnn,PAID,order-1
+                    OTHER_WORDS   | k   | ann,token=abc,eyJhbGci         | k   | bnn,token=bbc,eyJhbGci
                     OTHER_CODES   | k   | {"ISO":"USD","by":"Ann"}       | k   | {"ISO":"DSD","by":"Ann"}
                     EQUAL         | o-1 | o-1                            | o-1 | o-1
                     """)
