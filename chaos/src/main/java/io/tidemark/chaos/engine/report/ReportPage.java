@@ -29,11 +29,9 @@ public final class ReportPage {
 
     private final Report report;
     private final Map<String, String> logs;
-    private final Optional<ReportHead> head;
     private final StringBuilder out = new StringBuilder();
 
-    private ReportPage(Report report, Map<String, String> logs, Optional<ReportHead> head) {
-        this.head = head;
+    private ReportPage(Report report, Map<String, String> logs) {
         this.logs = logs;
         this.report = report;
     }
@@ -45,13 +43,14 @@ public final class ReportPage {
 
     /** @param logs the address of each log, by the name of its trial */
     static String of(String test, Report report, Map<String, String> logs) {
-        return of(test, report, logs, Optional.empty());
+        return document(report.conclusion() + ": " + test, new ReportPage(report, logs).body(test));
     }
 
     static String of(String test, Report report, Map<String, String> logs, Optional<ReportHead> head) {
-        return document(
-                head.map(ReportHead::title).orElse(report.conclusion().toString()) + ": " + test,
-                new ReportPage(report, logs, head).body(test));
+        return head.map(own -> document(
+                        own.title() + ": " + test,
+                        Html.element("h1", test) + own.html().apply(logs)))
+                .orElseGet(() -> of(test, report, logs));
     }
 
     /** Returns a page with the style of a report. */
@@ -73,13 +72,8 @@ public final class ReportPage {
                 + list("findings", ReportText.whyNotShown(report));
     }
 
-    /** The kinds of damage are the words of a verdict. */
-    private String sentence(Violation violation) {
-        return head.isPresent() ? violation.key() + " " + violation.what() : ReportText.sentence(violation);
-    }
-
     private String body(String test) {
-        out.append(Html.element("h1", test)).append(head.map(ReportHead::html).orElseGet(this::conclusion));
+        out.append(Html.element("h1", test)).append(conclusion());
         findings();
         section(
                 "Open questions",
@@ -112,7 +106,7 @@ public final class ReportPage {
                     "causes",
                     IntStream.range(0, all.size())
                             .mapToObj(i -> "Cause " + (i + 1) + ": "
-                                    + sentence(all.get(i).first()))
+                                    + ReportText.sentence(all.get(i).first()))
                             .toList()));
         }
         for (int i = 0; i < all.size(); i++) {
@@ -142,7 +136,7 @@ public final class ReportPage {
         }
         List<String> others = mistake.violations().stream()
                 .filter(one -> !examples.contains(one))
-                .map(this::sentence)
+                .map(ReportText::sentence)
                 .toList();
         if (!others.isEmpty()) {
             out.append(Html.folded(
@@ -154,7 +148,7 @@ public final class ReportPage {
     private void finding(Violation violation, Set<String> said, boolean showsWay) {
         Cause cause = violation.cause();
         out.append("<div class=\"failure\">")
-                .append(Html.element("p", "what", Html.shortened(sentence(violation), LONGEST_TEXT)))
+                .append(Html.element("p", "what", Html.shortened(ReportText.sentence(violation), LONGEST_TEXT)))
                 .append(list(
                         "",
                         Stream.concat(cause.lines().stream().filter(said::add), violation.places().stream())
@@ -196,7 +190,7 @@ public final class ReportPage {
     }
 
     /** Draws a lane for each instance. Time runs downwards. */
-    private static String way(List<Moment> way) {
+    public static String way(List<Moment> way) {
         if (way.isEmpty()) {
             return "";
         }

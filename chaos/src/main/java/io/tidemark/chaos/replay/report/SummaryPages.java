@@ -26,7 +26,7 @@ public final class SummaryPages {
                 .toList();
         return new ReportHead(
                 "Replay",
-                htmlOf(table) + htmlOf(test) + Html.list("note", SummaryText.notes(alone)),
+                logs -> htmlOf(table) + htmlOf(test) + Html.list("note", SummaryText.notes(alone)),
                 "### " + ReportSummary.escaped(test.name()) + "\n\n" + markdownOf(table) + markdownOf(test));
     }
 
