@@ -33,12 +33,16 @@ public final class RunProperties {
             "tidemark.replay",
             "tidemark.replay.hosts",
             "tidemark.replay.fault",
+            "tidemark.replay.faults",
             "tidemark.replay.ignoring",
             "tidemark.replay.limit.seconds",
             "tidemark.replay.patience.seconds",
             "tidemark.replay.prune",
             "tidemark.verdict.fail.fast",
             "tidemark.verdict.strict");
+
+    /** The system property in which a run with a time limit for replays says how many tests may be replayed after the current one. */
+    public static final String LATER_TESTS = "io.tidemark.later-tests";
 
     /** JUnit takes the byte order mark of its file, or a pasted -D, for a part of the name. */
     private static final Pattern MEANT_FOR_TIDEMARK = Pattern.compile("(?i)\\W*D?tidemark[._-].*");

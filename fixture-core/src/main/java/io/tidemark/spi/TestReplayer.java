@@ -1,5 +1,6 @@
 package io.tidemark.spi;
 
+import io.tidemark.requests.FaultKind;
 import io.tidemark.Cluster;
 import io.tidemark.broker.types.ApiStatus;
 import java.time.Duration;
@@ -46,13 +47,17 @@ public interface TestReplayer extends AutoCloseable {
         void replay();
 
         /**
-         * Replays a test that has passed, and lets a doubt count as a finding.
+         * Replays a test that has passed, and judges only some kinds of faults.
          *
+         * @param isStrict whether a doubt counts as a finding
          * @throws AssertionError if it has demands, and the replays do not show that they are met
          */
-        default void replayStrictly() {
-            throw new UnsupportedOperationException(getClass().getName()
-                    + " cannot replay strictly. Use the same version of all artifacts of Tidemark");
+        default void replay(Set<FaultKind> kinds, boolean isStrict) {
+            if (isStrict || kinds.size() < FaultKind.values().length) {
+                throw new UnsupportedOperationException(getClass().getName()
+                        + " knows neither strict nor faults. Use the same version of all artifacts of Tidemark");
+            }
+            replay();
         }
 
         @Override

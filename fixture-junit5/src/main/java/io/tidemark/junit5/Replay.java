@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.requests.FaultKind;
 import io.tidemark.broker.types.ApiStatus;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <pre>{@code
  * @Test
- * @Replay(strict = true, atLeastOnce = "bills")
+ * @Replay(strict = true, faults = FaultKind.CRASH, atLeastOnce = "bills")
  * void paysAnOrder() {
  *     kafka.send("orders", "order-1", order);
  *     await().until(() -> payments.existsById("order-1"));
@@ -48,6 +49,14 @@ public @interface Replay {
      * prevents its replay.
      */
     boolean strict() default false;
+
+    /**
+     * The kinds of faults that the test guards against. If it names none, those of its class count, or else all.
+     *
+     * <p>Only these are tried, unless the setting {@code tidemark.replay.faults} chooses the kinds for a whole run. Harm under any other
+     * kind is then reported, and fails no test.
+     */
+    FaultKind[] faults() default {};
 
     /** The topics, requests and tables in which an equal record, request or row may be repeated. */
     String[] atLeastOnce() default {};

@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.requests.FaultKind;
 import io.tidemark.Cluster;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.junit5.repeat.Repetitions;
@@ -90,11 +91,7 @@ public final class Replays implements AfterTestExecutionCallback {
             context.getStore(NAMESPACE).put(OfTest.class, new OfTest(Optional.empty()));
             try (test) {
                 if (context.getExecutionException().isEmpty()) {
-                    test.recording()
-                            .ifPresent(
-                                    isStrict(context)
-                                            ? TestReplayer.Recording::replayStrictly
-                                            : TestReplayer.Recording::replay);
+                    test.recording().ifPresent(recording -> recording.replay(kindsOf(context), isStrict(context)));
                 }
             }
         }
@@ -132,6 +129,15 @@ public final class Replays implements AfterTestExecutionCallback {
                         .filter(Replay::strict)
                         .isPresent()
                 || context.getParent().filter(Replays::isStrict).isPresent();
+    }
+
+    /** Returns the kinds of faults of the nearest annotation that chooses some, so that an allowance on a method keeps those of its class. */
+    private static Set<FaultKind> kindsOf(ExtensionContext context) {
+        return AnnotationSupport.findAnnotation(context.getElement(), Replay.class)
+                .filter(replay -> replay.faults().length > 0)
+                .map(replay -> Set.copyOf(List.of(replay.faults())))
+                .or(() -> context.getParent().map(Replays::kindsOf))
+                .orElseGet(() -> Set.of(FaultKind.values()));
     }
 
     private static Optional<TestReplayer> replayerOf(ExtensionContext context) {

@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.requests.FaultKind;
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
@@ -52,6 +53,7 @@ import org.slf4j.LoggerFactory;
 class ReplayIT {
     private static final String EVIDENCE = "tidemark.evidence.directory";
     private static final String FAULT = "tidemark.replay.fault";
+    private static final String KINDS = "tidemark.replay.faults";
     private static final String TEMPORARY = "java.io.tmpdir";
 
     /** The instances that have been started for the current inner run. */
@@ -72,6 +74,7 @@ class ReplayIT {
     void restoreProperties() {
         System.clearProperty(EVIDENCE);
         System.clearProperty(FAULT);
+        System.clearProperty(KINDS);
         Stream.of(EVIDENCE, FAULT, TEMPORARY)
                 .filter(before::containsKey)
                 .forEach(name -> System.setProperty(name, before.getProperty(name)));
@@ -166,18 +169,18 @@ class ReplayIT {
         run.failedAt("fails", "its own failure");
         run.ended(4, 1, 0);
         assertThat(report())
-                .containsPattern("Suite.billsAnOrder: 1 record to orders, \\d\\d faults\n"
-                        + "  topic bills  at least once: an equal record is repeated\n")
+                .containsPattern("Suite.billsAnOrder: 1 record to orders, \\d\\d faults\n")
+                .contains("topic bills at least once: an equal record is repeated\n")
                 .contains(
                         "Suite.billsAnother: 1 record to orders, with the same steps as ReplayIT.Suite.billsAnOrder",
                         "Suite.hasNoApplication: not replayed: no application of it can be started again",
                         "Suite.sendsNothing: not replayed: it sends no record")
-                .contains("the application waited in: ", "Tidemark has replayed 1 of 4 tests")
-                .containsPattern("topic bills +at least once +ReplayIT.Suite.billsAnOrder")
+                .contains("The send to bills comes from ", "Tidemark has replayed 1 of 4 tests")
+                .containsPattern("topic bills +at least once \\(1\\) +at least once \\(1\\) +does not apply +at least once")
                 .doesNotContain("Suite.fails", "NOT SEEN");
         assertThat(evidence.resolve(Suite.class.getCanonicalName() + ".billsAnOrder/verdict.md"))
                 .content()
-                .contains("| topic bills | at least once |")
+                .contains("topic bills  at least once (1)")
                 .doesNotContain("BROKEN", "DUPLICATED");
         assertThat(Suite.COUNTS.get(0).get(0)).as("runs of the method").isOne();
         assertThat(Suite.COUNTS.get(0).get(1)).as("starts before @AfterEach").isGreaterThan(10);
@@ -220,8 +223,8 @@ class ReplayIT {
         assertThat(InnerRun.of(BillsWithNewIds.class).failure())
                 .isInstanceOf(AssertionError.class)
                 .message()
-                .containsPattern("topic bills  CHANGED after .*: a record is repeated with another value.id")
-                .contains("usual cure: ", "which allows only equal repeats");
+                .containsPattern("topic bills CHANGED: a record is repeated with another value.id")
+                .contains("Usual cure: write the output and the offsets in one Kafka transaction.");
         Set<String> threads = ManyClustersAtOnceIT.threads();
         Set<String> sockets = ManyClustersAtOnceIT.sockets();
         System.setProperty(TEMPORARY, temporary.toString());
@@ -253,8 +256,34 @@ class ReplayIT {
     @Tag("long")
     void anEqualRepeatFailsUntilItIsAllowed() {
         assertThat(InnerRun.of(NothingAllowed.class).failure())
-                .hasMessageContaining("topic bills  at least once: an equal record is repeated")
+                .hasMessageContaining("topic bills at least once: an equal record is repeated")
                 .hasMessageEndingWith("say so in @Replay: atLeastOnce = \"bills\"");
+    }
+
+    /** It loses a bill whose send fails. The method adds an allowance, and keeps the kinds of its class. */
+    @Shop
+    @Replay(strict = true, faults = FaultKind.CRASH)
+    static class GuardsCrashes {
+        @Test
+        @Replay(atLeastOnce = "bills")
+        void bills(Cluster cluster, Producer<String, String> producer, TestedApplication application) throws Exception {
+            start(application, (order, bills) -> {
+                bills.send(new ProducerRecord<>("bills", order));
+                bills.flush();
+            });
+            order("order-1", cluster, producer);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aTestGetsAndGuardsOnlyItsKindsAndARunCanTryTheOthers() throws IOException {
+        InnerRun.of(GuardsCrashes.class).passed(1);
+        assertThat(report()).containsPattern("topic bills +at least once \\(1\\) +not tried +not tried +not tried");
+
+        System.setProperty(KINDS, "crash,error");
+        InnerRun.of(GuardsCrashes.class).passed(1);
+        assertThat(report()).containsPattern("topic bills +at least once \\(2\\) +LOST \\(1\\) +not tried +not tried");
     }
 
     @KafkaCluster(topics = {@Topic(name = "orders"), @Topic(name = "bills"), @Topic(name = "orders-dlt")})
@@ -293,12 +322,12 @@ class ReplayIT {
     void aDeadLetterExplainsOnlyTheOutputOfItsOwnOrder() throws IOException {
         SetsAside.dropsNext = false;
         InnerRun.of(SetsAside.class).passed(1);
-        assertThat(report()).containsPattern("topic bills +dead letter");
+        assertThat(report()).containsPattern("topic bills dead letter: ");
 
         SetsAside.dropsNext = true;
         assertThat(InnerRun.of(SetsAside.class).failure())
                 .message()
-                .containsPattern("topic bills +LOST .*bill of order-2");
+                .containsPattern("topic bills LOST: .*bill of order-2");
     }
 
     static class NoCluster {
@@ -482,7 +511,7 @@ class ReplayIT {
                 .failure();
 
         assertThat(failure)
-                .hasMessageContainingAll("topic bills  NOT SEEN: the test's own run differs", "order-1", "password")
+                .hasMessageContainingAll("topic bills NOT SEEN: the test's own run differs", "order-1", "password")
                 .hasMessageNotContaining(RemembersInAStaticField.SECRET);
         assertThat(report()).contains("order-1");
         try (Stream<Path> files = Files.walk(evidence)) {
@@ -557,7 +586,7 @@ class ReplayIT {
         InnerRun run = InnerRun.of(UnknownLedger.class, AllowedLedger.class);
 
         assertThat(run.in(UnknownLedger.class).failure())
-                .hasMessageContainingAll("ledger  NOT SEEN: its protocol is unknown", "ReplayedStore.of(\"ledger\"")
+                .hasMessageContainingAll("ledger NOT SEEN: its protocol is unknown", "ReplayedStore.of(\"ledger\"")
                 .hasMessageEndingWith("say so in @Replay: notSeen = \"ledger\"");
         run.in(AllowedLedger.class).passed(1);
     }
@@ -581,7 +610,7 @@ class ReplayIT {
         Throwable failure = InnerRun.of(ReadLedger.class).failure();
 
         assertThat(failure)
-                .hasMessageContaining("table ledger.entries  at least once: an equal row is repeated")
+                .hasMessageContaining("table ledger.entries at least once: an equal row is repeated")
                 .hasMessageNotContainingAny("NOT SEEN", "CHANGED", "LOST", "not replayed");
         assertThat(failure.getSuppressed()).noneMatch(AssertionError.class::isInstance);
     }

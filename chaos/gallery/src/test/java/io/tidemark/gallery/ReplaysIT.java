@@ -69,7 +69,7 @@ class ReplaysIT {
     @ParameterizedTest
     @MethodSource("cases")
     void guaranteesAreRight(Pair pair, String form) throws Exception {
-        Replayed replayed = replay(pair, form).reported();
+        Replayed replayed = replay(pair, pair.application, form).reported();
 
         List<Finding> harm = replayed.findings().stream()
                 .filter(finding -> breaksPromise(pair, finding))
@@ -105,7 +105,7 @@ class ReplaysIT {
         };
     }
 
-    private static Replayed replay(Pair pair, String form) throws Exception {
+    static Replayed replay(Pair pair, Application application, String form) throws Exception {
         // Each rebalance waits for a heartbeat. The interval of a share group is the broker's.
         Map<String, String> config = pair == Pair.SHARE_CONSUMER ? Map.of() : Map.of("heartbeat.interval.ms", "500");
         try (Database database = new Database();
@@ -114,7 +114,7 @@ class ReplaysIT {
                     pair + "-" + form,
                     cluster,
                     Replayed.SHORT_PATIENCE,
-                    pair.application.pipeline(pair.ledgerUrl(database), form.equals("wrong"), config),
+                    application.pipeline(pair.ledgerUrl(database), form.equals("wrong"), config),
                     pair.promise == Promise.BILLS_OF_PAID_ORDERS ? PAID_ORDERS : ORDERS,
                     () -> isDone(pair.promise, cluster, database));
         }

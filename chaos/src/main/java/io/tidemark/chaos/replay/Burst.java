@@ -164,6 +164,11 @@ public final class Burst {
                 .toList();
     }
 
+    /** Returns true if the test sends further input after this burst. */
+    boolean hasLaterInput() {
+        return length() < rest.size();
+    }
+
     Set<String> topics() {
         return input.stream().map(Sent::topic).collect(Collectors.toCollection(TreeSet::new));
     }

@@ -1,5 +1,11 @@
 package io.tidemark.chaos.replay;
 
+import io.tidemark.requests.FaultKind;
+import java.util.EnumMap;
+import java.util.Comparator;
+import java.util.stream.Stream;
+import io.tidemark.chaos.engine.traffic.StepNames;
+import io.tidemark.chaos.engine.traffic.Aftermath;
 import io.tidemark.chaos.engine.injection.ApplicationProfile;
 import io.tidemark.chaos.engine.injection.FaultInjector;
 import io.tidemark.chaos.engine.injection.Leaders;
@@ -55,14 +61,21 @@ public final class BurstFaults {
     private final SharedSteps shared;
     private final Runnable sendRest;
     private final TrialPlan plan;
+    final KindsOfBurst kinds;
     private final Coverage coverage = new Coverage();
-    private final Map<String, Injected> injected = new HashMap<>();
+    private final Map<String, Injected> injected = new LinkedHashMap<>();
+
+    /** How often the application requests each step without a fault. */
+    private final Map<Step, Long> usualRequests = new HashMap<>();
+
+    private final Map<FaultKind, String> ofOthers = new EnumMap<>(FaultKind.class);
+    private StepNames names = new StepNames(List.of());
     private List<ApplicationProfile> profiles = List.of();
     private Set<String> replicated = Set.of();
     private Optional<Trial> trial = Optional.empty();
     private Optional<Trigger> trigger = Optional.empty();
 
-    /** The last trial. It shows state that is only in memory, which a kill after a whole burst leaves unused. */
+    /** The last crash. It shows state that is only in memory, which a kill after a whole burst leaves unused. */
     private Optional<Trial> betweenRecords = Optional.empty();
 
     private boolean splitsInput;
@@ -78,8 +91,18 @@ public final class BurstFaults {
     private long inputNanos;
     private boolean isOver;
 
-    /** What explains the harm of a trial. */
-    record Injected(Trial trial, WorkCycle cycle, List<String> code, List<Moment> way, boolean hasRestarted) {}
+    /**
+     * What explains the harm of a trial.
+     *
+     * @param isRetried true if its step was requested more often than without a fault
+     */
+    record Injected(
+            Trial trial,
+            WorkCycle cycle,
+            List<String> code,
+            List<Moment> way,
+            Aftermath aftermath,
+            boolean isRetried) {}
 
     /** @param sendRest sends the records that the open run has kept back */
     BurstFaults(Burst burst, ReplayEnvironment environment, SharedSteps shared, Runnable sendRest) {
@@ -88,6 +111,8 @@ public final class BurstFaults {
         this.stages = environment.factories().size();
         this.failedLastTime = environment.output().failedLastTime().all();
         this.shared = shared;
+        Set<FaultKind> guarded = environment.terms().guarded();
+        this.kinds = new KindsOfBurst(environment.limits().kindsFor(guarded), guarded, environment.limits());
         this.sendRest = sendRest;
         this.plan =
                 new TrialPlan(() -> profiles, new FaultSelection(StepFaults.byDefault(), OptionalInt.empty(), "", ""));
@@ -96,33 +121,79 @@ public final class BurstFaults {
     Optional<Fault> next(Traffic last) {
         boolean isFirst = profiles.isEmpty();
         profiles = profilesOf(last);
+        names = new StepNames(profiles.stream()
+                .flatMap(profile -> profile.cycle().steps().stream())
+                .toList());
         if (isFirst) {
+            names.steps().forEach(step -> usualRequests.put(step, last.journal().requestsOf(step)));
             shared.onSteps(shapeOf(profiles), timerSteps);
-            if (shared.testWithAllSteps().isPresent()) {
-                return Optional.empty();
-            }
+            Stream.of(FaultKind.values())
+                    .filter(kinds::isChosen)
+                    .forEach(kind -> shared.testWith(kind).ifPresent(test -> ofOthers.put(kind, test)));
         }
         openNanos = SystemTime.nanos();
-        do {
-            trial = plan.next(this::rankOf);
-            if (trial.filter(BurstFaults::killsAfterCommit).isPresent()
-                    && burst.input().size() > 1) {
-                Trial kill = trial.get();
-                betweenRecords = Optional.of(new Trial(kill.fault(), kill.step(), null, "a kill between two records"))
-                        .filter(this::isAskedFor);
-            }
-        } while (trial.filter(this::leavesOut).isPresent());
-        splitsInput = trial.isEmpty() && betweenRecords.isPresent();
-        if (splitsInput) {
-            trial = betweenRecords;
-            betweenRecords = Optional.empty();
-        }
+        trial = choose();
         isOver = trial.isEmpty();
+        if (isOver) {
+            environment.terms().progress().onLastFault();
+        }
         return trial.map(one -> new Fault(
                 one.name(),
                 one.fault().kind().name(),
                 one.step().isOutput() ? one.step().target() : "",
                 one.fault().kind() == ClientFault.FAILED_SEND));
+    }
+
+    /** Takes the next trial from the plan, and notes why those before it are left out. */
+    private Optional<Trial> choose() {
+        int later = environment.terms().laterTests() + (burst.hasLaterInput() ? 1 : 0);
+        for (List<Trial> due = due(); !due.isEmpty(); due = due()) {
+            Trial one = due.get(0);
+            kinds.onPlanned(kindOf(one));
+            splitsInput = betweenRecords.filter(one::equals).isPresent();
+            if (splitsInput) {
+                betweenRecords = Optional.empty();
+            } else {
+                plan.settle(one);
+            }
+            if (!splitsInput && killsAfterCommit(one) && burst.input().size() > 1) {
+                betweenRecords = Optional.of(new Trial(one.fault(), one.step(), null, FaultWords.BETWEEN_RECORDS));
+            }
+            List<Trial> wanted =
+                    due.stream().filter(other -> whyLeftOut(other).isEmpty()).toList();
+            kinds.onDue(wanted.stream().map(BurstFaults::kindOf).collect(Collectors.toSet()));
+            Optional<String> why = whyLeftOut(one);
+            if (why.isEmpty() && kinds.takeTimeFor(kindOf(one), later)) {
+                environment.terms().progress().onFault(shown(FaultWords.shortNameOf(one, names)), wanted.size());
+                return Optional.of(one);
+            }
+            coverage.notTried(one.name(), why.orElse("its time is kept for later crashes"));
+        }
+        splitsInput = false;
+        kinds.onDue(Set.of());
+        return Optional.empty();
+    }
+
+    /** Returns the trials that have not begun, in their order. */
+    private List<Trial> due() {
+        return Stream.concat(plan.remaining().stream(), betweenRecords.stream())
+                .filter(one -> kinds.isChosen(kindOf(one)) && !ofOthers.containsKey(kindOf(one)))
+                .sorted(Comparator.comparingInt((Trial one) -> kinds.rankOf(kindOf(one)))
+                        .thenComparingInt(this::rankOf))
+                .toList();
+    }
+
+    private static FaultKind kindOf(Trial one) {
+        return FaultWords.kindOf(one.fault());
+    }
+
+    /** Returns the tests that have had the faults of a kind in place of this burst. */
+    Map<FaultKind, String> ofOthers() {
+        return ofOthers;
+    }
+
+    StepNames names() {
+        return names;
     }
 
     /** A single instance gets a second one for the faults that need it. */
@@ -142,45 +213,46 @@ public final class BurstFaults {
         return profiles.get(one.step().stage()).cycle();
     }
 
+    /** Orders the trials of one kind. */
     private int rankOf(Trial one) {
-        int failed = failedLastTime.isEmpty() ? -1 : failedLastTime.indexOf(shownNameOf(one));
+        int failed = failedLastTime.isEmpty() ? -1 : failedLastTime.indexOf(shown(one.name()));
         if (failed >= 0) {
             return failed - failedLastTime.size();
         }
         if (EqualFaults.showsTransaction(one, cycleOf(one))) {
             return 0;
         }
+        if (one.name().equals(FaultWords.BETWEEN_RECORDS)) {
+            return 3;
+        }
         boolean isOutage =
                 one.fault().kind() == ClientFault.SERVICE_OUTAGE && one.fault().has(StepFault.Trait.BREAKS_CONNECTIONS);
         return isOutage || MOST_TELLING.contains(one.fault().kind()) ? 1 : 2;
     }
 
-    /** Each hiding searches the cluster for secrets, and the plan ranks all its trials whenever it chooses one. */
-    private String shownNameOf(Trial one) {
-        return shownNames.computeIfAbsent(one.name(), environment.output()::hide);
+    /** Hides the secrets in a name, once: each hiding searches the cluster, and all trials are ranked for each choice. */
+    private String shown(String name) {
+        return shownNames.computeIfAbsent(name, environment.output()::hide);
     }
 
     private boolean isAskedFor(Trial one) {
         String wanted = environment.limits().fault;
-        return one.name().startsWith(wanted) || shownNameOf(one).startsWith(wanted);
+        return Stream.of(one.name(), FaultWords.shortNameOf(one, names))
+                .anyMatch(name -> name.startsWith(wanted) || shown(name).startsWith(wanted));
     }
 
-    /** Notes why, if a trial is left out. */
-    private boolean leavesOut(Trial one) {
-        Optional<String> why;
+    private Optional<String> whyLeftOut(Trial one) {
         if (!isAskedFor(one)) {
-            why = Optional.of("the run names another fault");
-        } else if (one.fault().has(StepFault.Trait.NEEDS_FURTHER_INPUT)) {
-            why = Optional.of("needs more input than a test sends");
-        } else {
-            why = equalFaults
-                    .equalOf(one, cycleOf(one), burst.input().size() == 1)
-                    .filter(other -> environment.limits().prunes)
-                    .map(other -> "leaves the same state as " + other)
-                    .or(() -> shared.testWith(one).map(test -> "has done no harm to the same timer in " + test));
+            return Optional.of("the run names another fault");
         }
-        why.ifPresent(reason -> coverage.notTried(one.name(), reason));
-        return why.isPresent();
+        if (one.fault().has(StepFault.Trait.NEEDS_FURTHER_INPUT)) {
+            return Optional.of("needs more input than a test sends");
+        }
+        return equalFaults
+                .equalOf(one, cycleOf(one), burst.input().size() == 1)
+                .filter(other -> environment.limits().prunes)
+                .map(other -> "leaves the same state as " + other)
+                .or(() -> shared.testWith(one).map(test -> "has done no harm to the same timer in " + test));
     }
 
     /** Lets the next run have the last trial again. */
@@ -327,7 +399,11 @@ public final class BurstFaults {
                                         first.partition().toString(),
                                         first.record().offset(),
                                         ending.name()),
-                        run.instances.starts() > stages));
+                        run.traffic.journal().aftermathAt(ending.step()),
+                        run.traffic.journal().requestsOf(ending.step()) > usualRequests.getOrDefault(ending.step(), 0L)));
+        if (ended.wasInjected()) {
+            kinds.onInjected(kindOf(ending));
+        }
         // A repetition that misses its step takes nothing from the first result.
         results.merge(
                 ending.name(),
@@ -348,11 +424,21 @@ public final class BurstFaults {
         return Optional.ofNullable(injected.get(name));
     }
 
+    /** Returns the trials that have had a run, in their order. */
+    List<Injected> all() {
+        return List.copyOf(injected.values());
+    }
+
     /** Returns what was tried and what was not. */
     Report report() {
         results.values().forEach(coverage::add);
         results.clear();
         if (isOver) {
+            for (Trial one : plan.remaining()) {
+                plan.settle(one);
+                String test = ofOthers.get(kindOf(one));
+                coverage.notTried(one.name(), test == null ? "its kind was not chosen" : "was tried in " + test);
+            }
             plan.reportRest(coverage, false);
         }
         return coverage.report("", 0, 0, List.of());

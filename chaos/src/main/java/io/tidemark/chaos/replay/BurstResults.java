@@ -1,5 +1,13 @@
 package io.tidemark.chaos.replay;
 
+import io.tidemark.requests.FaultKind;
+import java.util.LinkedHashMap;
+import io.tidemark.chaos.engine.traffic.StepNames;
+import io.tidemark.chaos.engine.injection.Trial;
+import io.tidemark.chaos.replay.comparison.UnseenCauses;
+import io.tidemark.chaos.replay.report.BurstReport;
+import io.tidemark.chaos.replay.report.Extent;
+import io.tidemark.chaos.replay.report.TriedFault;
 import io.tidemark.chaos.engine.injection.Cure;
 import io.tidemark.chaos.engine.injection.StepFault;
 import io.tidemark.chaos.engine.injection.Symptoms;
@@ -23,18 +31,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Makes the result of a burst: gives each finding its cause, its cure and the way of its record. */
+/** Makes the report of a burst: gives each fault its names and its timeline, and each finding its cure. */
 final class BurstResults {
     private BurstResults() {}
 
-    /** @param dropping the faults after which the application has committed past a record that it had given up */
-    static BurstResult of(
+    /**
+     * @param dropping the faults after which the application has committed past a record that it had given up
+     * @param whyUnfinished the reason, in case faults were left out
+     */
+    static BurstReport of(
             Burst burst,
             ReplayHistory history,
             Guarantees guarantees,
             Set<String> dropping,
             BurstFaults trials,
-            String sameStepsAs) {
+            String whyUnfinished) {
+        Map<FaultKind, Extent> extents = trials.kinds.extents(trials.ofOthers().keySet());
+        removeUntrueGaps(guarantees, extents, trials);
+        StepNames names = trials.names();
         Map<Finding, Violation> explained = new HashMap<>();
         guarantees.findings().values().stream()
                 .flatMap(List::stream)
@@ -48,15 +62,66 @@ final class BurstResults {
                 .ifPresent(trial -> guarantees
                         .reliedOn()
                         .add("something restarts the application when it stops or falls behind, as it did after "
-                                + trial.fault().name()));
+                                + names.shorten(trial.fault().name())));
         int size = burst.input().size();
-        return new BurstResult(
+        BurstResult result = new BurstResult(
                 size + (size == 1 ? " record to " : " records to ") + String.join(" and ", burst.topics()),
                 guarantees,
                 trials.report(),
                 explained,
                 UntestedMistakes.of(burst.input()),
-                sameStepsAs);
+                history.trials().isEmpty() && extents.values().stream().noneMatch(Extent::isUnfinished)
+                        ? trials.ofOthers().values().stream().findFirst().orElse("")
+                        : "");
+        Map<String, String> steps = new LinkedHashMap<>();
+        names.steps().forEach(step -> steps.put(names.of(step), step.nameInChain()));
+        return new BurstReport(
+                result,
+                extents,
+                whyUnfinished,
+                trials.all().stream().map(one -> describe(one, names)).toList(),
+                steps);
+    }
+
+    /**
+     * Removes the finding that no fault has reached a place, where that is only because faults were left out. The crashes reach each place
+     * that the proxy sees, and an outage reaches a topic through the work before its send.
+     */
+    private static void removeUntrueGaps(Guarantees guarantees, Map<FaultKind, Extent> extents, BurstFaults trials) {
+        boolean hasFinished = extents.containsValue(Extent.FINISHED);
+        boolean isUnfinished = extents.values().stream().anyMatch(Extent::isUnfinished);
+        guarantees.findings().forEach((place, findings) -> {
+            boolean isSent = place.kind() == Target.Kind.TOPIC
+                    && trials.names().steps().stream()
+                            .anyMatch(step -> step.isSend() && step.target().equals(place.name()));
+            if (hasFinished ? isSent && extents.get(FaultKind.CRASH) != Extent.FINISHED : isUnfinished) {
+                findings.removeIf(one -> one.difference().text().equals(UnseenCauses.NO_FAULT));
+            }
+        });
+    }
+
+    private static TriedFault describe(BurstFaults.Injected injected, StepNames names) {
+        Trial trial = injected.trial();
+        String brief = FaultWords.shortNameOf(trial, names);
+        return new TriedFault(
+                new TriedFault.Names(
+                        trial.name(),
+                        brief,
+                        FaultWords.wordsOf(trial),
+                        names.of(trial.step()),
+                        FaultWords.clauseOf(trial, names)),
+                FaultWords.kindOf(trial.fault()),
+                trial.step().isToService()
+                        && (trial.fault().has(StepFault.Trait.REFUSES)
+                                || trial.fault().has(StepFault.Trait.BREAKS_CONNECTIONS)),
+                injected.code().stream().findFirst().orElse(""),
+                injected.way().stream()
+                        .map(at -> new Moment(
+                                at.afterMs(),
+                                at.instance(),
+                                at.kind(),
+                                names.shorten(at.text().replace(trial.name(), brief))))
+                        .toList());
     }
 
     /** @param isDropped whether the application has given up a record, which a row that keeps its old value then lacks */
@@ -90,41 +155,10 @@ final class BurstResults {
                                 "appeared after: " + finding.trial(),
                                 finding.trial(),
                                 one.code(),
-                                finding.guarantee() == Guarantee.DEAD_LETTER ? "" : cureOf(violation, one, difference),
+                                ReplayCure.of(difference, one).map(ReplayCure::text).orElse(""),
                                 "",
                                 ""),
                         one.way()))
                 .orElse(violation);
-    }
-
-    /** A limit of retries explains a loss in an outage only if the record has come again. */
-    static String cureOf(StepFault fault, Symptoms seen, List<Moment> way) {
-        boolean hasComeAgain = way.stream()
-                .map(Moment::kind)
-                .dropWhile(kind -> kind != Moment.Kind.FAULT)
-                .anyMatch(kind -> kind == Moment.Kind.DELIVERED);
-        String usual = fault.cure(seen);
-        if (usual.equals(Cure.COMMIT_LAST.text(seen))
-                && !seen.topic().isEmpty()
-                && seen.cycle().has(WorkCycle.Trait.SPRING)) {
-            return usual + ". Neither KafkaTemplate.send nor @SendTo waits for that, so use send(...).get()";
-        }
-        if (usual.equals(Cure.SEEK_AFTER_ABORT.text(seen)) && seen.cycle().has(WorkCycle.Trait.SPRING)) {
-            return usual + ". Spring does that only if the exception leaves the listener";
-        }
-        return fault.kind() == ClientFault.SERVICE_OUTAGE && seen.damage() == Damage.LOST && !hasComeAgain
-                ? Cure.RETRY_AFTER_ERROR.text(seen)
-                : usual;
-    }
-
-    /** The cures name the methods of {@code ExactlyOnce}. */
-    private static String cureOf(Violation violation, BurstFaults.Injected trial, Difference difference) {
-        String allowance = "@Replay(atLeastOnce = \"" + difference.target().name() + "\")";
-        if (difference.guarantee() == Guarantee.CHANGED) {
-            allowance += ", which allows only equal repeats, so take their ids and times from the input record";
-        }
-        return cureOf(trial.trial().fault(), Symptoms.of(violation, trial.cycle()), trial.way())
-                .replace("atLeastOnce()", allowance)
-                .replace("; or declare inAnyOrder()", "");
     }
 }

@@ -1,5 +1,11 @@
 package io.tidemark.chaos.replay;
 
+import io.tidemark.requests.FaultKind;
+import java.util.EnumSet;
+import io.tidemark.names.RunProperties;
+import io.tidemark.chaos.replay.report.TestReport;
+import io.tidemark.chaos.replay.report.TestPage;
+import io.tidemark.chaos.replay.report.FailureText;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterSecrets;
 import io.tidemark.chaos.engine.report.RunOutput;
@@ -9,8 +15,6 @@ import io.tidemark.chaos.judge.report.Policy;
 import io.tidemark.chaos.replay.loop.CannotReplay;
 import io.tidemark.chaos.replay.report.ReplayJudgement;
 import io.tidemark.chaos.replay.report.ReplayProgress;
-import io.tidemark.chaos.replay.report.ResultText;
-import io.tidemark.chaos.replay.report.SummaryPages;
 import io.tidemark.chaos.stores.CannotRestore;
 import io.tidemark.secrets.Secrets;
 import io.tidemark.spi.TestReplayer;
@@ -88,52 +92,58 @@ final class RecordedTest implements TestReplayer.Recording {
 
     @Override
     public void replay() {
-        judge(false);
+        replay(EnumSet.allOf(FaultKind.class), false);
     }
 
     @Override
-    public void replayStrictly() {
-        judge(true);
-    }
-
-    private void judge(boolean isStrict) {
-        TestResult result = result(isStrict);
-        suite.report().add(result, result.bursts().isEmpty() ? Secrets.KNOWN : ClusterSecrets.of(cluster));
+    public void replay(Set<FaultKind> kinds, boolean isStrict) {
+        TestReport report = report(kinds, isStrict);
+        Secrets secrets = report.bursts().isEmpty() ? Secrets.KNOWN : ClusterSecrets.of(cluster);
+        suite.report().add(report, secrets);
         // Only the writes to the first cluster are recorded.
         boolean mayHaveSent = own.hasWrites() || (isStrict && test.clusters().size() > 1);
         test.demands()
                 .filter(demands -> mayHaveSent || demands.needsInput())
-                .filter(demands -> !result.obstacle().isEmpty()
-                        || !ReplayJudgement.unmet(result, demands, isStrict).isEmpty())
                 .ifPresent(demands -> {
-                    throw new AssertionError(ResultText.failure(result, demands, isStrict));
+                    Set<FaultKind> judged = suite.limits().kindsFor(kinds);
+                    judged.retainAll(kinds);
+                    if (!report.obstacle().isEmpty()
+                            || !ReplayJudgement.unmet(report.under(judged), demands, isStrict)
+                                    .isEmpty()) {
+                        throw new AssertionError(FailureText.of(report, demands, judged, isStrict, secrets));
+                    }
                 });
     }
 
     /** Replays the test, and returns what that has shown. Call it once, when the test has passed. */
     TestResult result() {
-        return result(false);
+        return report(EnumSet.allOf(FaultKind.class), false).result();
     }
 
-    private TestResult result(boolean isStrict) {
+    private TestReport report(Set<FaultKind> kinds, boolean isStrict) {
         SuiteLimits limits = suite.limits();
         suite.beginReplay(this);
         String name = test.name().replaceFirst("^([a-z_][^.]*\\.)+(?=.*\\.)", "");
         String obstacle = obstacle();
         if (!obstacle.isEmpty()) {
-            return new TestResult(name, List.of(), obstacle, "");
+            return new TestReport(name, List.of(), obstacle, "");
         }
         try (RunOutput output =
                         new RunOutput(new Policy(true, Set.of()), () -> ClusterSecrets.of(cluster), test::name);
-                ReplayProgress unused = new ReplayProgress(name, output)) {
-            TestResult result = limits.counting(
-                    () -> new TestReplay(test, own, applications(), suite.firstTests(), limits, output).play(name));
+                ReplayProgress progress = new ReplayProgress(name, output::print)) {
+            TestTerms terms = new TestTerms(
+                    limits,
+                    test.demands().isPresent() ? kinds : Set.of(),
+                    Integer.getInteger(RunProperties.LATER_TESTS, 0),
+                    progress);
+            TestReport report = limits.counting(
+                    () -> new TestReplay(test, own, applications(), suite.firstTests(), terms, output).play(name));
             String page = output.publish(
                             test.name(),
-                            ReplayJudgement.report(result, test.demands().orElse(NONE), isStrict),
-                            secrets -> SummaryPages.headOf(result, secrets))
+                            ReplayJudgement.report(report.result(), test.demands().orElse(NONE), isStrict),
+                            secrets -> TestPage.of(report, secrets))
                     .page();
-            return new TestResult(name, result.bursts(), result.obstacle(), page);
+            return new TestReport(name, report.bursts(), report.obstacle(), page);
         }
     }
 

@@ -23,4 +23,8 @@ record ReplayEnvironment(
         RunOutput output,
         Duration patience,
         ScheduledTasks tasks,
-        SuiteLimits limits) {}
+        TestTerms terms) {
+    SuiteLimits limits() {
+        return terms.limits();
+    }
+}

@@ -1,5 +1,7 @@
 package io.tidemark.chaos.replay;
 
+import io.tidemark.requests.FaultKind;
+import java.util.stream.Stream;
 import io.tidemark.chaos.engine.injection.Trial;
 import io.tidemark.chaos.engine.traffic.Step;
 import io.tidemark.chaos.judge.exact.Guarantee;
@@ -43,11 +45,13 @@ final class SharedSteps {
     }
 
     boolean hasSeen(Object steps) {
-        return firstTestOf(steps).isPresent();
+        return Stream.of(FaultKind.values())
+                .anyMatch(kind -> firstTestOf(List.of(steps, kind)).isPresent());
     }
 
-    Optional<String> testWithAllSteps() {
-        return firstTestOf(allSteps);
+    /** Returns the test that has had all faults of a kind at the same steps. */
+    Optional<String> testWith(FaultKind kind) {
+        return firstTestOf(List.of(allSteps, kind));
     }
 
     /** Returns the test in which this fault has lost and changed nothing. Kills are always tried, since they show the repeats. */
@@ -57,9 +61,9 @@ final class SharedSteps {
                 : Optional.empty();
     }
 
-    /** Notes a burst that has had all its faults. */
-    void onReplayed(String test, ReplayHistory history, Guarantees guarantees) {
-        firstTests.putIfAbsent(List.of(application, allSteps), test);
+    /** Notes a burst that has had all faults of these kinds. */
+    void onReplayed(String test, Set<FaultKind> kinds, ReplayHistory history, Guarantees guarantees) {
+        kinds.forEach(kind -> firstTests.putIfAbsent(List.of(application, List.of(allSteps, kind)), test));
         Set<String> harmful = guarantees.findings().values().stream()
                 .flatMap(List::stream)
                 .filter(finding -> finding.guarantee() != Guarantee.AT_LEAST_ONCE)

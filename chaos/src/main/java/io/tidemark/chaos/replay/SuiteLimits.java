@@ -1,5 +1,9 @@
 package io.tidemark.chaos.replay;
 
+import io.tidemark.requests.FaultKind;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Collections;
 import io.tidemark.chaos.replay.loop.CannotReplay;
 import io.tidemark.chaos.time.SystemTime;
 import java.time.Duration;
@@ -14,6 +18,7 @@ import java.util.stream.Stream;
 final class SuiteLimits {
     private static final String LIMIT = "tidemark.replay.limit.seconds";
     private static final String FAULT = "tidemark.replay.fault";
+    private static final String KINDS = "tidemark.replay.faults";
     private static final String IGNORING = "tidemark.replay.ignoring";
     private static final String PRUNE = "tidemark.replay.prune";
 
@@ -22,7 +27,10 @@ final class SuiteLimits {
 
     final Set<String> ignored;
     final boolean prunes;
+    private final Optional<Set<FaultKind>> kinds;
     private final Optional<Duration> limit;
+    private Duration ofCrashes = Duration.ZERO;
+    private int bursts;
     private Duration used = Duration.ZERO;
     private int running;
     private long sinceNanos;
@@ -41,11 +49,42 @@ final class SuiteLimits {
         limit = seconds.isEmpty() ? Optional.empty() : Optional.of(Duration.ofSeconds(Long.parseLong(seconds)));
         // A report shortens long names.
         fault = settings.getProperty(FAULT, "").strip().replaceFirst("(\\.\\.\\.|\u2026)$", "");
+        kinds = Optional.of(settings.getProperty(KINDS, "").strip()).filter(text -> !text.isEmpty()).map(SuiteLimits::kindsIn);
         prunes = Boolean.parseBoolean(prune) && fault.isEmpty();
         ignored = Stream.of(settings.getProperty(IGNORING, "").split(","))
                 .map(String::strip)
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static Set<FaultKind> kindsIn(String text) {
+        Set<FaultKind> named = EnumSet.noneOf(FaultKind.class);
+        for (String word : text.split(",", -1)) {
+            List<FaultKind> meant = Stream.of(FaultKind.values())
+                    .filter(kind -> word.strip().matches("(?i)all|" + kind.text()))
+                    .toList();
+            if (meant.isEmpty()) {
+                throw new IllegalArgumentException(KINDS + " is [" + text
+                        + "]. Set it to all, or to some of crash, error, outage and rebalance, with commas between them");
+            }
+            named.addAll(meant);
+        }
+        return named;
+    }
+
+    /**
+     * Returns the kinds that a test gets: those of the run if it names some. A test never passes without any that it guards.
+     *
+     * @param guarded the kinds whose results can fail the test; empty for a test without an annotation
+     */
+    Set<FaultKind> kindsFor(Set<FaultKind> guarded) {
+        // A named fault is tried whatever its kind.
+        Set<FaultKind> chosen = EnumSet.copyOf(
+                kinds.orElse(guarded.isEmpty() || !fault.isEmpty() ? EnumSet.allOf(FaultKind.class) : guarded));
+        if (Collections.disjoint(chosen, guarded)) {
+            chosen.addAll(guarded);
+        }
+        return chosen;
     }
 
     /** Runs the replays of a test. Those of parallel tests count once. */
@@ -66,15 +105,45 @@ final class SuiteLimits {
         return used;
     }
 
+    /** Returns the time that is left; very much if there is no limit. */
+    Duration left() {
+        return limit.map(most -> most.minus(count(0))).orElse(Duration.ofDays(365));
+    }
+
+    /** Notes how long a burst has taken until its last crash was over. */
+    synchronized void onCrashes(Duration time) {
+        ofCrashes = ofCrashes.plus(time);
+        bursts++;
+    }
+
+    /** Returns true if a burst has not yet used half of the time that it found, or if no later test waits. */
+    boolean hasTimeForCrash(int later, Duration leftAtBegin) {
+        return limit.isEmpty() || later == 0 || left().multipliedBy(2).compareTo(leftAtBegin) > 0;
+    }
+
+    /** Returns true if more time is left than the crashes of the later tests need, at one and a half times the mean so far. */
+    synchronized boolean hasTimeForOthers(int later) {
+        return limit.isEmpty()
+                || later == 0
+                || left().compareTo(ofCrashes.multipliedBy(3L * later).dividedBy(2L * Math.max(1, bursts))) > 0;
+    }
+
+    boolean isOver() {
+        return left().isNegative();
+    }
+
     void requireTime() {
-        if (limit.isPresent() && count(0).compareTo(limit.get()) >= 0) {
+        if (limit.isPresent() && isOver()) {
             throw new CannotReplay("the replays have used their " + limit.get().toSeconds() + " s. Raise " + LIMIT
                     + ", or run fewer tests");
         }
     }
 
-    /** Returns why no place gets a guarantee from a run with one fault. */
-    String whyIncomplete(boolean wasTried) {
+    /** Returns why faults are left out although the replays come to their end. */
+    String whyUnfinished(boolean wasTried) {
+        if (fault.isEmpty()) {
+            return "the rest of the time is kept for the crashes of later input and tests. Raise " + LIMIT;
+        }
         return (wasTried
                         ? "only the fault that " + FAULT + " names was tried"
                         : "this input has met no fault [" + fault + "]")

@@ -1,5 +1,7 @@
 package io.tidemark.chaos.replay;
 
+import io.tidemark.chaos.replay.report.BurstReport;
+import io.tidemark.chaos.replay.report.TestReport;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.ClusterRecording;
@@ -65,11 +67,13 @@ final class TestReplay {
     private final List<ReplayedApplication> applications;
     private final Map<Object, String> firstTests;
     private final RunOutput output;
+    private final TestTerms terms;
     private final SuiteLimits limits;
     private final Set<String> ignored;
     private final StoreChanges storeChanges;
     private final SupervisedWaits waits;
     private final List<BurstResult> results = new ArrayList<>();
+    private final List<BurstReport> reports = new ArrayList<>();
     private final IneffectiveInput ineffective = new IneffectiveInput();
 
     /** @param firstTests the first test of the run that has caused each set of steps */
@@ -78,7 +82,7 @@ final class TestReplay {
             OriginalRun own,
             List<ReplayedApplication> applications,
             Map<Object, String> firstTests,
-            SuiteLimits limits,
+            TestTerms terms,
             RunOutput output) {
         this.test = test;
         this.cluster = test.clusters().get(0);
@@ -86,14 +90,15 @@ final class TestReplay {
         this.applications = applications;
         this.firstTests = firstTests;
         this.output = output;
-        this.limits = limits;
+        this.terms = terms;
+        this.limits = terms.limits();
         this.ignored = new HashSet<>(limits.ignored);
         test.demands().map(Demands::ignoring).ifPresent(ignored::addAll);
         this.storeChanges = new StoreChanges(own.stores, own.beforeTest);
         this.waits = new SupervisedWaits(cluster::requireNoHalt);
     }
 
-    TestResult play(String name) {
+    TestReport play(String name) {
         String obstacle = "";
         try {
             limits.requireTime();
@@ -105,7 +110,7 @@ final class TestReplay {
             StoreGuard guard = StoreGuards.of(own.stores, logins);
             try (RunScope scope = new RunScope(cluster, true);
                     TemporaryFolder folder = TemporaryFolder.create(Path.of(System.getProperty("java.io.tmpdir")));
-                    LastRestore unused = new LastRestore(own.stores, guard, line -> output.print("  " + line))) {
+                    LastRestore unused = new LastRestore(own.stores, guard, terms.progress()::note)) {
                 applications.forEach(application -> application.pause(scope));
                 paused.addAll(reading);
                 paused.removeAll(readingGroups());
@@ -131,7 +136,8 @@ final class TestReplay {
         if (obstacle.isEmpty() && results.isEmpty()) {
             obstacle = "its application reads none of the records that it sends";
         }
-        return new TestResult(name, results, obstacle, "");
+        reports.removeIf(report -> results.stream().noneMatch(result -> result == report.seen()));
+        return new TestReport(name, reports, obstacle, "");
     }
 
     private interface Finish extends AutoCloseable {
@@ -169,7 +175,7 @@ final class TestReplay {
                 moments.stream()
                         .flatMap(moment -> Stream.concat(Stream.of(moment.stores()), moment.atDelivery().stream()))
                         .toList(),
-                new SavedStores.Terms(waived, line -> output.print("  " + line)));
+                new SavedStores.Terms(waived, terms.progress()::note));
         ReplayEnvironment environment = new ReplayEnvironment(
                 cluster,
                 applications.stream()
@@ -180,7 +186,7 @@ final class TestReplay {
                 output,
                 test.patience(),
                 ScheduledTasks.of(scope),
-                limits);
+                terms);
         Burst.Timeline timeline = new Burst.Timeline(
                 records.all,
                 moments.get(moments.size() - 1),
@@ -239,42 +245,6 @@ final class TestReplay {
         ClusterReplayDriver driver =
                 new ClusterReplayDriver(environment, burst, copies, copyAtEnd, storeChanges, ignored, shared);
         ReplaySequence loop = new ReplaySequence(driver, waits, test.patience().toMillis(), ignored);
-        Consumer<Boolean> conclude = isComplete -> {
-            String earlier = shared.testWithAllSteps().orElse("");
-            ReplayHistory history = loop.history().orElse(null);
-            if (history != null) {
-                Guarantees guarantees = loop.complete(guaranteesOf(history, driver.onlyOfEarlierWork()));
-                guarantees.reliedOn().addAll(driver.reliedOn());
-                if (guarantees.findings().size() > 1) {
-                    loop.softenIncidental(guarantees);
-                }
-                test.demands().filter(demands -> !demands.notSeen().isEmpty()).ifPresent(demands -> new WaivedPlaces(
-                                demands.notSeen(), ignored)
-                        .soften(guarantees, driver.original(), history.undisturbed()));
-                if (!isComplete || !limits.fault.isEmpty()) {
-                    String why = isComplete
-                            ? limits.whyIncomplete(!history.trials().isEmpty())
-                            : "not all faults were tried. The last line of this test says why";
-                    guarantees
-                            .findings()
-                            .values()
-                            .forEach(all ->
-                                    all.removeIf(one -> one.difference().text().equals(UnseenCauses.NO_FAULT)));
-                    List.copyOf(guarantees.findings().keySet())
-                            .forEach(target -> guarantees.addUnseen(target, why, ""));
-                }
-                results.add(BurstResults.of(
-                        burst,
-                        history,
-                        guarantees,
-                        loop.droppingFaults(),
-                        driver.faults,
-                        history.trials().isEmpty() ? earlier : ""));
-                if (isComplete && limits.prunes && !history.trials().isEmpty()) {
-                    shared.onReplayed(name, history, guarantees);
-                }
-            }
-        };
         try (Finish unused = driver::abandon) {
             if (!hasEffect(burst, search, driver, loop)) {
                 return;
@@ -285,10 +255,44 @@ final class TestReplay {
         } catch (OtherInput | ClusterReplayDriver.NotPrepared e) {
             throw e;
         } catch (RuntimeException e) {
-            conclude.accept(false);
+            if (!limits.isOver()) {
+                driver.faults.kinds.onFailure();
+            }
+            conclude(burst, driver, loop, "not all faults were tried. The last line of this test says why");
             throw e;
         }
-        conclude.accept(true);
+        driver.faults.kinds.onEnd();
+        boolean wasTried = loop.history().filter(runs -> !runs.trials().isEmpty()).isPresent();
+        conclude(burst, driver, loop, limits.whyUnfinished(wasTried))
+                .filter(report -> wasTried && limits.prunes)
+                .ifPresent(report -> shared.onReplayed(
+                        name,
+                        report.settledKinds(),
+                        loop.history().orElseThrow(),
+                        report.seen().guarantees()));
+    }
+
+    /** Adds the report of a burst, if the runs that each comparison needs have ended. */
+    private Optional<BurstReport> conclude(
+            Burst burst, ClusterReplayDriver driver, ReplaySequence loop, String whyUnfinished) {
+        return loop.history().map(history -> {
+            Guarantees guarantees = loop.complete(guaranteesOf(history, driver.onlyOfEarlierWork()));
+            guarantees.reliedOn().addAll(driver.reliedOn());
+            if (guarantees.findings().size() > 1) {
+                loop.softenIncidental(guarantees);
+            }
+            test.demands().filter(demands -> !demands.notSeen().isEmpty()).ifPresent(demands -> new WaivedPlaces(
+                            demands.notSeen(), ignored)
+                    .soften(guarantees, driver.original(), history.undisturbed()));
+            return add(
+                    BurstResults.of(burst, history, guarantees, loop.droppingFaults(), driver.faults, whyUnfinished));
+        });
+    }
+
+    private BurstReport add(BurstReport report) {
+        reports.add(report);
+        results.add(report.seen());
+        return report;
     }
 
     /** Runs the replays without a fault. Ends after the first if that shows that the burst is another, or is no input at all. */
@@ -310,10 +314,10 @@ final class TestReplay {
             throw new OtherInput();
         }
         if (!hasEffect) {
-            BurstResult result = BurstResults.of(
-                    burst, history, guaranteesOf(history, driver.onlyOfEarlierWork()), Set.of(), driver.faults, "");
-            results.add(result);
-            ineffective.add(result, burst.topics(), differing.isEmpty() || burst.wasCommittedWithoutEffect());
+            driver.faults.kinds.onEnd();
+            BurstReport report = add(BurstResults.of(
+                    burst, history, guaranteesOf(history, driver.onlyOfEarlierWork()), Set.of(), driver.faults, limits.whyUnfinished(false)));
+            ineffective.add(report.seen(), burst.topics(), differing.isEmpty() || burst.wasCommittedWithoutEffect());
         }
         return hasEffect;
     }

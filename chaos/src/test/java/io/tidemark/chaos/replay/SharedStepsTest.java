@@ -1,5 +1,7 @@
 package io.tidemark.chaos.replay;
 
+import java.util.Set;
+import io.tidemark.requests.FaultKind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.chaos.engine.injection.StepFaults;
@@ -45,10 +47,11 @@ class SharedStepsTest {
                         Optional.empty()))
                 .toList();
 
-        burst("shop", "insert").onReplayed("pays", new ReplayHistory(none, List.of(), trials), guarantees);
+        burst("shop", "insert").onReplayed("pays", Set.of(FaultKind.CRASH), new ReplayHistory(none, List.of(), trials), guarantees);
 
-        assertThat(burst("shop", "insert").testWithAllSteps()).contains("pays");
-        assertThat(burst("shop", "update").testWithAllSteps()).isEmpty();
+        assertThat(burst("shop", "insert").testWith(FaultKind.CRASH)).contains("pays");
+        assertThat(burst("shop", "insert").testWith(FaultKind.ERROR)).isEmpty();
+        assertThat(burst("shop", "update").testWith(FaultKind.CRASH)).isEmpty();
         assertThat(faults)
                 .filteredOn(
                         name -> burst("shop", "update").testWith(trial(name)).isPresent())

@@ -1,5 +1,9 @@
 package io.tidemark.chaos.replay;
 
+import java.util.Set;
+import io.tidemark.requests.FaultKind;
+import static io.tidemark.requests.FaultKind.CRASH;
+import static io.tidemark.requests.FaultKind.ERROR;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,10 +20,19 @@ class SuiteLimitsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"limit.seconds, 0", "limit.seconds, 5m", "limit.seconds, 99999999999999999999", "prune, no"})
+    @CsvSource({"limit.seconds, 0", "limit.seconds, 5m", "limit.seconds, 99999999999999999999", "prune, no", "faults, kill", "faults, 'crash,'"})
     void wrongValueIsNamed(String name, String value) {
         assertThatThrownBy(() -> with(name, value))
                 .hasMessageStartingWith("tidemark.replay." + name + " is [" + value + "]. Set it to");
+    }
+
+    @Test
+    void theKindsOfTheRunTakeThePlaceOfThoseOfATestUnlessNoneOfThemIsGuarded() {
+        assertThat(with("faults", "").kindsFor(Set.of(CRASH))).containsOnly(CRASH);
+        assertThat(with("faults", "").kindsFor(Set.of())).containsOnly(FaultKind.values());
+        assertThat(with("faults", "all").kindsFor(Set.of(CRASH))).containsOnly(FaultKind.values());
+        assertThat(with("faults", " Crash ,error").kindsFor(Set.of(FaultKind.values()))).containsOnly(CRASH, ERROR);
+        assertThat(with("faults", "error").kindsFor(Set.of(CRASH))).containsOnly(CRASH, ERROR);
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.tidemark.junit5.manners;
 
+import java.util.Map;
+import org.junit.platform.launcher.TestIdentifier;
 import io.tidemark.names.RunProperties;
 import java.util.Set;
 import org.junit.platform.engine.ConfigurationParameters;
@@ -14,6 +16,7 @@ import org.junit.platform.launcher.TestPlan;
  */
 final class SessionSettings implements LauncherDiscoveryListener, TestExecutionListener {
     private final ExportedParameters exported = new ExportedParameters();
+    private volatile Map<String, Integer> laterTests = Map.of();
     private volatile boolean hasEnded;
 
     @Override
@@ -26,6 +29,17 @@ final class SessionSettings implements LauncherDiscoveryListener, TestExecutionL
         export(plan.getConfigurationParameters());
         // Not at the discovery, which Maven may also run in its own JVM.
         RunProperties.warnOfUnknown(namesOf(plan.getConfigurationParameters()), line -> ReportOutput.print(line));
+        if (!hasEnded && System.getProperty("tidemark.replay.limit.seconds") != null) {
+            laterTests = LaterTests.in(plan);
+        }
+    }
+
+    @Override
+    public void executionStarted(TestIdentifier test) {
+        Integer later = laterTests.get(test.getUniqueId());
+        if (later != null) {
+            System.setProperty(RunProperties.LATER_TESTS, later.toString());
+        }
     }
 
     private void export(ConfigurationParameters parameters) {
@@ -47,5 +61,9 @@ final class SessionSettings implements LauncherDiscoveryListener, TestExecutionL
     void end() {
         hasEnded = true;
         exported.close();
+        if (!laterTests.isEmpty()) {
+            laterTests = Map.of();
+            System.clearProperty(RunProperties.LATER_TESTS);
+        }
     }
 }

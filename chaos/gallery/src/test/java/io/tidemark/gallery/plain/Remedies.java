@@ -27,6 +27,29 @@ public final class Remedies {
         }
     }
 
+    /** It commits without waiting for its sends. */
+    public static void unawaitedSend(Worker worker) throws Exception {
+        var producer = worker.producer(Map.of());
+        worker.eachOrder(worker.consumer(), order -> {
+            Future<?> result = producer.send(Orders.bill(order));
+            if (!worker.hasMistake()) {
+                result.get();
+            }
+        });
+    }
+
+    /** It gives an order up after three attempts. */
+    public static void threeAttempts(Worker worker) throws Exception {
+        Sql sql = worker.sql();
+        worker.eachOrder(worker.consumer(), order -> {
+            int attempts = 1;
+            while (!ErrorHandling.tryToBook(sql, order.value()) && (attempts < 3 || !worker.hasMistake())) {
+                attempts++;
+                Thread.sleep(100);
+            }
+        });
+    }
+
     /** Its consumer commits by itself, also when it is closed after an error. */
     public static void autoCommit(Worker worker) throws Exception {
         var consumer = worker.consumer(Map.of("enable.auto.commit", worker.hasMistake()));

@@ -118,10 +118,6 @@ public enum Cure {
         return text(topic, isSpring ? Framework.SPRING : Framework.NONE);
     }
 
-    public String text(Symptoms seen) {
-        return text(seen.topic(), Framework.of(seen.cycle()));
-    }
-
     String text(String topic, Framework framework) {
         Framework general = framework == Framework.SPRING_TRANSACTIONS ? Framework.SPRING : framework;
         return text.replace("<topic>", topic) + additions.getOrDefault(framework, additions.getOrDefault(general, ""));

@@ -113,7 +113,8 @@ public final class StepFault {
         return kind;
     }
 
-    String words() {
+    /** Returns what comes before the step in the name of a trial. */
+    public String words() {
         return words;
     }
 

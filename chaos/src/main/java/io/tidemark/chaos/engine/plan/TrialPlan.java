@@ -74,14 +74,6 @@ public final class TrialPlan {
                 .toList();
     }
 
-    /** Returns the first of the trials with the lowest rank; empty at the end. */
-    public Optional<Trial> next(ToIntFunction<Trial> rank) {
-        Optional<Trial> next =
-                remaining().stream().sorted(Comparator.comparingInt(rank)).findFirst();
-        next.ifPresent(begun::add);
-        return next;
-    }
-
     /** Records that a trial has run ahead of its turn, and need not run again. */
     public void settle(Trial trial) {
         begun.add(trial);
@@ -128,7 +120,8 @@ public final class TrialPlan {
                 .filter(trial -> selection.kinds().contains(trial.fault().kind()));
     }
 
-    private List<Trial> remaining() {
+    /** Returns the trials that have not begun, in their order. */
+    public List<Trial> remaining() {
         if (selection.isOneTrial()) {
             return trials((fault, profile) -> profile.cycle().steps().stream().filter(fault::appliesTo))
                     .filter(trial -> trial.name().equals(selection.lastTrial()) && isOpen(trial))

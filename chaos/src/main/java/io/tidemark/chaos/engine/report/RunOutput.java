@@ -29,7 +29,6 @@ import java.util.function.Supplier;
 public final class RunOutput implements AutoCloseable {
     private final Supplier<Secrets> secrets;
     private final Optional<Diverted> diverted;
-    private final List<String> begunTrials = new CopyOnWriteArrayList<>();
     private boolean isPublished;
 
     private record Diverted(String test, Path page, TrialLogs logs, DivertedConsole streams) {
@@ -101,13 +100,7 @@ public final class RunOutput implements AutoCloseable {
 
     /** Lets the further output of the application go to the log of a trial. */
     public void beginLog(String trial) {
-        begunTrials.add(trial);
         diverted.ifPresent(own -> own.logs().begin(trial));
-    }
-
-    /** Returns the names of the logs so far, in any thread. */
-    public List<String> begunTrials() {
-        return List.copyOf(begunTrials);
     }
 
     /** Returns the first exception whose stack trace was printed in this trial. */

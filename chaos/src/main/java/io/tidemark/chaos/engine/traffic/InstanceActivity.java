@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.Map;
+import java.util.WeakHashMap;
 
 /** What one instance has done since its start, and how it is being disturbed. Thread-safe. */
 public final class InstanceActivity {
@@ -19,6 +21,10 @@ public final class InstanceActivity {
     private final Set<String> newInput = new HashSet<>();
 
     private final Set<Step> sinceFetch = new HashSet<>();
+
+    /** The requests to services and the changes in Kafka that it has sent since the last trigger was armed, and that have no answer yet. */
+    private final Map<Exchange, CodeLines.Client> open = new WeakHashMap<>();
+
     private final GroupActivity group;
     private boolean hasFetched;
     private boolean awaitsCommit;
@@ -63,6 +69,24 @@ public final class InstanceActivity {
 
     synchronized void applyToxic(Exchange exchange, List<Step> steps) {
         disturbedRequests += disturbance.apply(exchange, steps) ? 1 : 0;
+    }
+
+    /** Notes that a request is sent, or answered. */
+    synchronized void onExchange(Exchange exchange) {
+        if (exchange.isAnswered()) {
+            open.remove(exchange);
+        } else if (exchange.apiKey() == null || exchange.isChange()) {
+            open.put(exchange, CodeLines.Client.of(exchange));
+        }
+    }
+
+    synchronized List<CodeLines.Client> openRequests() {
+        return List.copyOf(open.values());
+    }
+
+    /** Forgets the requests that an earlier fault has left without an answer. */
+    synchronized void forgetOpenRequests() {
+        open.clear();
     }
 
     synchronized void onFetch(List<String> partitions) {

@@ -181,6 +181,16 @@ public final class Journal {
                 .allMatch(end -> delivered.getOrDefault(end.getKey(), 0L) >= end.getValue());
     }
 
+    /** Returns what has followed the fault at a step, in a journal with one fault. */
+    public synchronized Aftermath aftermathAt(Step step) {
+        return Aftermath.of(List.copyOf(entries), step);
+    }
+
+    /** Returns how often a step was requested, whatever the answer. */
+    public synchronized long requestsOf(Step step) {
+        return entries.stream().filter(entry -> entry.text.equals(step.name())).count();
+    }
+
     /**
      * Returns the trace of a record through the instances.
      *

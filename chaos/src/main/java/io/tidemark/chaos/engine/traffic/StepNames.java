@@ -1,6 +1,6 @@
 package io.tidemark.chaos.engine.traffic;
 
-import io.tidemark.html.Html;
+import java.util.Comparator;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /** Gives the steps of an application short and distinct names, such as {@code INSERT payment}, {@code COMMIT} or {@code send to bills}. */
 public final class StepNames {
-    private static final int LONGEST = 44;
+    private static final int LONGEST = 36;
     private static final String COMMIT = "COMMIT";
     private static final String OF = "COMMIT of ";
     private static final String TABLE = "(?:[\\w$\"`\\P{ASCII}]++\\.)*+[\"`]?(?<table>[\\w$\\P{ASCII}]++)";
@@ -50,6 +50,18 @@ public final class StepNames {
         return name != null ? name : inChain(step, alone(step));
     }
 
+    /** Replaces the full names of the steps in a text of Tidemark's own. */
+    public String shorten(String text) {
+        String shortened = text;
+        // The name of a step may be a part of another's.
+        for (Step step : names.keySet().stream()
+                .sorted(Comparator.comparing(one -> -one.nameInChain().length()))
+                .toList()) {
+            shortened = shortened.replace(step.nameInChain(), of(step));
+        }
+        return shortened;
+    }
+
     private static String inChain(Step step, String name) {
         return name + step.nameInChain().substring(step.name().length());
     }
@@ -74,6 +86,12 @@ public final class StepNames {
         if (write.find()) {
             return write.group("verb").toUpperCase(Locale.ROOT) + " " + write.group("table");
         }
-        return query.find() ? "SELECT " + query.group("table") : Html.shortened(statement, LONGEST);
+        return query.find() ? "SELECT " + query.group("table") : beginningOf(statement);
+    }
+
+    /** Cuts a long statement after a word, because half a secret would not be recognized. */
+    private static String beginningOf(String statement) {
+        int end = statement.indexOf(' ', LONGEST);
+        return end < 0 ? statement : statement.substring(0, end) + "...";
     }
 }

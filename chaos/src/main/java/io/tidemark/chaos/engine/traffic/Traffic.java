@@ -115,6 +115,7 @@ public final class Traffic implements Interceptor {
     public synchronized void arm(Trigger next) {
         trigger = next;
         instances.values().forEach(InstanceActivity::forgetInput);
+        instances.values().forEach(InstanceActivity::forgetOpenRequests);
     }
 
     /** On return the trigger has fired, or it never will. */
@@ -206,6 +207,7 @@ public final class Traffic implements Interceptor {
         if (instance == null || instance.gateway != exchange.gateway()) {
             return;
         }
+        instance.onExchange(exchange);
         if (exchange.isAnswered()) {
             observe(instance, exchange, false);
             instance.applyToxic(exchange, List.of());

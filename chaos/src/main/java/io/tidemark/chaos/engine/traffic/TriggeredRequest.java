@@ -24,7 +24,7 @@ public record TriggeredRequest(
         String point,
         int commitsBefore,
         List<String> code) {
-    public static TriggeredRequest of(
+    static TriggeredRequest of(
             InstanceActivity activity, Step step, Exchange exchange, String request, String point) {
         return new TriggeredRequest(
                 activity,
@@ -34,7 +34,7 @@ public record TriggeredRequest(
                 request,
                 point,
                 activity.commits(),
-                step.role() == Step.Role.FETCH ? List.of() : CodeLines.waitingFor(exchange));
+                step.role() == Step.Role.FETCH ? List.of() : CodeLines.waitingFor(exchange, activity.openRequests()));
     }
 
     public Gateway gateway() {

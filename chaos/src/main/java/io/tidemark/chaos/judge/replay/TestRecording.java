@@ -1,5 +1,7 @@
 package io.tidemark.chaos.judge.replay;
 
+import io.tidemark.requests.FaultKind;
+import java.util.Set;
 import io.tidemark.spi.TestReplayer;
 import java.util.function.Supplier;
 
@@ -20,8 +22,8 @@ public final class TestRecording implements TestReplayer.Recording {
     }
 
     @Override
-    public void replayStrictly() {
-        recording.replayStrictly();
+    public void replay(Set<FaultKind> kinds, boolean isStrict) {
+        recording.replay(kinds, isStrict);
     }
 
     /** Replays the test, and returns what that has shown. Call it once, when the test has passed. */

@@ -67,31 +67,18 @@ public final class ReplayJudgement {
         };
     }
 
-    /** Returns the report from which the page is made, below its {@link SummaryPages#headOf head}. */
+    /** Returns the trials, and the harm that the annotation does not allow. The next run begins with the faults of that harm. */
     public static Report report(TestResult result, Demands demands, boolean isStrict) {
         List<Finding> unmet = unmet(result, demands, isStrict);
-        List<Violation> violations = new ArrayList<>();
-        List<TrialResult> trials = new ArrayList<>();
-        List<Gap> gaps = new ArrayList<>();
-        for (BurstResult burst : result.bursts()) {
-            List<Violation> harm = unmet.stream()
-                    .flatMap(finding -> Stream.ofNullable(burst.explained().get(finding)))
-                    .toList();
-            violations.addAll(harm);
-            burst.trials()
-                    .trials()
-                    .forEach(trial -> trials.add(
-                            harm.stream().anyMatch(one -> one.cause().trial().equals(trial.name()))
-                                    ? trial.with(TrialResult.Outcome.HARMED, trial.story())
-                                    : trial));
-            gaps.addAll(burst.trials().gaps(Gap.Kind.NOT_TRIED));
-        }
-        gaps.add(new Gap(
-                Gap.Kind.NOT_CHECKED,
-                "static fields and files",
-                "they survive a kill of an instance in the JVM of the test"));
-        String title =
-                "Replayed: " + result.bursts().stream().map(BurstResult::input).collect(Collectors.joining(", then "));
-        return new Report(title, 0, 0, violations, trials, gaps, List.of(), List.of(), List.of(), List.of(), "");
+        List<Violation> violations = result.bursts().stream()
+                .flatMap(burst -> unmet.stream().flatMap(finding -> Stream.ofNullable(burst.explained().get(finding))))
+                .toList();
+        List<TrialResult> trials = result.bursts().stream()
+                .flatMap(burst -> burst.trials().trials().stream())
+                .map(trial -> violations.stream().anyMatch(one -> one.cause().trial().equals(trial.name()))
+                        ? trial.with(TrialResult.Outcome.HARMED, trial.story())
+                        : trial)
+                .toList();
+        return new Report("", 0, 0, violations, trials, List.of(), List.of(), List.of(), List.of(), List.of(), "");
     }
 }

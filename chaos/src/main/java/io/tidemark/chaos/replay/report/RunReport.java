@@ -3,7 +3,6 @@ package io.tidemark.chaos.replay.report;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.chaos.engine.report.ReportFiles;
-import io.tidemark.chaos.judge.replay.TestResult;
 import io.tidemark.forks.BuildRun;
 import io.tidemark.forks.FolderLock;
 import io.tidemark.forks.StartOfRun;
@@ -46,7 +45,7 @@ public final class RunReport {
     }
 
     /** @param secrets those of the test's cluster */
-    public synchronized void add(TestResult result, Secrets secrets) {
+    public synchronized void add(TestReport result, Secrets secrets) {
         TestSummary test = TestSummary.of(result, secrets);
         hasResults = true;
         unsaved = unsaved.plus(RunSummary.of(test));
@@ -77,7 +76,7 @@ public final class RunReport {
                 return "";
             }
             Optional<BuildRun> run = BuildRun.current();
-            return "\nThe report of the run: "
+            return "\nThe report of the run:\n  "
                     + FolderLock.hold(folder, () -> write(folder, StartOfRun.in(folder, run)))
                             .toUri();
         } catch (IOException | InvalidPathException e) {

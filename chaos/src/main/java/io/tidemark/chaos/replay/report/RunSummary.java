@@ -16,11 +16,7 @@ record RunSummary(List<TestSummary> tests, List<String> remarks) {
     static final RunSummary EMPTY = new RunSummary(List.of(), List.of());
 
     /** The worst result of a place, and the first test that shows it. */
-    record Worst(TestSummary.Row row, TestSummary test) {
-        List<String> cells() {
-            return List.of(row.place().toString(), row.guarantee().text(), test.name());
-        }
-    }
+    record Worst(TestSummary.Row row, TestSummary test) {}
 
     static RunSummary of(TestSummary test) {
         return new RunSummary(List.of(test), List.of());
@@ -36,6 +32,20 @@ record RunSummary(List<TestSummary> tests, List<String> remarks) {
 
     long replayed() {
         return tests.stream().filter(TestSummary::hasGuarantee).count();
+    }
+
+    GuaranteeTable guarantees() {
+        return GuaranteeTable.of(
+                tests.stream().flatMap(test -> test.rows().stream()).toList(),
+                ResultEntry.joined(
+                        tests.stream().flatMap(test -> test.entries().stream()).toList()));
+    }
+
+    List<TestSummary> testsWith(ResultEntry entry) {
+        return tests.stream()
+                .filter(test ->
+                        test.entries().stream().anyMatch(one -> one.identity().equals(entry.identity())))
+                .toList();
     }
 
     /** Returns a row for each place, the worst first. */

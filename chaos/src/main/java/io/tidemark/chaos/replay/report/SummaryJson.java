@@ -1,5 +1,8 @@
 package io.tidemark.chaos.replay.report;
 
+import io.tidemark.requests.FaultKind;
+import java.util.Collections;
+import java.util.stream.Stream;
 import static java.util.Map.entry;
 
 import io.tidemark.chaos.judge.exact.Guarantee;
@@ -22,32 +25,36 @@ final class SummaryJson {
     private SummaryJson() {}
 
     static String write(RunSummary run) {
+        GuaranteeTable guarantees = run.guarantees();
         return new JsonObject(List.of(
                         entry("replayed", new JsonLiteral(String.valueOf(run.replayed()))),
-                        entry("places", array(run.table(), SummaryJson::json)),
+                        entry("places", array(run.table(), worst -> json(worst, guarantees))),
                         entry("tests", array(run.tests(), SummaryJson::json)),
                         entry("remarks", array(run.remarks(), JsonString::new))))
                 + "\n";
     }
 
-    private static JsonValue json(RunSummary.Worst worst) {
+    private static JsonValue json(RunSummary.Worst worst, GuaranteeTable guarantees) {
+        List<Map.Entry<String, JsonValue>> kinds = Stream.of(FaultKind.values()).map(kind -> Map.<String, JsonValue>entry(kind.text(), new JsonString(guarantees.cell(worst.row().place(), kind).text()))).toList();
         return new JsonObject(List.of(
                 entry("place", new JsonString(worst.row().place().toString())),
                 entry("guarantee", new JsonString(worst.row().guarantee().text())),
                 entry("test", new JsonString(worst.test().name())),
-                entry("fault", new JsonString(worst.row().fault()))));
+                entry("fault", new JsonString(worst.row().fault())),
+ entry("kinds", new JsonObject(kinds))));
     }
 
     private static JsonValue json(TestSummary test) {
         return new JsonObject(List.of(
                 entry("name", new JsonString(test.name())),
                 entry("rows", array(test.rows(), SummaryJson::json)),
-                entry("sameStepsAs", array(test.sameStepsAs(), JsonString::new)),
-                entry("obstacle", new JsonString(test.obstacle())),
-                entry("reliedOn", array(test.reliedOn(), JsonString::new)),
-                entry("needsMoreInput", array(test.needsMoreInput(), JsonString::new)),
+                entry("sameStepsAs", array(test.gaps().sameStepsAs(), JsonString::new)),
+                entry("obstacle", new JsonString(test.gaps().obstacle())),
+                entry("reliedOn", array(test.gaps().reliedOn(), JsonString::new)),
+                entry("needsMoreInput", array(test.gaps().needsMoreInput(), JsonString::new)),
                 entry("lines", array(test.lines(), JsonString::new)),
-                entry("page", new JsonString(test.page()))));
+                entry("page", new JsonString(test.page())),
+ entry("entries", array(test.entries(), SummaryJson::json))));
     }
 
     private static JsonValue json(TestSummary.Row row) {
@@ -56,7 +63,34 @@ final class SummaryJson {
                 entry("name", new JsonString(row.place().name())),
                 entry("result", new JsonString(row.guarantee().name())),
                 entry("fault", new JsonString(row.fault())),
-                entry("leftToOthers", new JsonLiteral(String.valueOf(row.isLeftToOthers())))));
+                entry("leftToOthers", new JsonLiteral(String.valueOf(row.isLeftToOthers()))),
+                entry("cells", array(row.cells(), SummaryJson::json))));
+    }
+
+    private static JsonValue json(Cell cell) {
+        return new JsonObject(List.of(
+                entry("extent", new JsonString(cell.extent().name())),
+                entry("result", new JsonString(cell.worst().name()))));
+    }
+
+    /** Leaves out the timeline, which only the page of the test shows. */
+    private static JsonValue json(ResultEntry mistake) {
+        return new JsonObject(List.of(
+                entry("sentence", new JsonString(mistake.sentence())),
+                entry("doubt", new JsonLiteral(String.valueOf(mistake.isDoubt()))),
+                entry("places", array(mistake.places(), SummaryJson::json)),
+                entry("faults", array(mistake.faults(), JsonString::new)),
+                entry("code", new JsonString(mistake.code())),
+                entry("cure", new JsonString(mistake.cure()))));
+    }
+
+    private static JsonValue json(ResultEntry.Harm harm) {
+        return new JsonObject(List.of(
+                entry("kind", new JsonString(harm.place().kind().name())),
+                entry("name", new JsonString(harm.place().name())),
+                entry("result", new JsonString(harm.guarantee().name())),
+                entry("text", new JsonString(harm.text())),
+                entry("kinds", array(harm.kinds(), kind -> new JsonString(kind.name())))));
     }
 
     private static <T> JsonValue array(List<T> items, Function<T, JsonValue> json) {
@@ -77,20 +111,62 @@ final class SummaryJson {
         return new TestSummary(
                 text(test, "name"),
                 list(test, "rows", SummaryJson::row),
-                texts(test, "sameStepsAs"),
-                text(test, "obstacle"),
-                texts(test, "reliedOn"),
-                texts(test, "needsMoreInput"),
+                new TestSummary.Gaps(
+                        texts(test, "sameStepsAs"),
+                        text(test, "obstacle"),
+                        texts(test, "reliedOn"),
+                        texts(test, "needsMoreInput")),
+                has(test, "entries") ? list(test, "entries", SummaryJson::mistake) : List.of(),
                 texts(test, "lines"),
                 URI.create(text(test, "page")).toString());
     }
 
+    /** A row of the first format has one result for all kinds of faults. */
     private static TestSummary.Row row(JsonValue row) {
+        int kinds = FaultKind.values().length;
+        List<Cell> cells = has(row, "cells")
+                ? list(row, "cells", cell -> new Cell(Extent.valueOf(text(cell, "extent")), result(cell)))
+                : Collections.nCopies(kinds, new Cell(Extent.FINISHED, result(row)));
+        if (cells.size() != kinds) {
+            throw new IllegalArgumentException("a row has " + cells.size() + " cells");
+        }
         return new TestSummary.Row(
-                new Target(Target.Kind.valueOf(text(row, "kind")), text(row, "name")),
-                Guarantee.valueOf(text(row, "result")),
-                text(row, "fault"),
-                Boolean.parseBoolean(text(row, "leftToOthers")));
+                place(row), result(row), text(row, "fault"), Boolean.parseBoolean(text(row, "leftToOthers")), cells);
+    }
+
+    private static ResultEntry mistake(JsonValue mistake) {
+        List<ResultEntry.Harm> places = list(
+                mistake,
+                "places",
+                harm -> new ResultEntry.Harm(
+                        place(harm),
+                        result(harm),
+                        text(harm, "text"),
+                        list(harm, "kinds", kind -> FaultKind.valueOf(text(kind)))));
+        if (places.isEmpty()) {
+            throw new IllegalArgumentException("an entry has no place");
+        }
+        return new ResultEntry(
+                text(mistake, "sentence"),
+                Boolean.parseBoolean(text(mistake, "doubt")),
+                places,
+                texts(mistake, "faults"),
+                text(mistake, "code"),
+                text(mistake, "cure"),
+                List.of());
+    }
+
+    private static Target place(JsonValue object) {
+        return new Target(Target.Kind.valueOf(text(object, "kind")), text(object, "name"));
+    }
+
+    private static Guarantee result(JsonValue object) {
+        return Guarantee.valueOf(text(object, "result"));
+    }
+
+    private static boolean has(JsonValue value, String name) {
+        return value instanceof JsonObject object
+                && object.fields().stream().anyMatch(field -> field.getKey().equals(name));
     }
 
     private static List<String> texts(JsonValue object, String name) {

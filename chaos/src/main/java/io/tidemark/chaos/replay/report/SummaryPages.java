@@ -1,79 +1,62 @@
 package io.tidemark.chaos.replay.report;
 
-import io.tidemark.chaos.engine.report.ReportHead;
 import io.tidemark.chaos.engine.report.ReportPage;
 import io.tidemark.chaos.engine.report.ReportSummary;
-import io.tidemark.chaos.judge.exact.Guarantee;
-import io.tidemark.chaos.judge.replay.TestResult;
 import io.tidemark.html.Html;
-import io.tidemark.secrets.Secrets;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Renders a summary as HTML, and as Markdown for the summary of a build. Both begin with the table. */
-public final class SummaryPages {
+/** Renders the summary of a run as HTML, and as Markdown for the summary of a build. Both begin with the table. */
+final class SummaryPages {
     private SummaryPages() {}
-
-    /** Returns the beginning of the page of one test. */
-    public static ReportHead headOf(TestResult result, Secrets secrets) {
-        TestSummary test = TestSummary.of(result, secrets);
-        RunSummary alone = RunSummary.of(test);
-        List<RunSummary.Worst> table = alone.table().stream()
-                .filter(worst -> !worst.row().isLeftToOthers())
-                .toList();
-        return new ReportHead(
-                "Replay",
-                logs -> htmlOf(table) + htmlOf(test) + Html.list("note", SummaryText.notes(alone)),
-                "### " + ReportSummary.escaped(test.name()) + "\n\n" + markdownOf(table) + markdownOf(test));
-    }
 
     /** @param folder that of the page. The links are relative to it, so that they work in the artifact of a build */
     static String html(RunSummary run, Path folder) {
         String headline = SummaryText.headline(run);
+        GuaranteeTable table = run.guarantees();
         StringBuilder body = new StringBuilder(Html.element("h1", headline))
-                .append(htmlOf(run.table()))
-                .append(Html.list("", SummaryText.gaps(run)))
-                .append(Html.list("note", SummaryText.notes(run)));
-        for (TestSummary test : run.tests()) {
-            body.append(htmlOf(test));
-            if (!test.page().isEmpty()) {
-                URI page = folder.toUri().relativize(URI.create(test.page()));
-                body.append("<a class=\"log\" href=\"" + Html.escaped(page.toString()) + "\">The faults and logs of "
-                        + Html.escaped(test.name()) + "</a>\n");
-            }
+                .append(ResultHtml.of(table))
+                .append(Html.list("", SummaryText.gaps(run)));
+        for (int i = 0; i < table.entries().size(); i++) {
+            ResultEntry entry = table.entries().get(i);
+            body.append(ResultHtml.of(
+                    i + 1,
+                    entry,
+                    run.testsWith(entry).stream()
+                            .map(test -> nameOf(test, folder))
+                            .collect(Collectors.joining(", ", "<p>The details are on the page of ", ".</p>"))));
         }
-        return ReportPage.document(headline, body.toString());
+        body.append(Html.element("h2", "The tests")).append("<ul>");
+        run.tests().forEach(test -> body.append("<li>")
+                .append(nameOf(test, folder))
+                .append(Html.escaped(test.gaps().obstacle().isEmpty() ? "" : ": " + test.gaps().obstacle()))
+                .append("</li>\n"));
+        return ReportPage.document(headline, body + "</ul>\n" + Html.list("note", SummaryText.notes(run)));
     }
 
-    private static String htmlOf(TestSummary test) {
-        return Html.element("pre", "result", String.join("\n", test.lines()));
-    }
-
-    private static String htmlOf(List<RunSummary.Worst> table) {
-        StringBuilder rows = new StringBuilder("<table class=\"guarantees\"><tr>");
-        SummaryText.COLUMNS.forEach(column -> rows.append(Html.element("th", column)));
-        for (RunSummary.Worst worst : table) {
-            Guarantee guarantee = worst.row().guarantee();
-            String colour =
-                    switch (guarantee) {
-                        case EXACTLY_ONCE -> "passes";
-                        case AT_LEAST_ONCE, DEAD_LETTER, NOT_SEEN -> "open";
-                        case CHANGED, LOST -> "fails";
-                    };
-            rows.append("</tr>\n<tr>")
-                    .append(Html.element("td", "text", worst.row().place().toString()))
-                    .append(Html.element("td", colour, guarantee.text()))
-                    .append(Html.element("td", "text", worst.test().name()));
-        }
-        return table.isEmpty() ? "" : Html.scrolling(rows + "</tr></table>");
+    private static String nameOf(TestSummary test, Path folder) {
+        return test.page().isEmpty()
+                ? Html.escaped(test.name())
+                : ResultHtml.link(
+                        folder.toUri().relativize(URI.create(test.page())).toString(), "test", test.name());
     }
 
     /** The result of a test that has a page is in the Markdown beside that page. */
     static String markdown(RunSummary run) {
-        return "## " + SummaryText.headline(run) + "\n\n" + markdownOf(run.table())
+        GuaranteeTable table = run.guarantees();
+        StringBuilder mistakes = new StringBuilder();
+        for (int i = 0; i < table.entries().size(); i++) {
+            mistakes.append(i + 1)
+                    .append(". ")
+                    .append(ReportSummary.escaped(SummaryText.withTest(run, table.entries().get(i))))
+                    .append(i + 1 == table.entries().size() ? "\n\n" : "\n");
+        }
+        return "## " + SummaryText.headline(run) + "\n\n" + markdownOf(table) + mistakes
                 + ReportSummary.items(Stream.concat(SummaryText.gaps(run).stream(), SummaryText.notes(run).stream())
                         .toList())
                 + run.tests().stream()
@@ -82,20 +65,26 @@ public final class SummaryPages {
                         .collect(Collectors.joining());
     }
 
-    /** No line can end the fence, because none consists of backticks alone. */
-    private static String markdownOf(TestSummary test) {
-        return "```\n" + String.join("\n", test.lines()) + "\n```\n\n";
+    /** Returns the console's lines as a block of code. Its fence is longer than any row of backticks in them. */
+    static String markdownOf(TestSummary test) {
+        String text = String.join("\n", test.lines());
+        String fence = "```";
+        while (text.contains(fence)) {
+            fence += "`";
+        }
+        return fence + "\n" + text + "\n" + fence + "\n\n";
     }
 
-    private static String markdownOf(List<RunSummary.Worst> table) {
-        return table.isEmpty()
-                ? ""
-                : Stream.concat(
-                                Stream.of(SummaryText.COLUMNS, List.of("---", "---", "---")),
-                                table.stream().map(RunSummary.Worst::cells))
-                        .map(cells -> cells.stream()
-                                .map(ReportSummary::escaped)
-                                .collect(Collectors.joining(" | ", "| ", " |\n")))
-                        .collect(Collectors.joining("", "", "\n"));
+    private static String markdownOf(GuaranteeTable table) {
+        List<List<String>> rows = new ArrayList<>(table.texts());
+        if (rows.isEmpty()) {
+            return "";
+        }
+        rows.add(1, Collections.nCopies(GuaranteeTable.COLUMNS.size(), "---"));
+        return rows.stream()
+                .map(cells -> cells.stream()
+                        .map(ReportSummary::escaped)
+                        .collect(Collectors.joining(" | ", "| ", " |\n")))
+                .collect(Collectors.joining("", "", "\n"));
     }
 }

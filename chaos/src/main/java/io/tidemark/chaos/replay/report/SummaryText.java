@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 
 /** The words for the summary of a run, which the console and all files share. */
 final class SummaryText {
-    static final List<String> COLUMNS = List.of("place", "worst guarantee", "shown by");
-
+    private static final String MORE_INPUT =
+            "For these mistakes, send more records, or use ExactlyOnce with inputExample.";
     private static final int MOST_NAMES = 3;
 
     private SummaryText() {}
@@ -20,38 +20,36 @@ final class SummaryText {
         return String.join("\n", test.lines()) + (test.page().isEmpty() ? "" : "\n  " + test.page());
     }
 
-    /** Returns the end of the report. The table comes last, where the reader of a console looks first. */
+    /** Returns the end of the report. The table and the mistakes come last, where the reader of a console looks first. */
     static String closing(RunSummary run) {
-        List<String> lines = new ArrayList<>(notes(run));
+        List<String> lines = new ArrayList<>();
+        notes(run).forEach(note -> lines.addAll(ConsoleLines.wrapped("", note)));
         if (!lines.isEmpty()) {
             lines.add("");
         }
         lines.add(headline(run));
-        lines.addAll(gaps(run));
-        lines.addAll(aligned(run.table()));
+        gaps(run).forEach(gap -> lines.addAll(ConsoleLines.wrapped("", gap)));
+        GuaranteeTable table = run.guarantees();
+        lines.addAll(ConsoleLines.table(table.texts()));
+        if (!table.entries().isEmpty()) {
+            lines.add("");
+        }
+        for (int i = 0; i < table.entries().size(); i++) {
+            lines.addAll(ResultText.heading(i + 1, withTest(run, table.entries().get(i))));
+        }
         return String.join("\n", lines);
+    }
+
+    static String withTest(RunSummary run, ResultEntry entry) {
+        return entry.sentence() + " See " + run.testsWith(entry).get(0).name() + ".";
     }
 
     static String headline(RunSummary run) {
         return "Tidemark has replayed " + run.replayed() + " of " + run.tests().size() + " tests";
     }
 
-    private static List<String> aligned(List<RunSummary.Worst> table) {
-        if (table.isEmpty()) {
-            return List.of();
-        }
-        List<List<String>> rows = Stream.concat(
-                        Stream.of(COLUMNS), table.stream().map(RunSummary.Worst::cells))
-                .toList();
-        return rows.stream()
-                .map(row -> "  " + padded(rows, row, 0) + padded(rows, row, 1) + row.get(2))
-                .toList();
-    }
-
-    private static String padded(List<List<String>> rows, List<String> row, int column) {
-        int width =
-                rows.stream().mapToInt(one -> one.get(column).length()).max().orElseThrow();
-        return row.get(column) + " ".repeat(width + 2 - row.get(column).length());
+    static String reliedOn(String rule) {
+        return "Relied on: " + rule + ".";
     }
 
     /** Says which tests the table does not cover, or only in part. */
@@ -66,10 +64,12 @@ final class SummaryText {
 
     private static List<String> gapOf(TestSummary test) {
         if (test.hasGuarantee()) {
-            return test.obstacle().isEmpty() ? List.of() : List.of("got only a part of the replays");
+            return test.gaps().obstacle().isEmpty() && !test.isUnfinished()
+                    ? List.of()
+                    : List.of("got only a part of the replays");
         }
         return List.of(
-                test.obstacle().isEmpty() && !test.sameStepsAs().isEmpty()
+                test.gaps().obstacle().isEmpty() && !test.gaps().sameStepsAs().isEmpty()
                         ? "only repeated the steps of another"
                         : "got no guarantee");
     }
@@ -79,26 +79,21 @@ final class SummaryText {
         List<String> lines = new ArrayList<>();
         long compared =
                 run.tests().stream().filter(test -> !test.rows().isEmpty()).count();
-        testsByText(run, TestSummary::reliedOn)
-                .forEach((rule, tests) -> lines.add(ResultText.reliedOn(rule) + scope(tests, compared)));
+        testsByText(run, test -> test.gaps().reliedOn())
+                .forEach((rule, tests) -> lines.add(reliedOn(rule) + scope(tests, compared)));
 
         long disturbed = run.tests().stream()
-                .filter(test -> !test.needsMoreInput().isEmpty())
+                .filter(test -> !test.gaps().needsMoreInput().isEmpty())
                 .count();
         Map<List<String>, List<String>> mistakesByTests = new LinkedHashMap<>();
-        testsByText(run, TestSummary::needsMoreInput).forEach((mistake, tests) -> mistakesByTests
+        testsByText(run, test -> test.gaps().needsMoreInput()).forEach((mistake, tests) -> mistakesByTests
                 .computeIfAbsent(tests, first -> new ArrayList<>())
                 .add(mistake));
         mistakesByTests.forEach(
-                (tests, mistakes) -> lines.add(ResultText.needsMoreInput(mistakes) + scope(tests, disturbed)));
+                (tests, mistakes) -> lines.add("Needs more input: the records are too few to show " + String.join(", or ", mistakes) + "." + scope(tests, disturbed)));
         if (disturbed > 0) {
-            lines.add(ResultText.MORE_INPUT);
+            lines.add(MORE_INPUT);
         }
-        run.table().stream()
-                .filter(worst -> !worst.row().fault().isEmpty())
-                .findFirst()
-                .ifPresent(worst -> lines.add(
-                        ResultText.howToRepeat(worst.test().name(), worst.row().fault())));
         return lines;
     }
 

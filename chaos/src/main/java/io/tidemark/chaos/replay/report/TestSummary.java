@@ -4,77 +4,115 @@ import io.tidemark.chaos.judge.exact.Guarantee;
 import io.tidemark.chaos.judge.exact.Guarantees.Finding;
 import io.tidemark.chaos.judge.exact.Target;
 import io.tidemark.chaos.judge.replay.BurstResult;
-import io.tidemark.chaos.judge.replay.TestResult;
+import io.tidemark.requests.FaultKind;
 import io.tidemark.secrets.Secrets;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * What the report of a run keeps of one test. Its texts have no secret and no control character.
  *
- * @param sameStepsAs the tests that have had faults in its place
- * @param obstacle why it was not replayed, or not to its end; else empty
+ * @param gaps what the test has not covered
+ * @param entries its mistakes, the worst first
  * @param lines its result, as the console shows it
  * @param page the address of its page; empty if it has none
  */
 record TestSummary(
-        String name,
-        List<Row> rows,
-        List<String> sameStepsAs,
-        String obstacle,
-        List<String> reliedOn,
-        List<String> needsMoreInput,
-        List<String> lines,
-        String page) {
+        String name, List<Row> rows, Gaps gaps, List<ResultEntry> entries, List<String> lines, String page) {
     /**
-     * The worst result of one place in one burst.
+     * The result of one place in one burst.
      *
-     * @param fault the first that has caused it; may be empty
+     * @param guarantee the worst under all kinds that were chosen
+     * @param fault the released name of the first that has caused it; may be empty
      * @param isLeftToOthers whether it is not seen only because another test has had its faults
+     * @param cells one for each kind of fault, in the order of the constants
      */
-    record Row(Target place, Guarantee guarantee, String fault, boolean isLeftToOthers) {}
+    record Row(Target place, Guarantee guarantee, String fault, boolean isLeftToOthers, List<Cell> cells) {}
+
+    /**
+     * What a result leaves out or assumes.
+     *
+     * @param sameStepsAs the tests that have had faults in its place
+     * @param obstacle why it was not replayed, or not to its end; else empty
+     */
+    record Gaps(List<String> sameStepsAs, String obstacle, List<String> reliedOn, List<String> needsMoreInput) {}
 
     /** @param secrets those of the test's cluster */
-    static TestSummary of(TestResult test, Secrets secrets) {
+    static TestSummary of(TestReport test, Secrets secrets) {
         UnaryOperator<String> shown = text -> ResultText.shown(secrets.hide(text));
         Function<Function<BurstResult, Collection<String>>, List<String>> ofBursts = part -> test.bursts().stream()
-                .flatMap(burst -> part.apply(burst).stream())
+                .flatMap(burst -> part.apply(burst.seen()).stream())
                 .filter(text -> !text.isEmpty())
                 .map(shown)
                 .distinct()
                 .toList();
+        List<Row> rows =
+                test.bursts().stream().flatMap(burst -> rowsOf(burst, shown)).toList();
+        List<ResultEntry> entries = ResultEntry.joined(test.bursts().stream()
+                .flatMap(burst -> new Mistakes(burst, shown).all().stream())
+                .toList());
         return new TestSummary(
                 shown.apply(test.name()),
-                test.bursts().stream()
-                        .flatMap(burst -> burst.guarantees().findings().keySet().stream()
-                                .map(place -> rowOf(burst, place, shown)))
-                        .toList(),
-                ofBursts.apply(burst -> List.of(burst.sameStepsAs())),
-                shown.apply(test.obstacle()),
-                ofBursts.apply(burst -> burst.guarantees().reliedOn()),
-                ofBursts.apply(burst -> burst.faults() > 0 ? burst.needsMoreInput() : List.of()),
-                ResultText.lines(test, false).stream().map(shown).toList(),
+                rows,
+                new Gaps(
+                        ofBursts.apply(burst -> List.of(burst.sameStepsAs())),
+                        shown.apply(test.obstacle()),
+                        ofBursts.apply(burst -> burst.guarantees().reliedOn()),
+                        ofBursts.apply(burst -> burst.faults() > 0 ? burst.needsMoreInput() : List.of())),
+                entries,
+                ResultText.lines(test, GuaranteeTable.ofOneTest(rows, entries), shown),
                 test.page());
     }
 
-    private static Row rowOf(BurstResult burst, Target place, UnaryOperator<String> shown) {
-        Guarantee worst = burst.guarantees().of(place);
-        List<Finding> findings = burst.guarantees().findings().getOrDefault(place, List.of());
-        return new Row(
-                new Target(place.kind(), shown.apply(place.name())),
-                worst,
-                findings.stream()
-                        .filter(one -> one.guarantee() == worst)
-                        .findFirst()
-                        .map(Finding::trial)
-                        .map(shown)
-                        .orElse(""),
-                !ReplayJudgement.findingsOf(burst).containsKey(place));
+    private static Stream<Row> rowsOf(BurstReport burst, UnaryOperator<String> shown) {
+        BurstResult whole = burst.under(EnumSet.allOf(FaultKind.class));
+        return whole.guarantees().findings().entrySet().stream().map(ofPlace -> {
+            Target place = ofPlace.getKey();
+            Guarantee worst = whole.guarantees().of(place);
+            List<Finding> seen = ReplayJudgement.findingsOf(burst.seen()).getOrDefault(place, List.of());
+            return new Row(
+                    new Target(place.kind(), shown.apply(place.name())),
+                    worst,
+                    ofPlace.getValue().stream()
+                            .filter(one -> one.guarantee() == worst)
+                            .findFirst()
+                            .map(Finding::trial)
+                            .map(shown)
+                            .orElse(""),
+                    !ReplayJudgement.findingsOf(whole).containsKey(place),
+                    Stream.of(FaultKind.values())
+                            .map(kind -> cellOf(burst, kind, seen))
+                            .toList());
+        });
     }
 
+    private static Cell cellOf(BurstReport burst, FaultKind kind, List<Finding> seen) {
+        Extent extent = burst.extentOf(kind);
+        return new Cell(
+                extent,
+                seen.stream()
+                        .filter(one -> extent != Extent.NOT_CHOSEN
+                                && extent != Extent.NOT_APPLICABLE
+                                && burst.isOf(kind, one))
+                        .map(Finding::guarantee)
+                        .max(Comparator.naturalOrder())
+                        .orElse(Guarantee.EXACTLY_ONCE));
+    }
+
+    /** Returns true if a place has a result under at least one kind. */
     boolean hasGuarantee() {
-        return rows.stream().anyMatch(row -> row.guarantee() != Guarantee.NOT_SEEN);
+        return rows.stream()
+                .anyMatch(row -> row.guarantee() != Guarantee.NOT_SEEN
+                        || (isUnfinished() && row.cells().stream().anyMatch(Cell::isGuarantee)));
+    }
+
+    boolean isUnfinished() {
+        return rows.stream().flatMap(row -> row.cells().stream()).anyMatch(cell -> cell.extent()
+                .isUnfinished());
     }
 }

@@ -1,5 +1,7 @@
 package io.tidemark.chaos.replay.report;
 
+import io.tidemark.requests.FaultKind;
+import io.tidemark.secrets.Secrets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.chaos.judge.exact.Difference;
@@ -28,11 +30,44 @@ class ReplayJudgementTest {
         return new Finding(new Difference(BILLS, guarantee, Difference.Form.REPEATED, "it differs"), "a kill");
     }
 
+    private static TestReport report(Finding finding) {
+        SampleBurst burst = new SampleBurst();
+        burst.guarantees.add(finding);
+        return burst.of("A.pays");
+    }
+
     private static TestResult result(Finding finding) {
-        Guarantees guarantees = new Guarantees(Map.of(BILLS, List.of(finding)), Set.of());
-        BurstResult burst = new BurstResult(
-                "1 record to orders", guarantees, new Coverage().report("", 0, 0, List.of()), Map.of(), List.of(), "");
-        return new TestResult("A.pays", List.of(burst), "", "");
+        return report(finding).result();
+    }
+
+    private static String failure(Finding finding, Demands demands) {
+        return FailureText.of(report(finding), demands, Set.of(FaultKind.values()), true, Secrets.KNOWN);
+    }
+
+    @Test
+    void onlyTheGuardedKindsFailATest() {
+        TestReport report = new SampleBurst(BILLS)
+                .fault(FaultKind.ERROR, "COMMIT")
+                .harms(Guarantee.LOST, BILLS)
+                .with(Extent.NOT_BEGUN, FaultKind.REBALANCE)
+                .of("A.pays");
+
+        assertThat(ReplayJudgement.unmet(report.under(Set.of(FaultKind.CRASH)), NOTHING, true))
+                .isEmpty();
+        assertThat(ReplayJudgement.unmet(report.under(Set.of(FaultKind.ERROR)), NOTHING, true))
+                .extracting(Finding::guarantee)
+                .containsExactly(Guarantee.LOST);
+        assertThat(ReplayJudgement.unmet(report.under(Set.of(FaultKind.REBALANCE)), NOTHING, true))
+                .extracting(Finding::guarantee)
+                .containsExactly(Guarantee.NOT_SEEN);
+    }
+
+    @Test
+    void aPlaceThatWasWaivedAndIsNowComparedMayRepeatButNotLose() {
+        assertThat(ReplayJudgement.unmet(result(finding(Guarantee.AT_LEAST_ONCE)), NOT_SEEN, false))
+                .isEmpty();
+        assertThat(ReplayJudgement.unmet(result(finding(Guarantee.LOST)), NOT_SEEN, false))
+                .hasSize(1);
     }
 
     @ParameterizedTest
@@ -49,7 +84,7 @@ class ReplayJudgementTest {
         assertThat(ReplayJudgement.unmet(result(doubt), NOTHING, false)).isEmpty();
         assertThat(ReplayJudgement.unmet(result(doubt), NOTHING, true)).containsExactly(doubt);
         assertThat(ReplayJudgement.unmet(result(doubt), ALL, true)).hasSize(canBeAllowed ? 0 : 1);
-        assertThat(ResultText.failure(result(doubt), NOTHING, true))
+        assertThat(failure(doubt, NOTHING))
                 .contains("With strict = true, the test fails for the doubt about topic bills.")
                 .endsWith("say so in @Replay: " + advice);
     }
@@ -59,14 +94,14 @@ class ReplayJudgementTest {
         TestResult repeats = result(finding(Guarantee.AT_LEAST_ONCE));
 
         assertThat(ReplayJudgement.unmet(repeats, NOT_SEEN, true)).hasSize(1);
-        assertThat(ResultText.failure(repeats, NOT_SEEN, true))
+        assertThat(failure(finding(Guarantee.AT_LEAST_ONCE), NOT_SEEN))
                 .contains("fails for the harm that is seen in topic bills despite notSeen.")
                 .endsWith("say so in @Replay: atLeastOnce = \"bills\"");
     }
 
     @Test
     void aFailureDoesNotBlameStrictForWhatFailsEveryTest() {
-        assertThat(ResultText.failure(result(finding(Guarantee.LOST)), NOTHING, true))
+        assertThat(failure(finding(Guarantee.LOST), NOTHING))
                 .doesNotContain("strict", "ignoring");
     }
 }

@@ -1,5 +1,7 @@
 package io.tidemark.chaos.replay.report;
 
+import io.tidemark.requests.FaultKind;
+import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.chaos.judge.exact.Difference;
@@ -56,53 +58,29 @@ class RunReportTest {
         return Files.readString(folder.resolve("replay." + ending));
     }
 
-    private String closing(RunReport report, TestResult... tests) {
+    private String closing(RunReport report, TestReport... tests) {
         Stream.of(tests).forEach(test -> report.add(test, Secrets.KNOWN));
         report.end();
         return console.get(console.size() - 1);
     }
 
-    private static BurstResult burst(String sameStepsAs, Target... places) {
-        Guarantees guarantees = new Guarantees(new TreeMap<>(), new TreeSet<>());
-        Stream.of(places).forEach(place -> guarantees.findings().put(place, new ArrayList<>()));
-        return new BurstResult(
-                "1 record to orders",
-                guarantees,
-                new Coverage().report("", 0, 0, List.of()),
-                new HashMap<>(),
-                List.of(),
-                sameStepsAs);
+    private static SampleBurst burst(Target... places) {
+        return new SampleBurst(places);
     }
 
-    private static BurstResult unseen(BurstResult burst, Target place, String why) {
-        burst.guarantees().addUnseen(place, why, "");
-        return burst;
+    private static SampleBurst lost() {
+        return burst().fault(FaultKind.CRASH, "COMMIT").harms(Guarantee.LOST, BILLS);
     }
 
-    private static BurstResult lost(BurstResult burst, String fault, String... code) {
-        Finding finding = new Finding(
-                new Difference(BILLS, Guarantee.LOST, Difference.Form.MISSING, "a record is missing"), fault);
-        burst.guarantees()
-                .findings()
-                .computeIfAbsent(BILLS, first -> new ArrayList<>())
-                .add(finding);
-        burst.explained()
-                .put(
-                        finding,
-                        new Violation(Damage.LOST, Violation.OF_A_TOTAL, "", "", "", List.of(), List.of())
-                                .explained(new Cause("", fault, List.of(code), "", "", ""), List.of()));
-        return burst;
-    }
-
-    private static TestResult test(String name, BurstResult burst) {
-        return new TestResult(name, List.of(burst), "", "");
+    private static TestReport test(String name, SampleBurst burst) {
+        return burst.of(name);
     }
 
     @Test
     void aResultIsPrintedAndSavedBeforeTheRunEnds() throws IOException {
-        fork().add(test("A.pays", burst("", PAYMENT)), Secrets.KNOWN);
+        fork().add(test("A.pays", burst(PAYMENT)), Secrets.KNOWN);
 
-        assertThat(console).containsExactly("A.pays: 1 record to orders, 0 faults\n  table payment  exactly once");
+        assertThat(console).singleElement().asString().startsWith("A.pays: 1 record to orders, 0 faults\n").contains("table payment  exactly once");
         assertThat(file("txt"))
                 .startsWith(console.get(0))
                 .contains("replayed 1 of 1 tests")
@@ -112,57 +90,71 @@ class RunReportTest {
     @Test
     void allViewsHaveOneTableWithTheWorstOfAllForks() throws IOException {
         RunReport first = fork();
-        first.add(test("A.pays", burst("", PAYMENT, BILLS)), Secrets.KNOWN);
+        first.add(test("A.pays", burst(PAYMENT, BILLS)), Secrets.KNOWN);
         closing(
                 fork(),
-                test("B.bills", lost(burst(""), "a kill")),
-                test("B.hides", unseen(burst(""), PAYMENT, "it varies")));
+                test("B.bills", lost()),
+                test("B.hides", burst().unseen(PAYMENT, "it varies")));
 
         String table = """
                 Tidemark has replayed 2 of 3 tests
                 1 test got no guarantee: B.hides.
-                  place          worst guarantee  shown by
-                  topic bills    LOST             B.bills
-                  table payment  NOT SEEN         B.hides
+                  place          crash         error         outage        rebalance
+                  table payment  NOT SEEN (2)  NOT SEEN (2)  NOT SEEN (2)  NOT SEEN (2)
+                  topic bills    LOST (1)      exactly once  exactly once  exactly once
+
+                  1. A record to bills is lost if its COMMIT meets one crash. See B.bills.
+                  2. Tidemark cannot tell what happens to table payment. See B.hides.
                 """;
-        assertThat(closing(first)).contains(table, "run B.bills with \"-Dtidemark.replay.fault=a kill\"");
+        assertThat(closing(first)).contains(table);
         assertThat(file("txt"))
                 .endsWith(table)
-                .containsOnlyOnce("worst guarantee")
                 .containsOnlyOnce("A.pays:");
-        assertThat(file("md")).containsSubsequence("replayed 2 of 3", "| topic bills | LOST | B.bills |", "A.pays");
-        assertThat(file("html")).containsSubsequence("<h1>", ">topic bills<", ">LOST<", ">B.bills<", "A.pays");
+        assertThat(file("md")).containsSubsequence("replayed 2 of 3", "| topic bills | LOST", "1. A record to bills", "A.pays");
+        assertThat(file("html")).containsSubsequence("<h1>", ">topic bills<", ">LOST (1)<", "topic bills, LOST", "B.bills", "A.pays");
         assertThat(file("json"))
                 .startsWith(
-                        "{\"replayed\":2,\"places\":[{\"place\":\"topic bills\",\"guarantee\":\"LOST\",\"test\":\"B.bills\"");
+                        "{\"replayed\":2,\"places\":[{\"place\":\"topic bills\",\"guarantee\":\"LOST\",\"test\":\"B.bills\"")
+.contains("\"kinds\":{\"crash\":\"LOST\",\"error\":\"exactly once\",");
+    }
+
+    @Test
+    void aMistakeOfTwoTestsStandsOnceAndAKindThatOneHasNotFinishedHasNoGuarantee() {
+        assertThat(closing(
+                        fork(),
+                        test("A.one", lost()),
+                        test("A.two", lost().with(Extent.NOT_BEGUN, FaultKind.ERROR))))
+                .containsOnlyOnce("A record to bills is lost")
+                .contains("1 test got only a part of the replays: A.two.")
+                .containsPattern("topic bills +LOST \\(1\\) +not finished +exactly once");
     }
 
     @Test
     void theResultsOfAnEarlierRunAreReplaced() throws IOException {
-        closing(fork(), test("A.bills", lost(burst(""), "a kill")));
+        closing(fork(), test("A.bills", lost()));
         Files.setLastModifiedTime(folder.resolve("replay.json"), FileTime.fromMillis(0));
 
-        assertThat(closing(fork(), test("A.bills", burst("", BILLS)))).contains("replayed 1 of 1");
+        assertThat(closing(fork(), test("A.bills", burst(BILLS)))).contains("replayed 1 of 1");
         assertThat(file("txt")).doesNotContain("LOST");
     }
 
     @Test
     void theResultsOfARunWhoseClockWasAheadAreReplaced() throws IOException {
-        closing(fork(), test("A.bills", lost(burst(""), "a kill")));
+        closing(fork(), test("A.bills", lost()));
         Files.setLastModifiedTime(
                 folder.resolve("replay.json"), FileTime.from(Instant.now().plusSeconds(3_600)));
 
-        assertThat(closing(fork(), test("A.bills", burst("", BILLS)))).contains("replayed 1 of 1");
+        assertThat(closing(fork(), test("A.bills", burst(BILLS)))).contains("replayed 1 of 1");
     }
 
     @ParameterizedTest
     @CsvSource({"'\"page\":\"', '\"page\":\"my reports'", "EXACTLY_ONCE, TWICE", "'{', ''"})
     void aDamagedFileIsReplaced(String part, String edited) throws IOException {
         RunReport report = fork();
-        report.add(test("A.one", burst("", BILLS)), Secrets.KNOWN);
+        report.add(test("A.one", burst(BILLS)), Secrets.KNOWN);
         Files.writeString(folder.resolve("replay.json"), file("json").replace(part, edited));
 
-        assertThat(closing(report, test("A.two", burst("", BILLS))))
+        assertThat(closing(report, test("A.two", burst(BILLS))))
                 .contains("replayed 2 of 2", "The report of the run");
         assertThat(file("json")).startsWith("{\"replayed\":2");
     }
@@ -172,23 +164,23 @@ class RunReportTest {
         RunReport report = fork();
         assertThat(closing(
                         report,
-                        test("A.one", burst("", BILLS)),
-                        test("A.two", unseen(burst("A.one"), BILLS, UnseenCauses.NO_FAULT))))
+                        test("A.one", burst(BILLS)),
+                        test("A.two", burst().leftTo("A.one").unseen(BILLS, UnseenCauses.NO_FAULT))))
                 .contains("replayed 1 of 2", "1 test only repeated the steps of another: A.two.");
         assertThat(console).noneMatch(text -> text.contains("NOT SEEN"));
 
-        BurstResult differs = unseen(unseen(burst("A.one"), BILLS, "it varies"), PAYMENT, UnseenCauses.NO_FAULT);
+        SampleBurst differs = burst().leftTo("A.one").unseen(BILLS, "it varies").unseen(PAYMENT, UnseenCauses.NO_FAULT);
         assertThat(closing(report, test("A.three", differs)))
-                .containsPattern("bills +NOT SEEN +A.three")
-                .containsPattern("payment +NOT SEEN +A.three");
+                .containsPattern("bills +NOT SEEN")
+                .containsPattern("payment +in another test");
     }
 
     @Test
     void aNoteStandsOnceAndNamesItsTestsUnlessItHoldsForAll() throws IOException {
-        BurstResult one = burst("", BILLS);
-        BurstResult two = burst("", BILLS);
-        one.guarantees().reliedOn().add("GET /a only reads");
-        two.guarantees().reliedOn().addAll(List.of("GET /a only reads", "GET /b only reads"));
+        SampleBurst one = burst(BILLS);
+        SampleBurst two = burst(BILLS);
+        one.guarantees.reliedOn().add("GET /a only reads");
+        two.guarantees.reliedOn().addAll(List.of("GET /a only reads", "GET /b only reads"));
         closing(fork(), test("A.one", one), test("A.two", two));
 
         assertThat(file("txt"))
@@ -197,53 +189,23 @@ class RunReportTest {
     }
 
     @Test
-    void aFindingNamesTheFirstKnownLineOfTheApplication() {
-        assertThat(ResultText.lines(
-                        test("A.one", lost(lost(burst(""), "a kill"), "an error", "Shop.pay(Shop.java:7)")), false))
-                .last()
-                .asString()
-                .endsWith("at an error, the application waited in: Shop.pay(Shop.java:7)");
-    }
-
-    @Test
-    void aLongCauseKeepsItsRemedy() {
-        assertThat(ResultText.lines(
-                        test("A.one", unseen(burst(""), BILLS, "word ".repeat(1_000) + ". Send less")), false))
-                .last()
-                .asString()
-                .endsWith(". Send less")
-                .hasSizeLessThan(1_000);
-    }
-
-    @Test
     void aDoubtIsShownAndFailsNoTestByDefault() {
-        BurstResult burst = burst("");
-        burst.guarantees().addDoubt(BILLS, "it comes late", "");
+        SampleBurst burst = burst();
+        burst.guarantees.addDoubt(BILLS, "it comes late", "");
 
         assertThat(ReplayJudgement.unmet(
-                        test("A.one", burst),
+                        test("A.one", burst).result(),
                         new TestReplayer.Demands(Set.of(), false, Set.of(), Set.of(), true),
                         false))
                 .isEmpty();
         assertThat(closing(fork(), test("A.one", burst))).contains("replayed 0 of 1", "NOT SEEN");
-        assertThat(console.get(0)).endsWith("this is a doubt, which fails only a test with @Replay(strict = true)");
-    }
-
-    @Test
-    void anIncompleteRunShowsItsDoubtsToo() {
-        BurstResult burst = burst("");
-        burst.guarantees().addDoubt(BILLS, "it comes late", "a kill");
-        burst.guarantees().addUnseen(BILLS, "only one fault was tried", "");
-
-        assertThat(ResultText.lines(test("A.one", burst), false))
-                .anyMatch(line -> line.endsWith("only one fault was tried"))
-                .anyMatch(line -> line.endsWith("it comes late"));
+        assertThat(console.get(0)).endsWith(ResultText.DOUBT);
     }
 
     @Test
     void noFileHasASecretAndNoNameBecomesMarkup() throws IOException {
         fork().add(
-                        test("A.one", burst("", new Target(Target.Kind.REQUESTS, "PUT /<b>|/made-up-9f3k2"))),
+                        test("A.one", burst(new Target(Target.Kind.REQUESTS, "PUT /<b>|/made-up-9f3k2"))),
                         new Secrets(Set.of("made-up-9f3k2")));
 
         assertThat(file("txt") + file("json") + file("md") + file("html") + console)
@@ -256,42 +218,20 @@ class RunReportTest {
     void theConsoleHasTheTableIfNoFileCanBeWritten() throws IOException {
         Path file = Files.createFile(folder.resolve("file"));
 
-        assertThat(closing(new RunReport(() -> Optional.of(file), console::add), test("A.one", burst("", BILLS))))
+        assertThat(closing(new RunReport(() -> Optional.of(file), console::add), test("A.one", burst(BILLS))))
                 .contains("replayed 1 of 1", "topic bills", "No report was written");
     }
 
     @Test
-    void aShellLeavesTheNameOfAFaultAsItIs() {
-        assertThat(ResultText.howToRepeat("A.one", "set a = $1, b = 'x')"))
-                .endsWith(" '-Dtidemark.replay.fault=set a = $1, b = '\\''x'\\'')'");
-    }
-
-    @Test
-    void progressNamesTheTestTheCountAndTheFaultWhileNothingHappens() throws InterruptedException {
+    void progressHasATotalAndAnEstimateWhileNothingHappens() throws InterruptedException {
         BlockingQueue<String> lines = new LinkedBlockingQueue<>();
-        try (ReplayProgress unused = new ReplayProgress(
-                "A.one", Duration.ofMillis(1), () -> List.of("without a fault", "a kill"), lines::add)) {
+        try (ReplayProgress progress = new ReplayProgress("A.one", Duration.ofMillis(1), lines::add)) {
             assertThat(lines.take()).isEqualTo("Tidemark replays A.one");
-            for (int i = 0; i < 2; i++) {
-                assertThat(lines.poll(1, TimeUnit.MINUTES)).isEqualTo("Tidemark replays A.one, 0 s: replay 2, a kill");
-            }
+            assertThat(lines.take()).isEqualTo("A.one, 0 s: replaying without a fault");
+            progress.onFault("crash after COMMIT", 27);
+            progress.onFault("crash before COMMIT", 26);
+            await("a line about the second fault").until(() -> lines.stream()
+                    .anyMatch(line -> line.matches("A.one, \\d+ s: fault 2 of 27, about \\d+ s left: crash before COMMIT")));
         }
-    }
-
-    @Test
-    void aPlaceThatWasWaivedAndIsNowComparedMayRepeatButNotLose() {
-        Demands waived = new Demands(Set.of(), false, Set.of("bills"), Set.of(), true);
-        BurstResult repeats = burst("", BILLS);
-        repeats.guarantees()
-                .findings()
-                .get(BILLS)
-                .add(new Finding(
-                        new Difference(BILLS, Guarantee.AT_LEAST_ONCE, Difference.Form.REPEATED, "twice"), "a kill"));
-
-        assertThat(ReplayJudgement.unmet(test("A.pays", repeats), waived, false))
-                .isEmpty();
-        assertThat(ReplayJudgement.unmet(test("A.pays", lost(repeats, "a kill")), waived, false))
-                .extracting(Finding::guarantee)
-                .containsExactly(Guarantee.LOST);
     }
 }

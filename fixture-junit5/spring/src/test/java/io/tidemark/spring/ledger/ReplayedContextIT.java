@@ -253,12 +253,9 @@ class ReplayedContextIT {
             assertThat(failure.getMessage())
                     .containsSubsequence(
                             "TwoBursts.charges: 1 record to orders",
-                            "table account  CHANGED after ",
-                            "balance is 60 instead of 30",
-                            "Relied on: the test itself has changed table tariff",
                             "TwoBursts.charges: 1 record to orders",
-                            "table account  CHANGED after ",
-                            "balance is 230 instead of 130")
+                            "table account CHANGED: balance is 60 instead of 30",
+                            "Relied on: the test itself has changed table tariff")
                     .doesNotContain("NOT SEEN", "not replayed");
             assertThat(failure.getSuppressed()).noneMatch(AssertionError.class::isInstance);
         });

@@ -56,7 +56,7 @@ class ReplayedWaitsIT {
                     .failed()
                     .stream()
                     .flatMap(event -> event.getRequiredPayload(TestExecutionResult.class).getThrowable().stream())
-                    .map(Throwable::getMessage)
+                    .map(failure -> failure.getMessage().replaceAll("\n {7}", " "))
                     .collect(Collectors.joining());
         } finally {
             System.clearProperty("tidemark.replay." + setting);
@@ -117,7 +117,7 @@ class ReplayedWaitsIT {
     @Test
     void recordThatTheNextOneCommitsPastIsLost() {
         assertThat(failureOf(Drops.class, "fault", "an error of"))
-                .contains("table payment  LOST after an error of", "the next record commits past it");
+                .contains("table payment LOST: ", "the next record commits past it");
     }
 
     @Test
@@ -168,7 +168,7 @@ class ReplayedWaitsIT {
         RetryingElsewhere.retries = pool;
         try {
             assertThat(failureOf(StaticPool.class, "fault", "an outage"))
-                    .contains("table payment  LOST after an outage")
+                    .contains("table payment LOST: ")
                     .doesNotContain("the next record commits past it");
         } finally {
             pool.shutdownNow();

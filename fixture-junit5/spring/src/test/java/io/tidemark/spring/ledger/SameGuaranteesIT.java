@@ -1,5 +1,6 @@
 package io.tidemark.spring.ledger;
 
+import io.tidemark.requests.FaultKind;
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static io.tidemark.chaos.judge.exact.Guarantee.AT_LEAST_ONCE;
 import static io.tidemark.chaos.judge.exact.Guarantee.CHANGED;
@@ -161,7 +162,7 @@ class SameGuaranteesIT {
                 .allSatisfy(
                         run -> assertThat(run.text())
                                 .containsPattern(
-                                        "topic bills +NOT SEEN .*In table outbox, sent is FALSE .*a lock or a timer may still release it"));
+                                        "topic bills NOT SEEN: .*In table outbox, sent is FALSE .*a lock or a timer may still release it"));
     }
 
     @SpringBootTest(classes = Shops.DoubledBalance.class)
@@ -201,14 +202,21 @@ class SameGuaranteesIT {
         return runs;
     }
 
-    /** Compares the trials that both runs have. A busy machine can add some, as for an application that buffers. */
+    /**
+     * Checks that the trials of each kind have come in the opposite order. It compares those that both runs have, because a busy machine
+     * can add some, as for an application that buffers.
+     */
     private static void assertOppositeOrders(List<String> usual, List<String> reversed) {
-        List<String> backwards = new ArrayList<>(reversed);
-        backwards.retainAll(usual);
-        Collections.reverse(backwards);
-        assertThat(backwards)
-                .as("the trials of the second run, from its last")
-                .hasSizeGreaterThan(10)
-                .isEqualTo(usual.stream().filter(backwards::contains).toList());
+        List<String> first = usual.stream().filter(reversed::contains).toList();
+        List<String> second = new ArrayList<>(reversed);
+        second.retainAll(usual);
+        int kinds = 0;
+        for (int from = 0; from < second.size(); kinds++) {
+            int to = Math.max(from, first.indexOf(second.get(from))) + 1;
+            Collections.reverse(second.subList(from, to));
+            from = to;
+        }
+        assertThat(second).hasSizeGreaterThan(10).isEqualTo(first);
+        assertThat(kinds).isLessThanOrEqualTo(FaultKind.values().length);
     }
 }

@@ -108,7 +108,8 @@ record ShopReplay(
                 .toList();
     }
 
+    /** Returns the result with each sentence of an entry on one line. */
     String text() {
-        return String.join("\n", lines);
+        return String.join("\n", lines).replaceAll("\n {7}", " ");
     }
 }

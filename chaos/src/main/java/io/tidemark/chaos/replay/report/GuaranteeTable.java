@@ -1,0 +1,58 @@
+package io.tidemark.chaos.replay.report;
+
+import io.tidemark.chaos.judge.exact.Target;
+import io.tidemark.requests.FaultKind;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The result of each place under each kind of fault, for one test or for a run.
+ *
+ * @param entries the mistakes, to whose numbers the cells refer
+ */
+record GuaranteeTable(Map<Target, List<Cell>> places, List<ResultEntry> entries) {
+    static final List<String> COLUMNS = Stream.concat(
+                    Stream.of("place"), Stream.of(FaultKind.values()).map(FaultKind::text))
+            .toList();
+
+    static GuaranteeTable of(List<TestSummary.Row> rows, List<ResultEntry> entries) {
+        Map<Target, List<Cell>> places = new TreeMap<>();
+        rows.forEach(row -> places.merge(row.place(), row.cells(), (some, more) -> IntStream.range(0, some.size())
+                .mapToObj(i -> some.get(i).with(more.get(i)))
+                .toList()));
+        return new GuaranteeTable(places, entries);
+    }
+
+    /** Leaves out the places whose faults another test has had. */
+    static GuaranteeTable ofOneTest(List<TestSummary.Row> rows, List<ResultEntry> entries) {
+        return of(rows.stream().filter(row -> !row.isLeftToOthers()).toList(), entries);
+    }
+
+    Cell cell(Target place, FaultKind kind) {
+        return places.getOrDefault(place, List.of()).get(kind.ordinal());
+    }
+
+    /** Returns for example {@code LOST (1)}, with the number of the first entry that explains it. */
+    String text(Target place, FaultKind kind) {
+        Cell cell = cell(place, kind);
+        return cell.text()
+                + IntStream.range(0, entries.size())
+                        .filter(i -> cell.result().isPresent() && entries.get(i).shows(place, kind, cell.worst()))
+                        .mapToObj(i -> " (" + (i + 1) + ")")
+                        .findFirst()
+                        .orElse("");
+    }
+
+    /** Returns the texts of the heading and of each row; nothing if there is no place. */
+    List<List<String>> texts() {
+        Stream<List<String>> rows = places.keySet().stream().map(place -> Stream.concat(
+                        Stream.of(place.toString()), Stream.of(FaultKind.values()).map(kind -> text(place, kind)))
+                .toList());
+        return places.isEmpty()
+                ? List.of()
+                : Stream.concat(Stream.of(COLUMNS), rows).toList();
+    }
+}
