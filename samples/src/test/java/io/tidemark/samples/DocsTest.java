@@ -44,6 +44,7 @@ class DocsTest {
     private static final List<Path> QUOTED = List.of(
             Path.of("src/test/java/io/tidemark/samples/DemoIT.java"),
             Path.of("src/test/java/io/tidemark/samples/DocsFeaturesIT.java"),
+            Path.of("src/test/java/io/tidemark/samples/DocsRecordsIT.java"),
             Path.of("src/test/java/io/tidemark/samples/CloudNetworkIT.java"),
             ROOT.resolve("fixture-core/containers/src/test/java/io/tidemark/containers/ContainerBackendIT.java"));
 

@@ -4,6 +4,7 @@ package io.tidemark.samples;
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 
 import io.tidemark.Cluster;
+import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.chaos.Chaos;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
@@ -14,10 +15,10 @@ import org.junit.jupiter.api.Test;
 @KafkaCluster(brokers = 3, topics = @Topic(name = "orders", config = "min.insync.replicas=2"))
 class OrdersTest {
     @Test
-    void acknowledgedOrdersStayReadable(Cluster cluster, Chaos chaos, Producer<String, String> producer)
+    void orderSurvivesAnErrorAndACrash(Cluster cluster, Chaos chaos, Producer<String, String> producer)
             throws Exception {
-        producer.send(new ProducerRecord<>("orders", 0, "order-3", "{\"amt\":30}"))
-                .get();
+        chaos.requests().on("PRODUCE").topic("orders").once().answer(ErrorCode.NOT_ENOUGH_REPLICAS);
+        producer.send(new ProducerRecord<>("orders", "order-1", "placed")).get(); // the producer retries
 
         chaos.kill(cluster.partition("orders", 0).leader());
 
@@ -26,6 +27,7 @@ class OrdersTest {
                 .hasHighWatermark(1)
                 .hasLeaderEpoch(1)
                 .hasIsr(2, 3);
+        assertThat(cluster.topic("orders")).hasValuesOfKey("order-1", "placed"); // not lost, and not repeated
     }
 }
 // docs: end

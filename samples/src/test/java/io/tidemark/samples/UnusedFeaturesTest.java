@@ -1,14 +1,20 @@
 package io.tidemark.samples;
 
+import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
+import io.tidemark.chaos.Chaos;
+import io.tidemark.junit5.KafkaCluster;
+import io.tidemark.junit5.Topic;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +33,25 @@ class UnusedFeaturesTest {
     private static List<String> classes;
     private static List<String> threads;
 
-    /** Runs {@link OrdersTest}, and prints the names of the new threads that run at the end of its method. */
+    /** Writes a record and kills its leader. It injects no fault of a request, and does not read the topic. */
+    @KafkaCluster(brokers = 3, topics = @Topic(name = "orders", config = "min.insync.replicas=2"))
+    static class LeaderIsKilled {
+        @Test
+        void anotherBrokerTakesOver(Cluster cluster, Chaos chaos, Producer<String, String> producer) throws Exception {
+            producer.send(new ProducerRecord<>("orders", 0, "order-3", "{\"amt\":30}"))
+                    .get();
+
+            chaos.kill(cluster.partition("orders", 0).leader());
+
+            assertThat(cluster.partition("orders", 0))
+                    .eventually()
+                    .hasHighWatermark(1)
+                    .hasLeaderEpoch(1)
+                    .hasIsr(2, 3);
+        }
+    }
+
+    /** Runs {@link LeaderIsKilled}, and prints the names of the new threads that run at the end of its method. */
     static final class PlainTest {
         private PlainTest() {}
 
@@ -47,7 +71,7 @@ class UnusedFeaturesTest {
             LauncherFactory.create()
                     .execute(
                             LauncherDiscoveryRequestBuilder.request()
-                                    .selectors(DiscoverySelectors.selectClass(OrdersTest.class))
+                                    .selectors(DiscoverySelectors.selectClass(LeaderIsKilled.class))
                                     .build(),
                             summary,
                             printThreads);

@@ -13,7 +13,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 
 /** Tests that each order is billed once, even if a broker is killed. */
 // docs: spring
-@SpringBootTest
+@SpringBootTest(properties = "spring.kafka.consumer.auto-offset-reset=earliest")
 @KafkaCluster(
         brokers = 3,
         topics = {@Topic(name = "orders"), @Topic(name = "bills")})

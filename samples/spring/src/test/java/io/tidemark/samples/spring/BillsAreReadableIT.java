@@ -11,7 +11,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.kafka.core.KafkaTemplate;
 
 /** Declares the same cluster as {@link BillingApplicationIT}, so both classes share one application and one cluster. */
-@SpringBootTest
+@SpringBootTest(properties = "spring.kafka.consumer.auto-offset-reset=earliest")
 @KafkaCluster(
         brokers = 3,
         topics = {@Topic(name = "orders"), @Topic(name = "bills")})
