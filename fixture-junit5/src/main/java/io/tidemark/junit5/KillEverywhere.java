@@ -38,6 +38,14 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * had passed, unless a transaction has a timeout above 60 seconds.
  * Requests to a database count too, if the application got its URL from {@code Pipeline.Instance.jdbcUrl}.
  *
+ * <p>To check a database, empty its tables at the start of the test, because the test runs many times. Before you read them, wait for
+ * the offset commit with {@code cluster.group(id).awaitCommitted}. Otherwise the test may pass before a row is written for the second
+ * time. In a secured cluster, give the application the login from {@code cluster.clientConfig()} too.
+ *
+ * <p>The test fails if no fault could be injected. It also fails if an application in the JVM of the test writes nothing through the
+ * proxy, because it could then go on writing after a kill. An application that only rebuilds an in-memory view from the topic at each
+ * start is exempt. If the application has two producers and only one of them uses the proxy, the other one is not noticed.
+ *
  * <p>Each run has its own instance of the test class and its own clusters, also those that are declared on the class.
  * With {@link KafkaCluster#shared()} a cluster is reset instead of started again, which is faster.
  */
@@ -58,13 +66,19 @@ public @interface KillEverywhere {
 
     /**
      * The faults to try at each request. All but {@link ClientFault#KILL} need a {@link #client()}. The test fails if
-     * none of them could be injected.
+     * none of them could be injected. The faults that change the input of a verdict do not work here.
+     *
+     * <p>The assertions of the test must wait for longer than a fault lasts. If a fault stops the application, it is started again only
+     * if it is a process, or if its {@code Pipeline.hasEnded} returns true.
      */
     ClientFault[] faults() default ClientFault.KILL;
 
     /**
      * Topics that must have the same records at the end of each run, none lost and none repeated. By default only the
      * test itself has to pass, which may be before the restarted application repeats something.
+     *
+     * <p>Each run is compared with the first one, so do not name a topic whose records may repeat, or contain a time or a random number.
+     * If the topic is expected to stay empty, declare it with {@link Topic}.
      */
     String[] sameRecords() default {};
 

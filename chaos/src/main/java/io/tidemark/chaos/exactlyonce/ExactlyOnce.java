@@ -412,7 +412,11 @@ public final class ExactlyOnce {
 
     /**
      * Sets the expected outputs of an application that filters, or writes several outputs for one input record. Each
-     * output must contain the number of its input record.
+     * output must contain the number of its input record. Here, every third input has an output:
+     *
+     * <pre>{@code
+     * .outputs(number -> number % 3 == 0 ? List.of(number + " thanks") : List.of())
+     * }</pre>
      *
      * @param expected returns the values or rows for a number, as text; none if the record is filtered out
      */
@@ -427,7 +431,12 @@ public final class ExactlyOnce {
     }
 
     /**
-     * Sets the expected result of an aggregation: the last value of each key in the output topic, compared as text.
+     * Sets the expected result of an aggregation: the last value of each key in the output topic, compared as text. This
+     * call expects the number of orders for each key:
+     *
+     * <pre>{@code
+     * .finalValues(orders -> orders.stream().collect(Collectors.toMap(ExactlyOnce.Input::key, order -> 1, Integer::sum)))
+     * }</pre>
      *
      * @param expected returns the values by key for the input so far, and is called repeatedly. Other keys are ignored,
      *     except that a key which it drops at a tombstone must not keep its value
@@ -698,7 +707,8 @@ public final class ExactlyOnce {
      * Sets the timeout of each wait, for example for outputs or for the end of an instance; 60 seconds by default.
      *
      * <p>The wait for a missing output ends early if the output must be in order, and a later record with the same key
-     * has come out. If it is only likely that the output will not come, the test prints a hint and goes on waiting.
+     * has come out. If it is only likely that the output will not come, the test prints a hint and goes on waiting. The wait
+     * begins again with each output, so a slow application only makes the verdict longer.
      */
     public ExactlyOnce patience(Duration patience) {
         this.patience = patience;
@@ -719,6 +729,14 @@ public final class ExactlyOnce {
 
     /**
      * Adds the next application of a chain. The last one writes the output. Instances are numbered through the chain.
+     * Here, {@code billing} reads {@code orders} and writes {@code bills}, and {@code mailing} reads these and writes {@code letters}:
+     *
+     * <pre>{@code
+     * .from("orders")
+     * .pipeline(1, billing)
+     * .then("bills", "mailing", 1, mailing)
+     * .to("letters")
+     * }</pre>
      *
      * @param topic the topic that the previous application writes and this one reads
      */
@@ -757,6 +775,8 @@ public final class ExactlyOnce {
      * <p>An open question gets an assumed answer, and stands in the headline of the report. With the setting
      * {@code tidemark.verdict.strict=true}, the run is that of {@link #verify}, and an open question makes the conclusion
      * {@code SHOWN_NOTHING}.
+     *
+     * <p>Prefer {@link #verify}, which checks more. The numbers of the inputs begin with six digits here, and with eight there.
      *
      * <p>The verdict holds only if the output is written through the proxy. For a topic, the test compares the number
      * of records that have passed the proxy with the number in the topic. For a sink, it lets the requests through one

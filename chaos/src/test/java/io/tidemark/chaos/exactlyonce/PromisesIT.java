@@ -69,12 +69,10 @@ class PromisesIT {
 
     @Test
     void filterAndSeveralOutputsHoldWithSeveralTopics() throws Exception {
-        // docs: exactly-once-outputs
         test.from("orders", "returns")
                 .to("bills", "letters")
                 .outputs("bills", number -> List.of(number + " net", number + " tax"))
                 .outputs("letters", number -> number % 3 == 0 ? List.of(number + " thanks") : List.of());
-        // docs: end
         Body splitting = transforming((order, producer) -> {
             producer.send(new ProducerRecord<>("bills", order.key(), order.value() + " net"));
             producer.send(new ProducerRecord<>("bills", order.key(), order.value() + " tax"));
@@ -90,10 +88,8 @@ class PromisesIT {
 
     @Test
     void countThatIsNotRolledBackHasAWrongValue() throws Exception {
-        // docs: exactly-once-final-values
         test.finalValues(
                 orders -> orders.stream().collect(Collectors.toMap(ExactlyOnce.Input::key, order -> 1, Integer::sum)));
-        // docs: end
         Map<String, Integer> counts = new ConcurrentHashMap<>();
         Body counting = transforming((order, producer) -> producer.send(
                 new ProducerRecord<>("bills", order.key(), "" + counts.merge(order.key(), 1, Integer::sum))));
@@ -110,12 +106,10 @@ class PromisesIT {
     void eachApplicationOfAChainIsKilled() throws Exception {
         Pipeline.Factory billing = running(RightPipelines.plainTransactionalLoop());
         Pipeline.Factory mailing = running(RightPipelines.plainTransactionalLoop());
-        // docs: exactly-once-chain
         test.from("orders")
                 .pipeline(1, billing)
                 .then("bills", "mailing", 1, mailing)
                 .to("letters");
-        // docs: end
 
         assertThat(test.withoutDisturbances().verdict().assertHolds().report())
                 .contains("instance 0 killed after END_TXN", "instance 1 killed after END_TXN");

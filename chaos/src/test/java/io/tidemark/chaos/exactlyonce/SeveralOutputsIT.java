@@ -53,10 +53,8 @@ class SeveralOutputsIT extends Bookshop {
 
     @Test
     void ownPromiseOfTheTopicMayAllowIt() throws Exception {
-        // docs: several-outputs
         test.expect(ExpectedOutput.inSink("ledger", this::ledger))
                 .expect(ExpectedOutput.inTopic("bills").atLeastOnce());
-        // docs: end
         test.onlyTrial(KILL);
 
         assertThat(verdict(bookingAndSending).assertHolds().report()).doesNotContain("in addition to a sink");
