@@ -41,7 +41,7 @@ test('a loss begins with its cause and its cure, and then shows the way of the r
 
   const tops = [];
   for (const [selector, text] of [['.what', 'LOST'], ['li', 'usual cure'], ['.delivered', 'orders-0'], ['.box.fault', 'an error of'],
-    ['.committed', 'OFFSET_COMMIT'], ['.harmed', 'harmed']]) tops.push(await topOf(selector, text));
+    ['.committed', 'offset commit'], ['.harmed', 'harmed']]) tops.push(await topOf(selector, text));
   assert.deepEqual(tops, tops.toSorted((a, b) => a - b));
   assert.ok(tops[4] < FIRST_SCREEN);
 });

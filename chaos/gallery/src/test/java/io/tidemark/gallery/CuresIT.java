@@ -152,8 +152,11 @@ class CuresIT {
     void findingGoesWithItsCure(Cure cure) throws Exception {
         assertThatThrownBy(() -> judge(cure, patientOf(cure), false).assertHolds())
                 .as("%s", cure)
-                .hasMessageContaining("usual cure: "
-                        + cure.text("bills", patientOf(cure).application() instanceof Application.SpringBoot));
+                .message()
+                // The failure of verify() breaks long lines, and begins each sentence with a capital.
+                .satisfies(message -> assertThat(message.replaceAll("\\s+", " "))
+                        .containsIgnoringCase("usual cure: "
+                                + cure.text("bills", patientOf(cure).application() instanceof Application.SpringBoot)));
 
         ExactlyOnceVerdict cured = judge(cure, patientOf(cure), true);
         // With a long timeout, the only trial of that test is impossible.

@@ -34,6 +34,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -761,7 +762,8 @@ public final class ExactlyOnce {
      * <p>It goes on after a finding, and reports each cause once. The trials that failed in the last run come first. What the
      * application prints goes to files beside the page of the verdict.
      *
-     * @throws AssertionError with the report, which has the line to paste for each question
+     * @throws AssertionError with each cause, the line to paste for each question, and the address of the page. If no page is
+     *     written, the whole report follows
      * @throws Exception as {@link #verdict} does
      */
     public ExactlyOnceVerdict verify() throws Exception {
@@ -832,7 +834,8 @@ public final class ExactlyOnce {
             if (script != null) {
                 script.play(new ExactlyOnceRun(cluster, run));
             }
-            return ExactlyOnceVerdict.of(run.finish(ReportFiles.currentTest()));
+            VerdictRun.Result result = run.finish(ReportFiles.currentTest());
+            return ExactlyOnceVerdict.of(result.report(), isStrict ? Optional.of(result.shown()) : Optional.empty());
         }
     }
 

@@ -3,6 +3,7 @@ package io.tidemark.chaos.exactlyonce;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.engine.report.Redaction;
+import io.tidemark.chaos.engine.report.ReportFailure;
 import io.tidemark.chaos.engine.report.ReportLines;
 import io.tidemark.chaos.engine.report.ReportText;
 import io.tidemark.chaos.exactlyonce.Finding.Kind;
@@ -47,12 +48,17 @@ public record ExactlyOnceVerdict(
     }
 
     static ExactlyOnceVerdict of(Report result) {
+        return of(result, Optional.empty());
+    }
+
+    /** @param brief the result as a short failure shows it; empty if the failure has the whole report */
+    static ExactlyOnceVerdict of(Report result, Optional<Report> brief) {
         return new ExactlyOnceVerdict(
                 ReportLines.summaryOf(result),
                 result.kills(),
                 result.killsAtWork(),
                 findingsOf(result.violations()),
-                new ReportLines(ReportText.unknown(result), result));
+                new ReportLines(ReportText.unknown(result), result, brief));
     }
 
     private static List<Finding> findingsOf(List<Violation> violations) {
@@ -114,17 +120,18 @@ public record ExactlyOnceVerdict(
      * the writes of its output, or if the run had to end early, because then an application that loses records in a crash
      * would pass too. Unknown outcomes are not failures.
      *
-     * @throws AssertionError if the conclusion is BROKEN or SHOWN_NOTHING; the message contains {@link #report()}. After findings of
-     *     {@link ExactlyOnce#verify}, it has their causes and leaves the rest to the page
+     * @throws AssertionError if the conclusion is BROKEN or SHOWN_NOTHING; the message contains {@link #report()}. After a run as that of
+     *     {@link ExactlyOnce#verify}, it has each cause and each question in a few lines, and leaves the rest to the page, if there is one
      */
     public ExactlyOnceVerdict assertHolds() {
+        // A test may have copied the verdict with other findings or kills.
+        Optional<Report> brief = ReportLines.briefOf(unknown)
+                .filter(report -> !report.passes() && equals(of(ReportLines.reportOf(unknown))));
+        if (brief.isPresent()) {
+            throw new AssertionError(ReportFailure.message(brief.get(), this::report));
+        }
         if (conclusion() == Conclusion.BROKEN) {
-            throw new AssertionError("\nExpecting each record to be processed as promised, but:\n\n"
-                    + byCause()
-                            .filter(report -> !report.page().isEmpty())
-                            .map(report -> Redaction.inMessage(
-                                    head(false).toString().stripTrailing() + ReportText.besideFindings(report)))
-                            .orElseGet(this::report));
+            throw new AssertionError("\nExpecting each record to be processed as promised, but:\n\n" + report());
         }
         if (conclusion() == Conclusion.SHOWN_NOTHING && !questions().isEmpty()) {
             throw new AssertionError(
@@ -155,7 +162,7 @@ public record ExactlyOnceVerdict(
         return this;
     }
 
-    private StringBuilder head(boolean hasDetails) {
+    private StringBuilder head() {
         StringBuilder text = new StringBuilder(conclusion().toString())
                 .append(": ")
                 .append(summary.lines().findFirst().orElse(""))
@@ -171,13 +178,13 @@ public record ExactlyOnceVerdict(
         for (int i = 0; i < mistakes.size(); i++) {
             text.append("\n  Cause " + (i + 1) + " of " + mistakes.size() + ", "
                     + mistakes.get(i).extent() + "\n");
-            append(text, mistakes.get(i), hasDetails);
+            append(text, mistakes.get(i));
         }
         return text;
     }
 
     /** Shows each kind of damage as the first trial with it has left it. */
-    private static void append(StringBuilder text, Mistake mistake, boolean hasDetails) {
+    private static void append(StringBuilder text, Mistake mistake) {
         Set<String> said = new HashSet<>();
         for (Violation example : mistake.examples()) {
             List<Finding> alike = new ArrayList<>(findingsOf(mistake.violations().stream()
@@ -191,18 +198,14 @@ public record ExactlyOnceVerdict(
                             example.number(),
                             example.key(),
                             example.evidence().stream()
-                                    .filter(line -> !said.contains(line)
-                                            && (hasDetails || !example.details().contains(line)))
+                                    .filter(line -> !said.contains(line))
                                     .toList()));
             said.addAll(example.cause().lines());
             append(text, alike, 1);
         }
         List<String> others = mistake.trials().stream().skip(1).toList();
-        int shown = hasDetails ? others.size() : Math.min(others.size(), MOST_OF_A_KIND);
-        if (shown > 0) {
-            text.append("  also after: ")
-                    .append(String.join("; ", others.subList(0, shown)))
-                    .append(shown < others.size() ? "; and " + (others.size() - shown) + " more\n" : "\n");
+        if (!others.isEmpty()) {
+            text.append("  also after: ").append(String.join("; ", others)).append('\n');
         }
     }
 
@@ -211,7 +214,7 @@ public record ExactlyOnceVerdict(
      * {@link ExactlyOnce#verify}, it has each cause once, with its trials.
      */
     public String report() {
-        StringBuilder text = head(true);
+        StringBuilder text = head();
         if (!unknown.isEmpty()) {
             text.append("  unknown (").append(unknown.size()).append(")\n");
             unknown.stream()

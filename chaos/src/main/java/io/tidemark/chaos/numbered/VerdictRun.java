@@ -8,6 +8,7 @@ import io.tidemark.chaos.engine.instances.LoggedExceptions;
 import io.tidemark.chaos.engine.instances.SupervisedWaits;
 import io.tidemark.chaos.engine.report.Progress;
 import io.tidemark.chaos.engine.report.RunOutput;
+import io.tidemark.chaos.engine.report.ShortSteps;
 import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.engine.traffic.WorkFilter;
 import io.tidemark.chaos.gateway.Gateways;
@@ -67,6 +68,13 @@ public final class VerdictRun implements AutoCloseable {
     private final Set<Integer> killedBrokers = new TreeSet<>();
     private boolean isNoticedLate;
     private Optional<Report> published = Optional.empty();
+
+    /**
+     * The result of a run.
+     *
+     * @param shown the same with the short names of the steps, as the console and the page have it
+     */
+    public record Result(Report report, Report shown) {}
 
     public VerdictRun(Description test) {
         this.test = test;
@@ -211,7 +219,7 @@ public final class VerdictRun implements AutoCloseable {
         }
     }
 
-    /** While the script waits, it starts no instance that could resume a transaction. */
+    /** Waits for a condition, and meanwhile aborts the transactions of killed instances: a waiting script starts none that could resume them. */
     private boolean awaitInScript(BooleanSupplier condition) {
         Deadline resumption = Deadline.after(OpenTransactions.RESUMPTION);
         boolean holds = waits.until(test.patience(), () -> {
@@ -248,7 +256,7 @@ public final class VerdictRun implements AutoCloseable {
      *
      * @param testName the class and the method of the test
      */
-    public Report finish(String testName) {
+    public Result finish(String testName) {
         if (test.hasScript() && (input.sent() > 0 || instances.kills() > 0 || events.hasFaultOfCluster())) {
             run.beginFaults();
         }
@@ -273,7 +281,7 @@ public final class VerdictRun implements AutoCloseable {
             input.send(test.records());
         }
         if (!resumption.awaitEnd(isComplete)) {
-            // Stopping the application ends them.
+            // Notes the open transactions now, because stopping the application ends them.
             LongTransactions.in(cluster, test.writtenTopics(), test.patience().dividedBy(2))
                     .forEach(open -> run.coverage.suspect("an open transaction hid its own and all later records from"
                             + " read_committed consumers (" + open + "). Its producer has to commit or abort it"));
@@ -294,8 +302,10 @@ public final class VerdictRun implements AutoCloseable {
                         events.all(),
                         resumption,
                         () -> limits.report(described, application.cycles()));
-        published = Optional.of(output.publish(testName, report));
-        return published.get();
+        Report shown =
+                output.publish(testName, ShortSteps.of(application.cycles()).in(report));
+        published = Optional.of(shown);
+        return new Result(report.withPage(shown.page()), shown);
     }
 
     /** Returns false if the trials have ended because output stays missing. */
@@ -339,7 +349,8 @@ public final class VerdictRun implements AutoCloseable {
     /** Kills the instances that are still running, and restarts the brokers that this run has killed. */
     @Override
     public void close() {
-        // The brokers come before the gateways, which need the coordinators to end the sessions of the instances.
+        // Restarts the brokers before it closes the gateways, which need the coordinators to end the sessions of the
+        // instances.
         try (output;
                 logged;
                 fates;

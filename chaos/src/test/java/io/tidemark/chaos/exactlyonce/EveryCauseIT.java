@@ -79,8 +79,9 @@ class EveryCauseIT extends Bookshop {
         Cause skip = assertRepeatAndSkip(verdict);
         assertThatThrownBy(verdict::assertHolds)
                 .message()
-                .containsSubsequence("Cause 1 of 2", "of key 7", "also after:", "Cause 2 of 2", "page: ")
-                .satisfies(message -> assertThat(message.lines()).hasSizeLessThan(40));
+                .containsSubsequence("2 causes", "1. DUPLICATED", "of key 7", "show this cause", "\n2. ", "file:")
+                .contains("got an error for INSERT payment")
+                .satisfies(message -> assertThat(message.lines()).hasSizeLessThan(25));
         Path page = verdict.page().orElseThrow();
         Matcher link = Pattern.compile(Pattern.quote(skip.trial()) + " <a class=\"log\" href=\"([^\"]+)")
                 .matcher(Files.readString(page));

@@ -78,7 +78,7 @@ class VerdictPagesIT extends Bookshop {
                 .containsSubsequence(
                         "DUPLICATED: record",
                         "delivered: orders-0",
-                        "the fault: a kill after PRODUCE to bills",
+                        "the fault: a kill after send to bills",
                         "is killed",
                         "delivered again",
                         "is past the record");

@@ -17,8 +17,12 @@ import java.util.regex.Pattern;
 
 /** Hides secrets in every text of a report. */
 public record Redaction(UnaryOperator<String> hide) {
-    /** Users paste these calls. The name of a trial has no values, but may have SQL such as {@code token = lower(?)}. */
-    private static final Pattern REPEAT = Pattern.compile("\\.(?:onlyTrial|trialsBetween|allowing)\\(\".*+");
+    /**
+     * Matches a call that users paste, to the end of its line. Nothing in it is hidden: the name of a trial has no values, but may
+     * have SQL such as {@code token = lower(?)}.
+     */
+    private static final Pattern REPEAT =
+            Pattern.compile("(?:\\.seed\\(-?\\d+L\\))?\\.(?:onlyTrial|trialsBetween|allowing)\\(\".*+");
 
     /** Hides the secrets in the message of a verdict, whose components stay as they are. */
     public static String inMessage(String text) {
@@ -35,6 +39,12 @@ public record Redaction(UnaryOperator<String> hide) {
 
     static boolean hasCall(String line) {
         return REPEAT.matcher(line).find();
+    }
+
+    /** Returns the index at which a call to paste begins; the length of the line if it has none. */
+    static int startOfCall(String line) {
+        Matcher call = REPEAT.matcher(line);
+        return call.find() ? call.start() : line.length();
     }
 
     /** Returns a report as files show it: without secrets, and with an escape for each byte that is no text. */

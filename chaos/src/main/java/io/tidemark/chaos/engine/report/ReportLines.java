@@ -24,8 +24,15 @@ public final class ReportLines extends AbstractList<String> {
 
     private final List<String> lines;
     private final Report report;
+    private final Optional<Report> brief;
 
     public ReportLines(List<String> lines, Report report) {
+        this(lines, report, Optional.empty());
+    }
+
+    /** @param brief the report as a short failure shows it; empty if the failure has the whole report */
+    public ReportLines(List<String> lines, Report report, Optional<Report> brief) {
+        this.brief = brief;
         this.lines = List.copyOf(lines);
         this.report = report;
     }
@@ -49,6 +56,11 @@ public final class ReportLines extends AbstractList<String> {
             }
         }
         return coverage.report("", 0, 0, List.of());
+    }
+
+    /** Returns the report as a short failure shows it; nothing for plain lines. */
+    public static Optional<Report> briefOf(List<String> lines) {
+        return lines instanceof ReportLines known ? known.brief : Optional.empty();
     }
 
     /** Returns the summary of a verdict. It has the heading "tried" only if a trial has disturbed the application. */

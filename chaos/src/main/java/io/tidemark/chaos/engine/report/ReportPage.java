@@ -155,7 +155,8 @@ public final class ReportPage {
                                 .toList()))
                 .append(
                         logs.containsKey(cause.trial()) && said.add(cause.trial())
-                                ? withLogs(List.of(cause.trial()))
+                                ? "<ul><li>The application has printed something in this trial:"
+                                        + TrialTable.link(logs, cause.trial()) + "</li></ul>\n"
                                 : "")
                 .append("</div>\n")
                 .append(exhibit(violation.exhibit()));
@@ -168,7 +169,7 @@ public final class ReportPage {
             out.append(Html.folded(heading, way(violation.way())));
         }
         if (!violation.details().isEmpty()) {
-            out.append(Html.folded("Offsets, commits and events", list("", violation.details())));
+            out.append(Html.folded("Statements, offsets, commits and events", list("", violation.details())));
         }
     }
 

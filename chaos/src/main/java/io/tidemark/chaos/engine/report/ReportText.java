@@ -19,8 +19,6 @@ import java.util.stream.Stream;
 
 /** Writes parts of a report as text. */
 public final class ReportText {
-    private static final int MOST_SUSPICIONS = 4;
-
     private ReportText() {}
 
     /** Returns the title, and what was tried and what was not. */
@@ -38,13 +36,6 @@ public final class ReportText {
                 + section("not tried", byReason(report.gaps(Gap.Kind.NOT_TRIED)).stream())
                 + section("not checked", byReason(report.gaps(Gap.Kind.NOT_CHECKED)).stream())
                 + (report.page().isEmpty() ? "" : "\n  page: " + report.page());
-    }
-
-    /** Returns what a reader needs beside the findings. The page has the rest. */
-    public static String besideFindings(Report report) {
-        return earlyEnd(report).map(line -> "\n  " + line).orElse("")
-                + section("suspected", report.suspicions().stream().limit(MOST_SUSPICIONS)) + questions(report)
-                + "\n  page: " + report.page();
     }
 
     private static String questions(Report report) {
@@ -105,17 +96,27 @@ public final class ReportText {
         return violation.damage() + ": " + subject + violation.what().replaceFirst("(; it is only here)?:$", "");
     }
 
-    /** Returns why a verdict without findings does not hold; nothing if it does. */
+    /** Returns why a verdict without findings does not hold, apart from its open questions; nothing if it does. */
+    static List<String> reasons(Report report) {
+        List<Gap> gaps = report.gaps(Gap.Kind.NOT_SHOWN);
+        if (report.conclusion() == Conclusion.SHOWN_NOTHING && gaps.isEmpty()) {
+            return List.of("no fault was injected while the application was processing records."
+                    + " Connect its clients to instance.bootstrapServers(), and leave"
+                    + " kills(n) and the choice of faults at their defaults");
+        }
+        String ofQuestions = Question.countOf(report.questions().size());
+        return gaps.stream()
+                .filter(gap -> !gap.what().equals(ofQuestions))
+                .map(Gap::why)
+                .toList();
+    }
+
+    /** Returns why a verdict without findings does not hold, and the outcomes that are unknown. */
     static List<String> whyNotShown(Report report) {
-        return report.conclusion() == Conclusion.SHOWN_NOTHING
-                        && report.gaps(Gap.Kind.NOT_SHOWN).isEmpty()
-                ? Stream.concat(
-                                Stream.of("no fault was injected while the application was processing records."
-                                        + " Connect its clients to instance.bootstrapServers(), and leave"
-                                        + " kills(n) and the choice of faults at their defaults"),
-                                unknown(report).stream())
-                        .toList()
-                : unknown(report);
+        return Stream.concat(
+                        report.gaps(Gap.Kind.NOT_SHOWN).isEmpty() ? reasons(report).stream() : Stream.empty(),
+                        unknown(report).stream())
+                .toList();
     }
 
     static String seconds(Duration time) {

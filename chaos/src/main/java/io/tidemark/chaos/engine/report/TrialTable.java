@@ -51,6 +51,7 @@ record TrialTable(Report report, Map<String, String> logs) {
                         "p",
                         "note",
                         "A cell is empty if the fault does not apply to the step, or would show nothing new there.")
+                + stepsInFull()
                 + (untried.isEmpty()
                         ? ""
                         : Html.folded(
@@ -59,7 +60,22 @@ record TrialTable(Report report, Map<String, String> logs) {
                 + (stories.isEmpty() ? "" : Html.folded("What happened in each trial", Html.list("", stories)));
     }
 
-    /** In the name of a trial, a step follows these words. */
+    /** Lists each column that has a short name with the step as the name of a trial has it. */
+    private String stepsInFull() {
+        List<String> steps = report.trials().stream()
+                .map(TrialResult::label)
+                .filter(label -> label.name().startsWith(label.fault() + " ")
+                        && !label.name().equals(label.fault() + " " + label.step()))
+                .map(label -> label.step() + ": "
+                        + label.name().substring(label.fault().length() + 1))
+                .distinct()
+                .toList();
+        return steps.isEmpty()
+                ? ""
+                : Html.folded("The steps in full, as onlyTrial(...) names them", Html.list("", steps));
+    }
+
+    /** Completes the words of a fault, which a step follows in the name of a trial, to the heading of a row. */
     private static String inWholeWords(String fault) {
         if (fault.matches(".* (slow|failed)")) {
             return fault + " request";
@@ -67,7 +83,7 @@ record TrialTable(Report report, Map<String, String> logs) {
         return fault.matches(".* (after|before|during|at|of|to)") ? fault + " the request" : fault;
     }
 
-    /** The constant stays beside the words, because a test passes it to {@code with(...)}. */
+    /** Returns a kind of fault in words, followed by its constant, which a test passes to {@code with(...)}. */
     private static String nameOfKind(String what) {
         return Stream.of(ClientFault.values())
                 .filter(kind -> kind.name().equals(what))

@@ -195,9 +195,13 @@ public final class Coverage {
                     + atOutput.get(0).story());
         }
         if (policy.has(Option.NEEDS_ANSWERS) && !questions.isEmpty()) {
-            notShown(Question.countOf(questions.size())
-                    + ". Mend the application or the test, or paste the line of each question"
-                    + " whose answer is yes");
+            String count = Question.countOf(questions.size());
+            gaps.add(
+                    new Gap(
+                            Gap.Kind.NOT_SHOWN,
+                            count,
+                            count
+                                    + ". Mend the application or the test, or paste the line of each question whose answer is yes"));
         }
         // A finding shows that the application was put to the test.
         List<Gap> left = gaps.stream()

@@ -1,6 +1,8 @@
 package io.tidemark.chaos.numbered.trials;
 
 import io.tidemark.chaos.engine.report.ReportText;
+import io.tidemark.chaos.engine.report.ShortSteps;
+import io.tidemark.chaos.judge.report.Cause;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.Violation;
@@ -75,15 +77,7 @@ public final class Resumption {
         found.stream()
                 .sorted(Comparator.comparing(one -> !one.isOfOneInput()))
                 .filter(one -> told.add(one.cause().mistake()))
-                .forEach(one -> run.tell(Stream.concat(
-                                        Stream.of(
-                                                ReportText.sentence(one),
-                                                one.cause().when()),
-                                        Stream.of(one.cause().cure())
-                                                .filter(cure -> !cure.isEmpty())
-                                                .map(cure -> "usual cure: " + cure))
-                                .collect(Collectors.joining("; "))
-                        + ". The run goes on"));
+                .forEach(this::tell);
         run.progress.doing("checking that the application works again after "
                 + run.coverage.trials().size() + " trials, of which " + (harms.size() + 1)
                 + " had findings");
@@ -91,7 +85,7 @@ public final class Resumption {
         Duration rest = writeOff() ? run.terms.patience() : Duration.ZERO;
         harms.add(new Harm(found, application.time().nowMs(), rest));
         run.resume();
-        // The first records may still show what the fault has made the application forget.
+        // Checks twice, because the first records may still show what the fault has made the application forget.
         if (works() || (backlog.isPastInput() && works())) {
             return true;
         }
@@ -104,7 +98,7 @@ public final class Resumption {
         List<Violation> all = Stream.concat(harms.stream().flatMap(harm -> harm.violations().stream()), found.stream())
                 .toList();
         if (!all.isEmpty()) {
-            run.output.keep(run.coverage.soFar(all));
+            run.output.keep(ShortSteps.of(application.cycles()).in(run.coverage.soFar(all)));
         }
     }
 
@@ -144,6 +138,17 @@ public final class Resumption {
             writeOff();
         }
         return isRight;
+    }
+
+    /** Prints a finding with its cause and its cure at once. */
+    private void tell(Violation one) {
+        Cause cause = one.cause();
+        run.tell(ReportText.sentence(one) + "."
+                + (cause.when().isEmpty()
+                        ? ""
+                        : " It " + ShortSteps.of(application.cycles()).in(cause.when()) + ".")
+                + (cause.cure().isEmpty() ? "" : " Usual cure: " + cause.cure() + ".")
+                + " The run goes on.");
     }
 
     /** Returns why the remaining trials were left out. */
@@ -191,13 +196,14 @@ public final class Resumption {
      * @param last those that the output has at the end, without the totals that were written off
      */
     public List<Violation> all(List<Violation> last) {
-        // What went wrong while the application recovered from a finding has no cause of its own.
+        // Leaves out what went wrong while the application recovered from a finding, and has no cause of its own.
         List<Violation> all = new ArrayList<>(last.stream()
                 .filter(one -> !writtenOff.contains(one.number())
                         || run.coverage.causeOf(one).isPresent())
                 .toList());
         Set<Long> wrong = all.stream().map(Violation::number).collect(Collectors.toSet());
-        // Late output was missing in the totals of one trial, and was too much in those of another.
+        // Keeps only the totals from before the first late output, which was missing in one trial and too much in
+        // another.
         List<Harm> timely = harms.stream()
                 .takeWhile(harm -> harm.lacking().allMatch(one -> wrong.contains(one.number())))
                 .toList();

@@ -4,6 +4,7 @@ import io.tidemark.chaos.engine.TrialLoop;
 import io.tidemark.chaos.engine.injection.Trial;
 import io.tidemark.chaos.engine.plan.TrialPlan;
 import io.tidemark.chaos.engine.report.FailedTrials;
+import io.tidemark.chaos.engine.report.ShortSteps;
 import io.tidemark.chaos.engine.traffic.Timing;
 import io.tidemark.chaos.engine.traffic.WorkCycle;
 import io.tidemark.chaos.judge.report.Policy.Option;
@@ -122,7 +123,8 @@ public final class Trials implements TrialLoop.RunSequence {
         if (!isComplete || run.isBroken()) {
             return Optional.empty();
         }
-        // Later records reveal a loss in one place, and overwrite one in another. So verify() tries a fault both ways.
+        // Repeats the fault without later records, because these reveal a loss in one place and overwrite one in
+        // another.
         boolean holdsBack = !ended.holdsBack
                 && run.has(Option.FURTHER_TRIALS)
                 && backlog.any(OutputCheck::laterRecordsCoverAPart)
@@ -133,11 +135,13 @@ public final class Trials implements TrialLoop.RunSequence {
     }
 
     private TrialLoop.Run open(Trial trial, boolean holdsBack, boolean isRepetition) {
-        run.progress.doing((isAheadOfTurn ? "a trial that failed last time" : plan.progress()) + ", " + trial.name());
+        run.progress.doing(
+                (isAheadOfTurn ? "a trial that failed last time" : plan.progress()) + ", " + shortName(trial));
         names.add(trial.name());
         List<?> running = injector.running();
         firstTrials.keySet().retainAll(running);
-        // An instance that started during the last trial has only got what that one had left.
+        // Makes this the first trial of an instance that started during the last one, of which it has only got what was
+        // left.
         running.forEach(started -> firstTrials.putIfAbsent(started, names.size() - 1));
         int first = firstTrials.values().stream().min(Comparator.naturalOrder()).orElse(names.size() - 1);
         last = new TrialRun(
@@ -148,6 +152,10 @@ public final class Trials implements TrialLoop.RunSequence {
                 injector,
                 new TrialRun.Attempt(trial, holdsBack, isRepetition, names.get(first)));
         return last;
+    }
+
+    private String shortName(Trial trial) {
+        return ShortSteps.of(application.cycles()).in(trial.name());
     }
 
     /** Runs the trials that have failed last time, and prints the result for each cause at once. */
@@ -164,7 +172,7 @@ public final class Trials implements TrialLoop.RunSequence {
             Outcome outcome = results.get(results.size() - 1).outcome();
             boolean isLeading = failed.leading().contains(run.output.hide(trial.name()));
             if (isLeading || (outcome == Outcome.HARMED && !outcomes.contains(outcome))) {
-                run.tell("[" + trial.name() + "] failed last time, and "
+                run.tell("[" + shortName(trial) + "] failed last time, and "
                         + switch (outcome) {
                             case HARMED -> "fails again";
                             case SURVIVED -> "has no finding now";
@@ -172,7 +180,8 @@ public final class Trials implements TrialLoop.RunSequence {
                         });
             }
             outcomes.add(outcome);
-            // A cause may need what earlier trials leave in the instances, so its first trial also runs in its turn.
+            // Takes the trial out of the plan, unless it is the first of a cause and has passed: a cause may need
+            // earlier trials.
             if (outcome == Outcome.HARMED || (outcome == Outcome.SURVIVED && !isLeading)) {
                 plan.settle(trial);
             }

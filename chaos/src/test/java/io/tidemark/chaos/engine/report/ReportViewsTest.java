@@ -41,7 +41,7 @@ class ReportViewsTest {
     void consoleGetsAFewLinesWithoutControlCharacters() {
         assertThat(ReportSummary.console("OrdersTest", report))
                 .startsWith("Tidemark: BROKEN after 1 trial")
-                .hasLineCount(5)
+                .hasLineCount(6)
                 .doesNotContain("hunter2", "\u001b");
     }
 
