@@ -66,7 +66,7 @@ final class EffectsCheck extends TwinCheck {
         this.firstFreeInInput = input.wasUsed(test.inputs()) ? afterEarlierInput() : 0;
     }
 
-    /** An earlier verdict on the same cluster has left its input. */
+    /** Returns the first number after the input that an earlier verdict on the same cluster has left. */
     private long afterEarlierInput() {
         try (TopicReader earlier =
                 new TopicReader(test.cluster(), test.inputs(), "read_uncommitted", record -> numbersIn(record)
@@ -103,7 +103,7 @@ final class EffectsCheck extends TwinCheck {
         }
     }
 
-    /** An application that knows the first ids from an earlier run only looks them up, and writes nothing. */
+    /** Sends a round with unused numbers if the first has had no effect: an application writes nothing for ids of an earlier run. */
     private void skipInputOfEarlierRuns() {
         if (count(false) == 0 && application.isConsumed() && firstFreeNumber() > input.nextNumber()) {
             input.skipTo(firstFreeNumber());
@@ -136,7 +136,7 @@ final class EffectsCheck extends TwinCheck {
 
     @Override
     protected void learn() {
-        // A service may have shown only now what an earlier run has left.
+        // Skips the numbers of an earlier run, which a service may have shown only now.
         input.skipTo(firstFreeNumber());
         super.learn();
         reader.survey(false);
@@ -147,10 +147,11 @@ final class EffectsCheck extends TwinCheck {
         return reader.writes().stream()
                 .filter(write -> !write.is(Write.Fact.ONLY_AT_START)
                         && !settings.allowances().ignores(write.service()))
-                .map(Write::unread)
-                .filter(why -> !why.isEmpty())
+                .filter(write -> !write.unread().isEmpty())
                 .findFirst()
-                .map(why -> "no effect was seen, because the test cannot read what the application writes: " + why)
+                .map(write -> "no effect was seen, because the test cannot read "
+                        + (write.is(Write.Fact.DECLARED) ? write.service() : "what the application writes") + ": "
+                        + write.unread())
                 .orElseGet(super::whyNoEffect);
     }
 

@@ -38,7 +38,9 @@ record Limits(
         if (test.selection().hasTrials() || instances.killsAtWork() > 0) {
             test.chain().stream()
                     .filter(topic -> !traffic.topics().written().containsKey(topic))
-                    .forEach(run::reportBypass);
+                    .forEach(topic -> coverage.notShown("no record came to [" + topic
+                            + "] through instance.bootstrapServers(), so no fault could be injected into its writes."
+                            + " Connect the producer of that topic to this address"));
         }
         if (!described.isEmpty()) {
             askAboutTopics(described);

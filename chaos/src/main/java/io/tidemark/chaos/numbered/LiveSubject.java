@@ -3,6 +3,7 @@ package io.tidemark.chaos.numbered;
 import io.tidemark.chaos.engine.content.RecordFields;
 import io.tidemark.chaos.engine.instances.Instances;
 import io.tidemark.chaos.engine.plan.FaultSelection;
+import io.tidemark.chaos.engine.traffic.Timing;
 import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.engine.traffic.Trigger;
 import io.tidemark.chaos.engine.traffic.TriggeredRequest;
@@ -34,6 +35,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** A real application behind its gateways, as the recorder of a history sees it. */
 final class LiveSubject implements Subject {
+    /** How many of the first preparations get a moment for their records to arrive. */
+    private static final int AWAITED_PREPARATIONS = 3;
+
     final Places reader;
     final BinaryValues binary;
     private final ApplicationUnderTest application;
@@ -45,12 +49,14 @@ final class LiveSubject implements Subject {
     private final RunState run;
     private final Backlog backlog;
     private final PreparedRows prepared = new PreparedRows();
+    private final PreparedRecords preparedRecords = new PreparedRecords();
     private final long startNanos = SystemTime.nanos();
     private final Map<Long, Map<String, List<String>>> fields = new HashMap<>();
     private Map<String, Place> places = Map.of();
     private Map<Long, Snapshot.Letter> letters = Map.of();
     private List<Sample> samples = List.of();
     private boolean mustReadClosely;
+    private int preparations;
     private Predicate<Place> isForeign = place -> false;
 
     LiveSubject(
@@ -82,6 +88,10 @@ final class LiveSubject implements Subject {
     }
 
     private void onPrepared(Map<Long, List<ProducerRecord<byte[], byte[]>>> records) {
+        if (preparations++ < AWAITED_PREPARATIONS) {
+            application.time().pause(Timing.MOMENT);
+            preparedRecords.beforeInput(Collections.min(records.keySet()), reader.readOthers());
+        }
         Map<Long, Map<String, List<String>>> coming = new TreeMap<>();
         records.forEach((number, own) -> coming.put(number, RecordFields.of(binary.decoded(own))));
         prepared.onPrepared(
@@ -111,7 +121,7 @@ final class LiveSubject implements Subject {
         return !places.equals(before) || !letters.equals(earlier);
     }
 
-    /** A row in which only the clock has moved is no work of the application, so no wait may last for it. */
+    /** Keeps the earlier state of each place in which only times have changed, so that no wait lasts for a clock. */
     private Map<String, Place> withoutTicks(Map<String, Place> read) {
         Times times = new Times(SystemTime.now().toEpochMilli(), 0);
         Map<String, Place> now = new TreeMap<>(read);
@@ -190,8 +200,11 @@ final class LiveSubject implements Subject {
         isForeign = model::isForeign;
         Snapshot now = look();
         reader.readOthers().stream()
-                .filter(topic -> !model.numbersIn(topic, now).isEmpty())
-                .forEach(topic -> run.reportBypass(topic.name()));
+                .filter(topic ->
+                        preparedRecords.hasOthers(topic, record -> model.numbersIn(topic.with(List.of(record)), now)))
+                .forEach(topic -> run.reportBypass(
+                        topic.name(),
+                        ". If it is the test's, leave the topic out with ignoring(\"" + topic.name() + "\")"));
     }
 
     @Override

@@ -58,7 +58,7 @@ final class FunctionTable {
                 Set.of(name),
                 Set.of(),
                 isTooLarge ? "its reader returns more than " + MOST_ROWS + " rows. Let it leave out the old ones" : "",
-                Set.of());
+                Set.of(Write.Fact.DECLARED));
     }
 
     /**
@@ -71,7 +71,7 @@ final class FunctionTable {
         if (!isTooLarge && (isFresh || pace.isDue(changes, false))) {
             long startNanos = SystemTime.nanos();
             Map<String, Effect> current = new HashMap<>();
-            // A store may return its rows in any order.
+            // Sorts the rows, because a store may return them in any order.
             effects = call().stream()
                     .map(row -> Map.entry(row.toString(), row))
                     .sorted(Map.Entry.comparingByKey())
@@ -87,7 +87,10 @@ final class FunctionTable {
         return isTooLarge ? Optional.empty() : Optional.of(new Place(name, name, Place.Kind.TABLE, effects, Set.of()));
     }
 
-    /** A reading may collide with a write. The error has no cause, because a driver may quote its URL with the password. */
+    /**
+     * Calls the function, up to three times, because a reading may collide with a write. The error has no cause, because a driver may
+     * quote its URL with the password.
+     */
     private List<JsonValue> call() {
         for (int attempt = 1; ; attempt++) {
             try {

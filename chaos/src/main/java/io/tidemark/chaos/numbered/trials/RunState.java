@@ -95,8 +95,13 @@ public final class RunState {
 
     /** Records that a topic gets records which no fault can meet. */
     public void reportBypass(String topic) {
+        reportBypass(topic, "");
+    }
+
+    /** @param advice follows the advice for a producer of the application */
+    public void reportBypass(String topic, String advice) {
         coverage.notShown("records came to [" + topic
                 + "] from a producer that does not use instance.bootstrapServers(), so no fault can be"
-                + " injected into its writes. Connect every producer to that address");
+                + " injected into its writes. If it is the application's, connect it to that address" + advice);
     }
 }

@@ -34,7 +34,7 @@ public record Accounting(Model model, History history, Assessment assessment, Co
                 .forEach((name, values) -> coverage.compared(name + ": " + String.join(", ", values.fields())
                         + " after a single input, before later ones overwrite its row"));
         history.writes().forEach(this::accountFor);
-        // A trigger changes a table that no statement names.
+        // Accounts for the tables that change although no statement names them, as through a trigger.
         history.now().places().values().stream()
                 .filter(place -> model.ruleOf(place.name()).isEmpty()
                         && !place.hasContentOf(model.baseline().last().stateOf(place)))
@@ -68,14 +68,14 @@ public record Accounting(Model model, History history, Assessment assessment, Co
         }
     }
 
-    /** A finding in another place would hide the gap, so it is a suspicion too. */
+    /** Records a gap, and the same as a suspicion, because a finding in another place hides all gaps. */
     private void notShown(String why, String name) {
         String text = why + " leave it out with ignoring(\"" + name + "\")";
         coverage.notShown(text);
         coverage.suspect(text);
     }
 
-    /** Nothing in its place is compared any more. The question says so also beside a finding. */
+    /** Reports that nothing in a place is compared any more, as a gap and as a question, which also shows beside a finding. */
     private void reportIncomparable(String name, String why) {
         String place = placeOf(name);
         String difference = "unchecked effects in " + place;
@@ -202,7 +202,7 @@ public record Accounting(Model model, History history, Assessment assessment, Co
         return fields;
     }
 
-    /** Without the id of an input, nothing shows that the change of such a field was lost. */
+    /** Asks about the fields that change without naming an input, because nothing would show that such a change was lost. */
     private void askAboutUncompared(Rule rule) {
         Place place = rule.place();
         String name = place.name();
@@ -267,7 +267,10 @@ public record Accounting(Model model, History history, Assessment assessment, Co
             String target = places.isEmpty() ? write.service() : String.join(", ", places);
             coverage.ask(new Question(
                     "writes to " + target + " that the test cannot read",
-                    "the application writes to " + target + ", which the test cannot read: " + write.unread(),
+                    (write.is(Write.Fact.DECLARED)
+                                    ? "the test cannot read " + target
+                                    : "the application writes to " + target + ", which the test cannot read")
+                            + ": " + write.unread(),
                     "May a fault lose or repeat these writes without harm?"));
         } else if (places.isEmpty()
                 || (write.is(Write.Fact.NEVER_CHANGED_A_ROW)
@@ -303,13 +306,12 @@ public record Accounting(Model model, History history, Assessment assessment, Co
         } else if (place != null && isQueue(place)) {
             coverage.compared(name + ": the application adds rows and deletes them again, and none may stay");
         } else if (writesTo(name).stream().anyMatch(this::isUsual)) {
-            askAboutNothing(
-                    name,
-                    place != null && place.size() > 0 ? "later inputs change nothing there" : "nothing stays there");
+            String ifEmpty = isOnlyDeclared(name) ? "it has no rows" : "nothing stays there";
+            askAboutNothing(name, place != null && place.size() > 0 ? "later inputs change nothing there" : ifEmpty);
         } else if (place == null || !isAllOfInputs(place)) {
             coverage.ask(new Question(
                     "writes to " + name + " after a fault",
-                    "the application writes to " + name
+                    Write.seenIn(name, history.writes())
                             + " only after a fault, and the test cannot relate that to an input",
                     "May these writes go unchecked?"));
         } else {
@@ -331,7 +333,8 @@ public record Accounting(Model model, History history, Assessment assessment, Co
         long named = place.effects().stream()
                 .filter(effect -> !model.ids(now).numbersIn(effect).isEmpty())
                 .count();
-        // A table is first read at its first write, so its other rows may be older than the run.
+        // One row of an input is enough for a table: it is first read at its first write, so its other rows may be
+        // older.
         return place.kind() == Place.Kind.TABLE
                 ? named > 0 || place.effects().isEmpty()
                 : named == place.effects().size()
@@ -346,18 +349,26 @@ public record Accounting(Model model, History history, Assessment assessment, Co
         if (place != null && new Doubts(place).ofPlace().isPresent()) {
             Doubt doubt = new Doubts(place).ofPlace().get();
             coverage.ask(new Question(
-                    doubt.difference(), "the application writes to " + name + ", but " + why, doubt.question()));
+                    doubt.difference(), Write.seenIn(name, history.writes()) + ", but " + why, doubt.question()));
             return;
         }
         List<String> statements = writesTo(name).stream()
+                .filter(write -> !write.is(Write.Fact.DECLARED))
                 .limit(MOST_STATEMENTS)
                 .map(write -> Statements.shortened(write.name()))
                 .toList();
         coverage.ask(new Question(
                 leavesNothing(name),
-                (statements.isEmpty() ? name + " changes" : "the application sends " + statements) + ", but " + why
-                        + ", so a lost or repeated write would not show",
-                "Is that right, as for an outbox, a lock or a login?"));
+                (statements.isEmpty() ? Write.seenIn(name, history.writes()) : "the application sends " + statements)
+                        + ", but " + why + ", so a lost or repeated write would not show",
+                isOnlyDeclared(name)
+                        ? "The function may read the wrong store: then mend it. Is it right that the input leaves nothing there?"
+                        : "Is that right, as for an outbox, a lock or a login?"));
+    }
+
+    private boolean isOnlyDeclared(String place) {
+        List<Write> writes = writesTo(place);
+        return !writes.isEmpty() && writes.stream().allMatch(write -> write.is(Write.Fact.DECLARED));
     }
 
     private List<Write> writesTo(String place) {

@@ -18,7 +18,7 @@ public record Preconditions(Model model) {
         boolean isAllSetAside = baseline.samples().stream()
                         .allMatch(sample -> baseline.last().letters().containsKey(sample.number()))
                 || (!rules.isEmpty() && rules.stream().allMatch(rule -> Detour.isForDeadLetters(rule.place())));
-        // Only its name says that a topic is for dead letters, so the test may say otherwise.
+        // Lets the test allow a topic for dead letters as the normal result, because only its name says what it is for.
         boolean isNormal = rules.stream()
                 .filter(rule -> Detour.isForDeadLetters(rule.place()))
                 .flatMap(rule -> refusal(rule).stream())
@@ -62,7 +62,9 @@ public record Preconditions(Model model) {
                         table -> questions.add(
                                 new Question(
                                         Accounting.leavesNothing(table.name()),
-                                        "the application writes to " + table.name() + ", but after "
+                                        Write.seenIn(
+                                                        table.name(),
+                                                        model.baseline().writes()) + ", but after "
                                                 + model.baseline()
                                                         .last()
                                                         .samples()
@@ -92,7 +94,7 @@ public record Preconditions(Model model) {
                 && !model.baseline().worksOff(place);
     }
 
-    /** Names and words only suggest a refusal, so this asks. */
+    /** Returns a question if the name of a place, or a value of each input there, suggests that the application has refused the input. */
     private Optional<Question> refusal(Rule rule) {
         Place place = rule.place();
         List<Sample> samples = model.baseline().samples();

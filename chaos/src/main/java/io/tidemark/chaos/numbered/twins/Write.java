@@ -1,9 +1,12 @@
 package io.tidemark.chaos.numbered.twins;
 
+import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 
 /**
- * A kind of statement, send or request with which the application may have changed something, as the proxy has seen it.
+ * A kind of statement, send or request with which the application may have changed something, as the proxy has seen it, or as
+ * the test has declared it.
  *
  * @param name without values, for example {@code insert into payment values (?, ?)} or {@code PRODUCE to bills}
  * @param service the name of the database or the service; empty for Kafka
@@ -35,7 +38,21 @@ public record Write(
         /** It writes a topic in which Kafka Streams or Connect keeps the state of one of the application's own groups. */
         INTERNAL_TOPIC,
         /** The database has answered each time that it has changed no row. */
-        NEVER_CHANGED_A_ROW
+        NEVER_CHANGED_A_ROW,
+        /** The proxy has not seen it. It stands for a store that the test reads with a function, and that may never be written. */
+        DECLARED
+    }
+
+    /** Returns what is known of the writes to a place as the beginning of a sentence, such as {@code the application writes to bills}. */
+    static String seenIn(String place, Collection<Write> all) {
+        List<Write> own =
+                all.stream().filter(write -> write.places.contains(place)).toList();
+        if (own.isEmpty()) {
+            return place + " changes";
+        }
+        return own.stream().allMatch(write -> write.is(Fact.DECLARED))
+                ? "the test reads " + place + " with reading(...)"
+                : "the application writes to " + place;
     }
 
     public boolean is(Fact fact) {
