@@ -20,7 +20,7 @@ class GuideVerdictIT {
     @Test
     void printsTheFindingOfTheGuide() throws Exception {
         List<String> finding = Files.readAllLines(Path.of("..", "samples", "docs", "first-verdict.md")).stream()
-                .dropWhile(line -> !line.startsWith("LOST ("))
+                .dropWhile(line -> !line.startsWith("BROKEN: "))
                 .takeWhile(line -> !line.startsWith("```"))
                 .map(line -> withoutNumbers(line.strip()))
                 .toList();
