@@ -1,8 +1,8 @@
 package io.tidemark.spi;
 
-import io.tidemark.requests.FaultKind;
 import io.tidemark.Cluster;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.requests.FaultKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

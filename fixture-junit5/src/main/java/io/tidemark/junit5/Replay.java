@@ -1,7 +1,7 @@
 package io.tidemark.junit5;
 
-import io.tidemark.requests.FaultKind;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.requests.FaultKind;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Inherited;

@@ -1,10 +1,10 @@
 package io.tidemark.junit5;
 
-import io.tidemark.requests.FaultKind;
 import io.tidemark.Cluster;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.junit5.repeat.Repetitions;
 import io.tidemark.names.ProcessConsole;
+import io.tidemark.requests.FaultKind;
 import io.tidemark.spi.TestReplayer;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.tidemark.junit5;
 
-import io.tidemark.requests.FaultKind;
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
@@ -10,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.tidemark.Cluster;
 import io.tidemark.chaos.exactlyonce.Pipeline;
 import io.tidemark.chaos.exactlyonce.TestedApplication;
+import io.tidemark.requests.FaultKind;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -176,7 +176,8 @@ class ReplayIT {
                         "Suite.hasNoApplication: not replayed: no application of it can be started again",
                         "Suite.sendsNothing: not replayed: it sends no record")
                 .contains("The send to bills comes from ", "Tidemark has replayed 1 of 4 tests")
-                .containsPattern("topic bills +at least once \\(1\\) +at least once \\(1\\) +does not apply +at least once")
+                .containsPattern(
+                        "topic bills +at least once \\(1\\) +at least once \\(1\\) +does not apply +at least once")
                 .doesNotContain("Suite.fails", "NOT SEEN");
         assertThat(evidence.resolve(Suite.class.getCanonicalName() + ".billsAnOrder/verdict.md"))
                 .content()

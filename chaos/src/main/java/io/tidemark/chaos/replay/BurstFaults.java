@@ -1,11 +1,5 @@
 package io.tidemark.chaos.replay;
 
-import io.tidemark.requests.FaultKind;
-import java.util.EnumMap;
-import java.util.Comparator;
-import java.util.stream.Stream;
-import io.tidemark.chaos.engine.traffic.StepNames;
-import io.tidemark.chaos.engine.traffic.Aftermath;
 import io.tidemark.chaos.engine.injection.ApplicationProfile;
 import io.tidemark.chaos.engine.injection.FaultInjector;
 import io.tidemark.chaos.engine.injection.Leaders;
@@ -15,7 +9,9 @@ import io.tidemark.chaos.engine.injection.Trial;
 import io.tidemark.chaos.engine.injection.Workload;
 import io.tidemark.chaos.engine.plan.FaultSelection;
 import io.tidemark.chaos.engine.plan.TrialPlan;
+import io.tidemark.chaos.engine.traffic.Aftermath;
 import io.tidemark.chaos.engine.traffic.Step;
+import io.tidemark.chaos.engine.traffic.StepNames;
 import io.tidemark.chaos.engine.traffic.Timing;
 import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.engine.traffic.Trigger;
@@ -29,8 +25,11 @@ import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.TrialResult.Outcome;
 import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.requests.ClientFault;
+import io.tidemark.requests.FaultKind;
 import io.tidemark.state.PartitionState;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +41,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the faults for one burst, injects one in each run, and keeps what has happened. */
@@ -127,9 +127,8 @@ public final class BurstFaults {
         if (isFirst) {
             names.steps().forEach(step -> usualRequests.put(step, last.journal().requestsOf(step)));
             shared.onSteps(shapeOf(profiles), timerSteps);
-            Stream.of(FaultKind.values())
-                    .filter(kinds::isChosen)
-                    .forEach(kind -> shared.testWith(kind).ifPresent(test -> ofOthers.put(kind, test)));
+            Stream.of(FaultKind.values()).filter(kinds::isChosen).forEach(kind -> shared.testWith(kind)
+                    .ifPresent(test -> ofOthers.put(kind, test)));
         }
         openNanos = SystemTime.nanos();
         trial = choose();
@@ -400,7 +399,8 @@ public final class BurstFaults {
                                         first.record().offset(),
                                         ending.name()),
                         run.traffic.journal().aftermathAt(ending.step()),
-                        run.traffic.journal().requestsOf(ending.step()) > usualRequests.getOrDefault(ending.step(), 0L)));
+                        run.traffic.journal().requestsOf(ending.step())
+                                > usualRequests.getOrDefault(ending.step(), 0L)));
         if (ended.wasInjected()) {
             kinds.onInjected(kindOf(ending));
         }

@@ -1,17 +1,8 @@
 package io.tidemark.chaos.replay;
 
-import io.tidemark.requests.FaultKind;
-import java.util.LinkedHashMap;
-import io.tidemark.chaos.engine.traffic.StepNames;
-import io.tidemark.chaos.engine.injection.Trial;
-import io.tidemark.chaos.replay.comparison.UnseenCauses;
-import io.tidemark.chaos.replay.report.BurstReport;
-import io.tidemark.chaos.replay.report.Extent;
-import io.tidemark.chaos.replay.report.TriedFault;
-import io.tidemark.chaos.engine.injection.Cure;
 import io.tidemark.chaos.engine.injection.StepFault;
-import io.tidemark.chaos.engine.injection.Symptoms;
-import io.tidemark.chaos.engine.traffic.WorkCycle;
+import io.tidemark.chaos.engine.injection.Trial;
+import io.tidemark.chaos.engine.traffic.StepNames;
 import io.tidemark.chaos.judge.exact.Difference;
 import io.tidemark.chaos.judge.exact.Guarantee;
 import io.tidemark.chaos.judge.exact.Guarantees;
@@ -23,9 +14,14 @@ import io.tidemark.chaos.judge.report.Cause;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Moment;
 import io.tidemark.chaos.judge.report.Violation;
-import io.tidemark.requests.ClientFault;
+import io.tidemark.chaos.replay.comparison.UnseenCauses;
+import io.tidemark.chaos.replay.report.BurstReport;
+import io.tidemark.chaos.replay.report.Extent;
+import io.tidemark.chaos.replay.report.TriedFault;
+import io.tidemark.requests.FaultKind;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -155,7 +151,9 @@ final class BurstResults {
                                 "appeared after: " + finding.trial(),
                                 finding.trial(),
                                 one.code(),
-                                ReplayCure.of(difference, one).map(ReplayCure::text).orElse(""),
+                                ReplayCure.of(difference, one)
+                                        .map(ReplayCure::text)
+                                        .orElse(""),
                                 "",
                                 ""),
                         one.way()))

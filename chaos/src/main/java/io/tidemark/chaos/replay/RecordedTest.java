@@ -1,11 +1,5 @@
 package io.tidemark.chaos.replay;
 
-import io.tidemark.requests.FaultKind;
-import java.util.EnumSet;
-import io.tidemark.names.RunProperties;
-import io.tidemark.chaos.replay.report.TestReport;
-import io.tidemark.chaos.replay.report.TestPage;
-import io.tidemark.chaos.replay.report.FailureText;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterSecrets;
 import io.tidemark.chaos.engine.report.RunOutput;
@@ -13,12 +7,18 @@ import io.tidemark.chaos.judge.replay.ReplayedApplication;
 import io.tidemark.chaos.judge.replay.TestResult;
 import io.tidemark.chaos.judge.report.Policy;
 import io.tidemark.chaos.replay.loop.CannotReplay;
+import io.tidemark.chaos.replay.report.FailureText;
 import io.tidemark.chaos.replay.report.ReplayJudgement;
 import io.tidemark.chaos.replay.report.ReplayProgress;
+import io.tidemark.chaos.replay.report.TestPage;
+import io.tidemark.chaos.replay.report.TestReport;
 import io.tidemark.chaos.stores.CannotRestore;
+import io.tidemark.names.RunProperties;
+import io.tidemark.requests.FaultKind;
 import io.tidemark.secrets.Secrets;
 import io.tidemark.spi.TestReplayer;
 import io.tidemark.spi.TestReplayer.Demands;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -102,17 +102,15 @@ final class RecordedTest implements TestReplayer.Recording {
         suite.report().add(report, secrets);
         // Only the writes to the first cluster are recorded.
         boolean mayHaveSent = own.hasWrites() || (isStrict && test.clusters().size() > 1);
-        test.demands()
-                .filter(demands -> mayHaveSent || demands.needsInput())
-                .ifPresent(demands -> {
-                    Set<FaultKind> judged = suite.limits().kindsFor(kinds);
-                    judged.retainAll(kinds);
-                    if (!report.obstacle().isEmpty()
-                            || !ReplayJudgement.unmet(report.under(judged), demands, isStrict)
-                                    .isEmpty()) {
-                        throw new AssertionError(FailureText.of(report, demands, judged, isStrict, secrets));
-                    }
-                });
+        test.demands().filter(demands -> mayHaveSent || demands.needsInput()).ifPresent(demands -> {
+            Set<FaultKind> judged = suite.limits().kindsFor(kinds);
+            judged.retainAll(kinds);
+            if (!report.obstacle().isEmpty()
+                    || !ReplayJudgement.unmet(report.under(judged), demands, isStrict)
+                            .isEmpty()) {
+                throw new AssertionError(FailureText.of(report, demands, judged, isStrict, secrets));
+            }
+        });
     }
 
     /** Replays the test, and returns what that has shown. Call it once, when the test has passed. */
@@ -140,7 +138,8 @@ final class RecordedTest implements TestReplayer.Recording {
                     () -> new TestReplay(test, own, applications(), suite.firstTests(), terms, output).play(name));
             String page = output.publish(
                             test.name(),
-                            ReplayJudgement.report(report.result(), test.demands().orElse(NONE), isStrict),
+                            ReplayJudgement.report(
+                                    report.result(), test.demands().orElse(NONE), isStrict),
                             secrets -> TestPage.of(report, secrets))
                     .page();
             return new TestReport(name, report.bursts(), report.obstacle(), page);

@@ -17,18 +17,25 @@ import java.util.Optional;
  */
 public enum ReplayCure {
     FINISH_FIRST("wait until the write has succeeded before you commit the offset or mark the work as done."),
-    AWAIT_SEND("wait for the result of the send, with send(...).get(), before you commit the offset or mark the work as done."),
-    FINISH_ON_REDELIVERY("the record came again, and the application skipped the rest of its work. Mark a record as done only"
-            + " together with its last write, or after it."),
-    RETRY("the application went on without another attempt. Check the result of the request, and process the record again"
-            + " after an error."),
-    UNLIMITED_RETRIES("the application went on after several failed attempts. Retry without a limit, and commit afterwards."),
-    UNLIMITED_RETRIES_IN_SPRING("the application went on after several failed attempts. Give Spring's DefaultErrorHandler a back-off"
-            + " with FixedBackOff.UNLIMITED_ATTEMPTS."),
-    UNIQUE_KEY("insert an id from the record under a unique key, in the same database transaction as the other changes. If the"
-            + " key is refused, skip only that transaction."),
-    IDEMPOTENCY_KEY("send an id from the record in the header Idempotency-Key, the same in each attempt, and let the service drop a"
-            + " request whose key it has seen."),
+    AWAIT_SEND(
+            "wait for the result of the send, with send(...).get(), before you commit the offset or mark the work as done."),
+    FINISH_ON_REDELIVERY(
+            "the record came again, and the application skipped the rest of its work. Mark a record as done only"
+                    + " together with its last write, or after it."),
+    RETRY(
+            "the application went on without another attempt. Check the result of the request, and process the record again"
+                    + " after an error."),
+    UNLIMITED_RETRIES(
+            "the application went on after several failed attempts. Retry without a limit, and commit afterwards."),
+    UNLIMITED_RETRIES_IN_SPRING(
+            "the application went on after several failed attempts. Give Spring's DefaultErrorHandler a back-off"
+                    + " with FixedBackOff.UNLIMITED_ATTEMPTS."),
+    UNIQUE_KEY(
+            "insert an id from the record under a unique key, in the same database transaction as the other changes. If the"
+                    + " key is refused, skip only that transaction."),
+    IDEMPOTENCY_KEY(
+            "send an id from the record in the header Idempotency-Key, the same in each attempt, and let the service drop a"
+                    + " request whose key it has seen."),
     KAFKA_TRANSACTION("write the output and the offsets in one Kafka transaction."),
     STREAMS_GUARANTEE("set processing.guarantee=exactly_once_v2.");
 
@@ -63,14 +70,15 @@ public enum ReplayCure {
             return Optional.of(isOfHandler ? UNLIMITED_RETRIES_IN_SPRING : UNLIMITED_RETRIES);
         }
         if (injected.trial().isKill() && fault.has(StepFault.Trait.AT_RESPONSE)) {
-            return Optional.of(FINISH_ON_REDELIVERY).filter(cure -> seen.isRedone() && step.role() == Step.Role.SERVICE);
+            return Optional.of(FINISH_ON_REDELIVERY)
+                    .filter(cure -> seen.isRedone() && step.role() == Step.Role.SERVICE);
         }
         if (injected.trial().isKill()) {
             return Optional.of(step.isSend() ? AWAIT_SEND : FINISH_FIRST)
                     .filter(cure -> seen.isPassed() && step.isOutput() && !step.isInTransaction());
         }
-        boolean isOneError = fault.kind() == ClientFault.SERVICE_ERROR
-                || (fault.kind() == ClientFault.FAILED_SEND && step.isSend());
+        boolean isOneError =
+                fault.kind() == ClientFault.SERVICE_ERROR || (fault.kind() == ClientFault.FAILED_SEND && step.isSend());
         return Optional.of(RETRY).filter(cure -> isOneError && seen.isPassed() && !injected.isRetried());
     }
 

@@ -1,17 +1,17 @@
 package io.tidemark.chaos.replay;
 
-import io.tidemark.requests.FaultKind;
-import java.util.stream.Stream;
 import io.tidemark.chaos.engine.injection.Trial;
 import io.tidemark.chaos.engine.traffic.Step;
 import io.tidemark.chaos.judge.exact.Guarantee;
 import io.tidemark.chaos.judge.exact.Guarantees;
 import io.tidemark.chaos.judge.exact.ReplayHistory;
+import io.tidemark.requests.FaultKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Spares one burst the faults that an earlier test has had at the same steps of the same application. A fault at a step of a listener

@@ -1,12 +1,12 @@
 package io.tidemark.chaos.replay;
 
-import io.tidemark.requests.FaultKind;
-import java.util.EnumSet;
-import java.util.List;
-import java.util.Collections;
 import io.tidemark.chaos.replay.loop.CannotReplay;
 import io.tidemark.chaos.time.SystemTime;
+import io.tidemark.requests.FaultKind;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
@@ -49,7 +49,9 @@ final class SuiteLimits {
         limit = seconds.isEmpty() ? Optional.empty() : Optional.of(Duration.ofSeconds(Long.parseLong(seconds)));
         // A report shortens long names.
         fault = settings.getProperty(FAULT, "").strip().replaceFirst("(\\.\\.\\.|\u2026)$", "");
-        kinds = Optional.of(settings.getProperty(KINDS, "").strip()).filter(text -> !text.isEmpty()).map(SuiteLimits::kindsIn);
+        kinds = Optional.of(settings.getProperty(KINDS, "").strip())
+                .filter(text -> !text.isEmpty())
+                .map(SuiteLimits::kindsIn);
         prunes = Boolean.parseBoolean(prune) && fault.isEmpty();
         ignored = Stream.of(settings.getProperty(IGNORING, "").split(","))
                 .map(String::strip)
@@ -64,8 +66,9 @@ final class SuiteLimits {
                     .filter(kind -> word.strip().matches("(?i)all|" + kind.text()))
                     .toList();
             if (meant.isEmpty()) {
-                throw new IllegalArgumentException(KINDS + " is [" + text
-                        + "]. Set it to all, or to some of crash, error, outage and rebalance, with commas between them");
+                throw new IllegalArgumentException(
+                        KINDS + " is [" + text
+                                + "]. Set it to all, or to some of crash, error, outage and rebalance, with commas between them");
             }
             named.addAll(meant);
         }

@@ -1,7 +1,5 @@
 package io.tidemark.chaos.replay;
 
-import io.tidemark.chaos.replay.report.BurstReport;
-import io.tidemark.chaos.replay.report.TestReport;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.ClusterRecording;
@@ -18,7 +16,6 @@ import io.tidemark.chaos.judge.exact.ReplayHistory;
 import io.tidemark.chaos.judge.exact.Target;
 import io.tidemark.chaos.judge.replay.BurstResult;
 import io.tidemark.chaos.judge.replay.ReplayedApplication;
-import io.tidemark.chaos.judge.replay.TestResult;
 import io.tidemark.chaos.judge.restore.SavedStores;
 import io.tidemark.chaos.judge.restore.StoreGuards;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
@@ -29,6 +26,8 @@ import io.tidemark.chaos.replay.comparison.UnseenCauses;
 import io.tidemark.chaos.replay.comparison.WaivedPlaces;
 import io.tidemark.chaos.replay.loop.CannotReplay;
 import io.tidemark.chaos.replay.loop.ReplaySequence;
+import io.tidemark.chaos.replay.report.BurstReport;
+import io.tidemark.chaos.replay.report.TestReport;
 import io.tidemark.chaos.stores.LastRestore;
 import io.tidemark.chaos.stores.StoreGuard;
 import io.tidemark.secrets.Secrets;
@@ -46,7 +45,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -262,7 +260,8 @@ final class TestReplay {
             throw e;
         }
         driver.faults.kinds.onEnd();
-        boolean wasTried = loop.history().filter(runs -> !runs.trials().isEmpty()).isPresent();
+        boolean wasTried =
+                loop.history().filter(runs -> !runs.trials().isEmpty()).isPresent();
         conclude(burst, driver, loop, limits.whyUnfinished(wasTried))
                 .filter(report -> wasTried && limits.prunes)
                 .ifPresent(report -> shared.onReplayed(
@@ -316,7 +315,12 @@ final class TestReplay {
         if (!hasEffect) {
             driver.faults.kinds.onEnd();
             BurstReport report = add(BurstResults.of(
-                    burst, history, guaranteesOf(history, driver.onlyOfEarlierWork()), Set.of(), driver.faults, limits.whyUnfinished(false)));
+                    burst,
+                    history,
+                    guaranteesOf(history, driver.onlyOfEarlierWork()),
+                    Set.of(),
+                    driver.faults,
+                    limits.whyUnfinished(false)));
             ineffective.add(report.seen(), burst.topics(), differing.isEmpty() || burst.wasCommittedWithoutEffect());
         }
         return hasEffect;

@@ -3,18 +3,8 @@ package io.tidemark.chaos.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.chaos.engine.injection.Cure;
-import io.tidemark.chaos.engine.injection.StepFault;
-import io.tidemark.chaos.engine.injection.StepFaults;
-import io.tidemark.chaos.engine.injection.Symptoms;
 import io.tidemark.chaos.engine.instances.Bypasses;
-import io.tidemark.chaos.engine.traffic.WorkCycle;
-import io.tidemark.chaos.judge.report.Damage;
-import io.tidemark.chaos.judge.report.Moment;
 import io.tidemark.chaos.judge.report.Question;
-import io.tidemark.requests.ClientFault;
-import java.util.List;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The remedies of a replay fit the application and its test. */

@@ -104,7 +104,9 @@ class SendersLineIT {
                 TestedApplication application = TestedApplication.on(cluster)) {
             application.startPipeline(instance -> {
                 InetSocketAddress address = instance.addressOf(
-                        "stub", stub.getAddress().getHostString(), stub.getAddress().getPort());
+                        "stub",
+                        stub.getAddress().getHostString(),
+                        stub.getAddress().getPort());
                 URI uri = URI.create("http://" + address.getHostString() + ":" + address.getPort() + "/mails");
                 return Pipeline.of(() -> new Mailer(instance.bootstrapServers(), uri, hasBystander));
             });
@@ -138,10 +140,14 @@ class SendersLineIT {
 
         private Void consume(String servers) throws Exception {
             Map<String, Object> config = Map.of(
-                    "bootstrap.servers", servers,
-                    "group.id", "mailer",
-                    "auto.offset.reset", "earliest",
-                    "enable.auto.commit", false);
+                    "bootstrap.servers",
+                    servers,
+                    "group.id",
+                    "mailer",
+                    "auto.offset.reset",
+                    "earliest",
+                    "enable.auto.commit",
+                    false);
             try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
                 consumer.subscribe(List.of("orders"));
                 while (!isClosed) {

@@ -1,7 +1,5 @@
 package io.tidemark.chaos.replay;
 
-import java.util.Set;
-import io.tidemark.requests.FaultKind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.chaos.engine.injection.StepFaults;
@@ -10,10 +8,12 @@ import io.tidemark.chaos.engine.traffic.Step;
 import io.tidemark.chaos.judge.exact.Guarantees;
 import io.tidemark.chaos.judge.exact.Outcome;
 import io.tidemark.chaos.judge.exact.ReplayHistory;
+import io.tidemark.requests.FaultKind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -47,7 +47,8 @@ class SharedStepsTest {
                         Optional.empty()))
                 .toList();
 
-        burst("shop", "insert").onReplayed("pays", Set.of(FaultKind.CRASH), new ReplayHistory(none, List.of(), trials), guarantees);
+        burst("shop", "insert")
+                .onReplayed("pays", Set.of(FaultKind.CRASH), new ReplayHistory(none, List.of(), trials), guarantees);
 
         assertThat(burst("shop", "insert").testWith(FaultKind.CRASH)).contains("pays");
         assertThat(burst("shop", "insert").testWith(FaultKind.ERROR)).isEmpty();

@@ -1,13 +1,13 @@
 package io.tidemark.chaos.replay;
 
-import java.util.Set;
-import io.tidemark.requests.FaultKind;
 import static io.tidemark.requests.FaultKind.CRASH;
 import static io.tidemark.requests.FaultKind.ERROR;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.requests.FaultKind;
 import java.util.Properties;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +20,14 @@ class SuiteLimitsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"limit.seconds, 0", "limit.seconds, 5m", "limit.seconds, 99999999999999999999", "prune, no", "faults, kill", "faults, 'crash,'"})
+    @CsvSource({
+        "limit.seconds, 0",
+        "limit.seconds, 5m",
+        "limit.seconds, 99999999999999999999",
+        "prune, no",
+        "faults, kill",
+        "faults, 'crash,'"
+    })
     void wrongValueIsNamed(String name, String value) {
         assertThatThrownBy(() -> with(name, value))
                 .hasMessageStartingWith("tidemark.replay." + name + " is [" + value + "]. Set it to");
@@ -31,7 +38,8 @@ class SuiteLimitsTest {
         assertThat(with("faults", "").kindsFor(Set.of(CRASH))).containsOnly(CRASH);
         assertThat(with("faults", "").kindsFor(Set.of())).containsOnly(FaultKind.values());
         assertThat(with("faults", "all").kindsFor(Set.of(CRASH))).containsOnly(FaultKind.values());
-        assertThat(with("faults", " Crash ,error").kindsFor(Set.of(FaultKind.values()))).containsOnly(CRASH, ERROR);
+        assertThat(with("faults", " Crash ,error").kindsFor(Set.of(FaultKind.values())))
+                .containsOnly(CRASH, ERROR);
         assertThat(with("faults", "error").kindsFor(Set.of(CRASH))).containsOnly(CRASH, ERROR);
     }
 

@@ -1,13 +1,13 @@
 package io.tidemark.junit5.manners;
 
-import java.util.Map;
-import org.junit.platform.launcher.TestIdentifier;
 import io.tidemark.names.RunProperties;
+import java.util.Map;
 import java.util.Set;
 import org.junit.platform.engine.ConfigurationParameters;
 import org.junit.platform.launcher.LauncherDiscoveryListener;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**

@@ -26,7 +26,8 @@ public record Aftermath(boolean isPassed, boolean isRedone, long failures) {
             hasCommitted |= commits(entry);
             if (delivery != null && !isAfterFault) {
                 delivered.merge(delivery.partition(), delivery.lastOffset(), Math::max);
-            } else if (delivery != null && delivery.firstOffset() <= delivered.getOrDefault(delivery.partition(), -1L)) {
+            } else if (delivery != null
+                    && delivery.firstOffset() <= delivered.getOrDefault(delivery.partition(), -1L)) {
                 isPassed = false;
                 isRedone |= !hasCommitted;
             }

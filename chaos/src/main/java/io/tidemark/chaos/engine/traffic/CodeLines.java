@@ -1,16 +1,16 @@
 package io.tidemark.chaos.engine.traffic;
 
+import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.chaos.gateway.Exchange;
 import io.tidemark.chaos.gateway.Gateway;
+import io.tidemark.chaos.gateway.service.ServiceRequest;
 import io.tidemark.logged.CodeLine;
-import java.util.List;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import io.tidemark.broker.protocol.ApiKey;
-import io.tidemark.chaos.gateway.service.ServiceRequest;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -84,7 +84,8 @@ public final class CodeLines {
     private static boolean isCalledBySpring(List<StackTraceElement> stack) {
         return stack.stream()
                 .map(StackTraceElement::getClassName)
-                .anyMatch(name -> name.startsWith("org.springframework.") && !name.startsWith("org.springframework.boot."));
+                .anyMatch(name ->
+                        name.startsWith("org.springframework.") && !name.startsWith("org.springframework.boot."));
     }
 
     /** The engine wraps scheduled tasks. In its own build, its classes are in a folder, like those of an application. */

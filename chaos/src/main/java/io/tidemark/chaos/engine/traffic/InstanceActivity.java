@@ -7,8 +7,8 @@ import io.tidemark.chaos.time.SystemTime;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.Map;
+import java.util.Set;
 import java.util.WeakHashMap;
 
 /** What one instance has done since its start, and how it is being disturbed. Thread-safe. */

@@ -1,7 +1,7 @@
 package io.tidemark.chaos.engine.traffic;
 
-import java.util.Comparator;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,8 +16,8 @@ public final class StepNames {
     private static final String COMMIT = "COMMIT";
     private static final String OF = "COMMIT of ";
     private static final String TABLE = "(?:[\\w$\"`\\P{ASCII}]++\\.)*+[\"`]?(?<table>[\\w$\\P{ASCII}]++)";
-    private static final Pattern WRITE = Pattern.compile(
-            "(?i)(?:^|\\bas ?\\(|\\) )(?<verb>insert|update|delete|merge|replace|call)"
+    private static final Pattern WRITE =
+            Pattern.compile("(?i)(?:^|\\bas ?\\(|\\) )(?<verb>insert|update|delete|merge|replace|call)"
                     + "(?: (?:ignore|into|from|only))*+ " + TABLE);
     private static final Pattern QUERY = Pattern.compile("(?is)^[( ]*+(?:select|with)\\b.*?\\bfrom " + TABLE);
     private static final Map<String, String> OF_KAFKA = Map.of(

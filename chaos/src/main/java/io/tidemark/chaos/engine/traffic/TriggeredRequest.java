@@ -24,8 +24,7 @@ public record TriggeredRequest(
         String point,
         int commitsBefore,
         List<String> code) {
-    static TriggeredRequest of(
-            InstanceActivity activity, Step step, Exchange exchange, String request, String point) {
+    static TriggeredRequest of(InstanceActivity activity, Step step, Exchange exchange, String request, String point) {
         return new TriggeredRequest(
                 activity,
                 step,

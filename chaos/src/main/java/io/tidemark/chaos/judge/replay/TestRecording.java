@@ -1,8 +1,8 @@
 package io.tidemark.chaos.judge.replay;
 
 import io.tidemark.requests.FaultKind;
-import java.util.Set;
 import io.tidemark.spi.TestReplayer;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** The recording of one test, with the result of its replays as a value. */

@@ -1,7 +1,5 @@
 package io.tidemark.chaos.replay.report;
 
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
 import io.tidemark.chaos.judge.exact.Guarantees;
 import io.tidemark.chaos.judge.exact.Guarantees.Finding;
 import io.tidemark.chaos.judge.replay.BurstResult;
@@ -12,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the replays of one burst have shown, by kind of fault.
@@ -40,7 +40,8 @@ public record BurstReport(
     /** Returns the kinds of which no fault is left to try. */
     public Set<FaultKind> settledKinds() {
         return Stream.of(FaultKind.values())
-                .filter(kind -> extentOf(kind) != Extent.NOT_CHOSEN && !extentOf(kind).isUnfinished())
+                .filter(kind ->
+                        extentOf(kind) != Extent.NOT_CHOSEN && !extentOf(kind).isUnfinished())
                 .collect(Collectors.toSet());
     }
 
@@ -51,7 +52,8 @@ public record BurstReport(
 
     /** Returns the findings of these kinds. */
     BurstResult seenUnder(Set<FaultKind> kinds) {
-        Guarantees guarantees = new Guarantees(new TreeMap<>(), seen.guarantees().reliedOn());
+        Guarantees guarantees =
+                new Guarantees(new TreeMap<>(), seen.guarantees().reliedOn());
         seen.guarantees().findings().forEach((place, all) -> {
             List<Finding> some = new ArrayList<>(all);
             some.removeIf(finding -> kinds.stream().noneMatch(kind -> isOf(kind, finding)));

@@ -13,7 +13,8 @@ final class ConsoleLines {
     private static final String GAP = "  ";
 
     /** A word, or a text in quotes that a user may paste. A word that is too long for a line is divided, unless it is a path. */
-    private static final Pattern WORD = Pattern.compile("[^ \"]{0,30}\"[^\" ][^\"]{0,66}\"[^ ]{0,3}(?= |$)|\\[?(/|file:|[A-Z]:\\\\)[^ ]*|[^ ]{1,100}");
+    private static final Pattern WORD = Pattern.compile(
+            "[^ \"]{0,30}\"[^\" ][^\"]{0,66}\"[^ ]{0,3}(?= |$)|\\[?(/|file:|[A-Z]:\\\\)[^ ]*|[^ ]{1,100}");
 
     private ConsoleLines() {}
 
@@ -24,7 +25,8 @@ final class ConsoleLines {
         int end = 0;
         for (MatchResult word : WORD.matcher(text).results().toList()) {
             String space = end == 0 || word.start() == end ? "" : " ";
-            if (line.length() + space.length() + word.group().length() > WIDTH && !line.toString().isBlank()) {
+            if (line.length() + space.length() + word.group().length() > WIDTH
+                    && !line.toString().isBlank()) {
                 lines.add(line.toString().stripTrailing());
                 line = new StringBuilder(indentation);
             } else {
@@ -49,7 +51,8 @@ final class ConsoleLines {
                         .max()
                         .orElseThrow())
                 .toArray();
-        int others = IntStream.of(widths).skip(1).map(width -> width + GAP.length()).sum();
+        int others =
+                IntStream.of(widths).skip(1).map(width -> width + GAP.length()).sum();
         List<String> lines = new ArrayList<>();
         for (List<String> row : rows) {
             StringBuilder line = new StringBuilder();

@@ -32,7 +32,10 @@ public final class FailureText {
         TestSummary summary = TestSummary.of(test, secrets);
         String kinds = guarded.size() == FaultKind.values().length
                 ? ""
-                : guarded.stream().sorted().map(FaultKind::text).collect(Collectors.joining(" or ", " after each ", ""));
+                : guarded.stream()
+                        .sorted()
+                        .map(FaultKind::text)
+                        .collect(Collectors.joining(" or ", " after each ", ""));
         List<String> lines = new ArrayList<>(List.of(
                 "", "Expecting everything to be written exactly once" + kinds + ", or as @Replay allows, but:", ""));
         lines.addAll(summary.lines());

@@ -49,7 +49,8 @@ record GuaranteeTable(Map<Target, List<Cell>> places, List<ResultEntry> entries)
     /** Returns the texts of the heading and of each row; nothing if there is no place. */
     List<List<String>> texts() {
         Stream<List<String>> rows = places.keySet().stream().map(place -> Stream.concat(
-                        Stream.of(place.toString()), Stream.of(FaultKind.values()).map(kind -> text(place, kind)))
+                        Stream.of(place.toString()),
+                        Stream.of(FaultKind.values()).map(kind -> text(place, kind)))
                 .toList());
         return places.isEmpty()
                 ? List.of()

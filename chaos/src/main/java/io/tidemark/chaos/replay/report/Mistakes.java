@@ -75,7 +75,10 @@ final class Mistakes {
                                         && other.trial().equals(finding.trial())));
         return List.of(
                 isLoss ? Guarantee.LOST : finding.guarantee(),
-                isLoss && burst.faultOf(finding).filter(TriedFault::failsService).isPresent(),
+                isLoss
+                        && burst.faultOf(finding)
+                                .filter(TriedFault::failsService)
+                                .isPresent(),
                 finding.difference().form() == Difference.Form.OTHER_ORDER,
                 finding.onlyReports(),
                 finding.trial().isEmpty() ? finding.difference().text() : "");

@@ -5,17 +5,14 @@ import io.tidemark.chaos.judge.exact.Guarantees.Finding;
 import io.tidemark.chaos.judge.exact.Target;
 import io.tidemark.chaos.judge.replay.BurstResult;
 import io.tidemark.chaos.judge.replay.TestResult;
-import io.tidemark.chaos.judge.report.Gap;
 import io.tidemark.chaos.judge.report.Report;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.Violation;
 import io.tidemark.chaos.replay.comparison.UnseenCauses;
 import io.tidemark.spi.TestReplayer.Demands;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Judges the result of a test by what its annotation demands. */
@@ -71,13 +68,15 @@ public final class ReplayJudgement {
     public static Report report(TestResult result, Demands demands, boolean isStrict) {
         List<Finding> unmet = unmet(result, demands, isStrict);
         List<Violation> violations = result.bursts().stream()
-                .flatMap(burst -> unmet.stream().flatMap(finding -> Stream.ofNullable(burst.explained().get(finding))))
+                .flatMap(burst -> unmet.stream()
+                        .flatMap(finding -> Stream.ofNullable(burst.explained().get(finding))))
                 .toList();
         List<TrialResult> trials = result.bursts().stream()
                 .flatMap(burst -> burst.trials().trials().stream())
-                .map(trial -> violations.stream().anyMatch(one -> one.cause().trial().equals(trial.name()))
-                        ? trial.with(TrialResult.Outcome.HARMED, trial.story())
-                        : trial)
+                .map(trial ->
+                        violations.stream().anyMatch(one -> one.cause().trial().equals(trial.name()))
+                                ? trial.with(TrialResult.Outcome.HARMED, trial.story())
+                                : trial)
                 .toList();
         return new Report("", 0, 0, violations, trials, List.of(), List.of(), List.of(), List.of(), List.of(), "");
     }

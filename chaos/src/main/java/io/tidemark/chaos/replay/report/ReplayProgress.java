@@ -28,8 +28,7 @@ public final class ReplayProgress implements AutoCloseable {
     ReplayProgress(String test, Duration interval, Consumer<String> console) {
         this.console = console;
         print("", "Tidemark replays " + test);
-        Runnable print =
-                () -> repeat(interval, passed -> print("", test + ", " + passed.toSeconds() + " s: " + doing));
+        Runnable print = () -> repeat(interval, passed -> print("", test + ", " + passed.toSeconds() + " s: " + doing));
         printer = new Thread(null, print, "tidemark-replay-progress", 0, false);
         printer.setDaemon(true);
         printer.start();
@@ -47,7 +46,11 @@ public final class ReplayProgress implements AutoCloseable {
         }
         String estimate = begun == 0
                 ? ""
-                : ", about " + SystemTime.since(firstNanos).multipliedBy(due).dividedBy(begun).toSeconds() + " s left";
+                : ", about "
+                        + SystemTime.since(firstNanos)
+                                .multipliedBy(due)
+                                .dividedBy(begun)
+                                .toSeconds() + " s left";
         doing = "fault " + (begun + 1) + " of " + (begun + due) + estimate + ": " + name;
         begun++;
     }

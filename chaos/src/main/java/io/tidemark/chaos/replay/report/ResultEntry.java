@@ -37,7 +37,10 @@ record ResultEntry(
     record Harm(Target place, Guarantee guarantee, String text, List<FaultKind> kinds) {}
 
     Guarantee guarantee() {
-        return places.stream().map(Harm::guarantee).max(Comparator.naturalOrder()).orElse(Guarantee.NOT_SEEN);
+        return places.stream()
+                .map(Harm::guarantee)
+                .max(Comparator.naturalOrder())
+                .orElse(Guarantee.NOT_SEEN);
     }
 
     boolean shows(Target place, FaultKind kind, Guarantee guarantee) {

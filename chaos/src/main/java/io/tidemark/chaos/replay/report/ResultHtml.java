@@ -40,7 +40,8 @@ final class ResultHtml {
                 + entry.places().stream()
                         .map(harm -> "<li>"
                                 + Html.element(
-                                        "b", harm.place() + ", " + harm.guarantee().text() + ":")
+                                        "b",
+                                        harm.place() + ", " + harm.guarantee().text() + ":")
                                 + " " + Html.escaped(harm.text()) + "</li>")
                         .collect(Collectors.joining("\n", "<ul>", "</ul>\n"))
                 + ResultText.adviceOf(entry).stream()

@@ -21,8 +21,9 @@ final class ResultText {
     /** @param shown hides the secrets in a text */
     static List<String> lines(TestReport test, GuaranteeTable table, UnaryOperator<String> shown) {
         List<String> lines = new ArrayList<>();
-        test.bursts().forEach(burst -> lines.addAll(
-                ConsoleLines.wrapped("", shown.apply(test.name() + ": " + inputOf(test, burst.seen())))));
+        test.bursts()
+                .forEach(burst -> lines.addAll(
+                        ConsoleLines.wrapped("", shown.apply(test.name() + ": " + inputOf(test, burst.seen())))));
         lines.addAll(ConsoleLines.table(table.texts()));
         for (int i = 0; i < table.entries().size(); i++) {
             lines.add("");
@@ -89,7 +90,8 @@ final class ResultText {
                         entry.code(),
                         entry.cure().isEmpty() ? "" : "Usual cure: " + entry.cure(),
                         entry.isDoubt() ? DOUBT : "",
-                        entry.guarantee() == Guarantee.AT_LEAST_ONCE && entry.cure().isEmpty()
+                        entry.guarantee() == Guarantee.AT_LEAST_ONCE
+                                        && entry.cure().isEmpty()
                                 ? "That does no harm if the readers drop repeats."
                                 : "")
                 .filter(sentence -> !sentence.isEmpty())

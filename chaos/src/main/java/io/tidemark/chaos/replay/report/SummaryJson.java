@@ -1,8 +1,5 @@
 package io.tidemark.chaos.replay.report;
 
-import io.tidemark.requests.FaultKind;
-import java.util.Collections;
-import java.util.stream.Stream;
 import static java.util.Map.entry;
 
 import io.tidemark.chaos.judge.exact.Guarantee;
@@ -13,12 +10,15 @@ import io.tidemark.json.JsonValue.JsonArray;
 import io.tidemark.json.JsonValue.JsonLiteral;
 import io.tidemark.json.JsonValue.JsonObject;
 import io.tidemark.json.JsonValue.JsonString;
+import io.tidemark.requests.FaultKind;
 import java.net.URI;
 import java.text.ParseException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The summary of a run as JSON: the closing table for the user's tools, and the tests for the other JVMs of the run. */
 final class SummaryJson {
@@ -35,13 +35,18 @@ final class SummaryJson {
     }
 
     private static JsonValue json(RunSummary.Worst worst, GuaranteeTable guarantees) {
-        List<Map.Entry<String, JsonValue>> kinds = Stream.of(FaultKind.values()).map(kind -> Map.<String, JsonValue>entry(kind.text(), new JsonString(guarantees.cell(worst.row().place(), kind).text()))).toList();
+        List<Map.Entry<String, JsonValue>> kinds = Stream.of(FaultKind.values())
+                .map(kind -> Map.<String, JsonValue>entry(
+                        kind.text(),
+                        new JsonString(
+                                guarantees.cell(worst.row().place(), kind).text())))
+                .toList();
         return new JsonObject(List.of(
                 entry("place", new JsonString(worst.row().place().toString())),
                 entry("guarantee", new JsonString(worst.row().guarantee().text())),
                 entry("test", new JsonString(worst.test().name())),
                 entry("fault", new JsonString(worst.row().fault())),
- entry("kinds", new JsonObject(kinds))));
+                entry("kinds", new JsonObject(kinds))));
     }
 
     private static JsonValue json(TestSummary test) {
@@ -54,7 +59,7 @@ final class SummaryJson {
                 entry("needsMoreInput", array(test.gaps().needsMoreInput(), JsonString::new)),
                 entry("lines", array(test.lines(), JsonString::new)),
                 entry("page", new JsonString(test.page())),
- entry("entries", array(test.entries(), SummaryJson::json))));
+                entry("entries", array(test.entries(), SummaryJson::json))));
     }
 
     private static JsonValue json(TestSummary.Row row) {

@@ -34,7 +34,10 @@ final class SummaryPages {
         body.append(Html.element("h2", "The tests")).append("<ul>");
         run.tests().forEach(test -> body.append("<li>")
                 .append(nameOf(test, folder))
-                .append(Html.escaped(test.gaps().obstacle().isEmpty() ? "" : ": " + test.gaps().obstacle()))
+                .append(Html.escaped(
+                        test.gaps().obstacle().isEmpty()
+                                ? ""
+                                : ": " + test.gaps().obstacle()))
                 .append("</li>\n"));
         return ReportPage.document(headline, body + "</ul>\n" + Html.list("note", SummaryText.notes(run)));
     }
@@ -53,7 +56,8 @@ final class SummaryPages {
         for (int i = 0; i < table.entries().size(); i++) {
             mistakes.append(i + 1)
                     .append(". ")
-                    .append(ReportSummary.escaped(SummaryText.withTest(run, table.entries().get(i))))
+                    .append(ReportSummary.escaped(
+                            SummaryText.withTest(run, table.entries().get(i))))
                     .append(i + 1 == table.entries().size() ? "\n\n" : "\n");
         }
         return "## " + SummaryText.headline(run) + "\n\n" + markdownOf(table) + mistakes
@@ -82,9 +86,8 @@ final class SummaryPages {
         }
         rows.add(1, Collections.nCopies(GuaranteeTable.COLUMNS.size(), "---"));
         return rows.stream()
-                .map(cells -> cells.stream()
-                        .map(ReportSummary::escaped)
-                        .collect(Collectors.joining(" | ", "| ", " |\n")))
+                .map(cells ->
+                        cells.stream().map(ReportSummary::escaped).collect(Collectors.joining(" | ", "| ", " |\n")))
                 .collect(Collectors.joining("", "", "\n"));
     }
 }

@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** The words for the summary of a run, which the console and all files share. */
 final class SummaryText {
@@ -89,8 +88,8 @@ final class SummaryText {
         testsByText(run, test -> test.gaps().needsMoreInput()).forEach((mistake, tests) -> mistakesByTests
                 .computeIfAbsent(tests, first -> new ArrayList<>())
                 .add(mistake));
-        mistakesByTests.forEach(
-                (tests, mistakes) -> lines.add("Needs more input: the records are too few to show " + String.join(", or ", mistakes) + "." + scope(tests, disturbed)));
+        mistakesByTests.forEach((tests, mistakes) -> lines.add("Needs more input: the records are too few to show "
+                + String.join(", or ", mistakes) + "." + scope(tests, disturbed)));
         if (disturbed > 0) {
             lines.add(MORE_INPUT);
         }

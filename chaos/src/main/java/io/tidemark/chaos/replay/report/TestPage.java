@@ -79,18 +79,21 @@ public final class TestPage {
             out.append(Html.folded(
                     "The logs of the application",
                     logs.entrySet().stream()
-                            .map(log -> "<li>" + Html.escaped(shown(log.getKey())) + " " + ResultHtml.link(log.getValue(), "log", "log") + "</li>")
+                            .map(log -> "<li>" + Html.escaped(shown(log.getKey())) + " "
+                                    + ResultHtml.link(log.getValue(), "log", "log") + "</li>")
                             .collect(Collectors.joining("\n", "<ul>", "</ul>\n"))));
         }
         List<String> notes = new ArrayList<>(SummaryText.notes(RunSummary.of(summary)));
-        notes.add("Static fields and files are not checked: they survive a crash of an instance in the JVM of the test.");
+        notes.add(
+                "Static fields and files are not checked: they survive a crash of an instance in the JVM of the test.");
         return out + Html.list("note", notes);
     }
 
     private String folded(String heading, List<String> items) {
         return items.isEmpty()
                 ? ""
-                : Html.folded(heading, Html.list("", items.stream().map(this::shown).toList()));
+                : Html.folded(
+                        heading, Html.list("", items.stream().map(this::shown).toList()));
     }
 
     /** Draws a row for each step, in the order of execution, and a column for each kind. A cell lists its faults. */

@@ -22,8 +22,7 @@ import java.util.stream.Stream;
  * @param lines its result, as the console shows it
  * @param page the address of its page; empty if it has none
  */
-record TestSummary(
-        String name, List<Row> rows, Gaps gaps, List<ResultEntry> entries, List<String> lines, String page) {
+record TestSummary(String name, List<Row> rows, Gaps gaps, List<ResultEntry> entries, List<String> lines, String page) {
     /**
      * The result of one place in one burst.
      *
@@ -96,9 +95,8 @@ record TestSummary(
         return new Cell(
                 extent,
                 seen.stream()
-                        .filter(one -> extent != Extent.NOT_CHOSEN
-                                && extent != Extent.NOT_APPLICABLE
-                                && burst.isOf(kind, one))
+                        .filter(one ->
+                                extent != Extent.NOT_CHOSEN && extent != Extent.NOT_APPLICABLE && burst.isOf(kind, one))
                         .map(Finding::guarantee)
                         .max(Comparator.naturalOrder())
                         .orElse(Guarantee.EXACTLY_ONCE));

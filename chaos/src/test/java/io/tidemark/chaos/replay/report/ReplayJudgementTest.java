@@ -1,20 +1,15 @@
 package io.tidemark.chaos.replay.report;
 
-import io.tidemark.requests.FaultKind;
-import io.tidemark.secrets.Secrets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.chaos.judge.exact.Difference;
 import io.tidemark.chaos.judge.exact.Guarantee;
-import io.tidemark.chaos.judge.exact.Guarantees;
 import io.tidemark.chaos.judge.exact.Guarantees.Finding;
 import io.tidemark.chaos.judge.exact.Target;
-import io.tidemark.chaos.judge.replay.BurstResult;
 import io.tidemark.chaos.judge.replay.TestResult;
-import io.tidemark.chaos.judge.report.Coverage;
+import io.tidemark.requests.FaultKind;
+import io.tidemark.secrets.Secrets;
 import io.tidemark.spi.TestReplayer.Demands;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,7 +96,6 @@ class ReplayJudgementTest {
 
     @Test
     void aFailureDoesNotBlameStrictForWhatFailsEveryTest() {
-        assertThat(failure(finding(Guarantee.LOST), NOTHING))
-                .doesNotContain("strict", "ignoring");
+        assertThat(failure(finding(Guarantee.LOST), NOTHING)).doesNotContain("strict", "ignoring");
     }
 }

@@ -60,7 +60,9 @@ class ResultTextTest {
 
     @Test
     void thePageHasTheWorstEntryFirstAndATimelineInEach() {
-        assertThat(TestPage.of(unawaitedSend().of("A.pays"), Secrets.KNOWN).html().apply(Map.of()))
+        assertThat(TestPage.of(unawaitedSend().of("A.pays"), Secrets.KNOWN)
+                        .html()
+                        .apply(Map.of()))
                 .containsSubsequence(
                         "topic bills, LOST",
                         "the fault: crash at COMMIT",

@@ -1,24 +1,14 @@
 package io.tidemark.chaos.replay.report;
 
-import io.tidemark.requests.FaultKind;
-import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import io.tidemark.chaos.judge.exact.Difference;
 import io.tidemark.chaos.judge.exact.Guarantee;
-import io.tidemark.chaos.judge.exact.Guarantees;
-import io.tidemark.chaos.judge.exact.Guarantees.Finding;
 import io.tidemark.chaos.judge.exact.Target;
-import io.tidemark.chaos.judge.replay.BurstResult;
-import io.tidemark.chaos.judge.replay.TestResult;
-import io.tidemark.chaos.judge.report.Cause;
-import io.tidemark.chaos.judge.report.Coverage;
-import io.tidemark.chaos.judge.report.Damage;
-import io.tidemark.chaos.judge.report.Violation;
 import io.tidemark.chaos.replay.comparison.UnseenCauses;
+import io.tidemark.requests.FaultKind;
 import io.tidemark.secrets.Secrets;
 import io.tidemark.spi.TestReplayer;
-import io.tidemark.spi.TestReplayer.Demands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,15 +16,11 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,7 +66,11 @@ class RunReportTest {
     void aResultIsPrintedAndSavedBeforeTheRunEnds() throws IOException {
         fork().add(test("A.pays", burst(PAYMENT)), Secrets.KNOWN);
 
-        assertThat(console).singleElement().asString().startsWith("A.pays: 1 record to orders, 0 faults\n").contains("table payment  exactly once");
+        assertThat(console)
+                .singleElement()
+                .asString()
+                .startsWith("A.pays: 1 record to orders, 0 faults\n")
+                .contains("table payment  exactly once");
         assertThat(file("txt"))
                 .startsWith(console.get(0))
                 .contains("replayed 1 of 1 tests")
@@ -91,10 +81,7 @@ class RunReportTest {
     void allViewsHaveOneTableWithTheWorstOfAllForks() throws IOException {
         RunReport first = fork();
         first.add(test("A.pays", burst(PAYMENT, BILLS)), Secrets.KNOWN);
-        closing(
-                fork(),
-                test("B.bills", lost()),
-                test("B.hides", burst().unseen(PAYMENT, "it varies")));
+        closing(fork(), test("B.bills", lost()), test("B.hides", burst().unseen(PAYMENT, "it varies")));
 
         String table = """
                 Tidemark has replayed 2 of 3 tests
@@ -107,23 +94,21 @@ class RunReportTest {
                   2. Tidemark cannot tell what happens to table payment. See B.hides.
                 """;
         assertThat(closing(first)).contains(table);
-        assertThat(file("txt"))
-                .endsWith(table)
-                .containsOnlyOnce("A.pays:");
-        assertThat(file("md")).containsSubsequence("replayed 2 of 3", "| topic bills | LOST", "1. A record to bills", "A.pays");
-        assertThat(file("html")).containsSubsequence("<h1>", ">topic bills<", ">LOST (1)<", "topic bills, LOST", "B.bills", "A.pays");
+        assertThat(file("txt")).endsWith(table).containsOnlyOnce("A.pays:");
+        assertThat(file("md"))
+                .containsSubsequence("replayed 2 of 3", "| topic bills | LOST", "1. A record to bills", "A.pays");
+        assertThat(file("html"))
+                .containsSubsequence("<h1>", ">topic bills<", ">LOST (1)<", "topic bills, LOST", "B.bills", "A.pays");
         assertThat(file("json"))
                 .startsWith(
                         "{\"replayed\":2,\"places\":[{\"place\":\"topic bills\",\"guarantee\":\"LOST\",\"test\":\"B.bills\"")
-.contains("\"kinds\":{\"crash\":\"LOST\",\"error\":\"exactly once\",");
+                .contains("\"kinds\":{\"crash\":\"LOST\",\"error\":\"exactly once\",");
     }
 
     @Test
     void aMistakeOfTwoTestsStandsOnceAndAKindThatOneHasNotFinishedHasNoGuarantee() {
         assertThat(closing(
-                        fork(),
-                        test("A.one", lost()),
-                        test("A.two", lost().with(Extent.NOT_BEGUN, FaultKind.ERROR))))
+                        fork(), test("A.one", lost()), test("A.two", lost().with(Extent.NOT_BEGUN, FaultKind.ERROR))))
                 .containsOnlyOnce("A record to bills is lost")
                 .contains("1 test got only a part of the replays: A.two.")
                 .containsPattern("topic bills +LOST \\(1\\) +not finished +exactly once");
@@ -154,8 +139,7 @@ class RunReportTest {
         report.add(test("A.one", burst(BILLS)), Secrets.KNOWN);
         Files.writeString(folder.resolve("replay.json"), file("json").replace(part, edited));
 
-        assertThat(closing(report, test("A.two", burst(BILLS))))
-                .contains("replayed 2 of 2", "The report of the run");
+        assertThat(closing(report, test("A.two", burst(BILLS)))).contains("replayed 2 of 2", "The report of the run");
         assertThat(file("json")).startsWith("{\"replayed\":2");
     }
 
@@ -231,7 +215,8 @@ class RunReportTest {
             progress.onFault("crash after COMMIT", 27);
             progress.onFault("crash before COMMIT", 26);
             await("a line about the second fault").until(() -> lines.stream()
-                    .anyMatch(line -> line.matches("A.one, \\d+ s: fault 2 of 27, about \\d+ s left: crash before COMMIT")));
+                    .anyMatch(line ->
+                            line.matches("A.one, \\d+ s: fault 2 of 27, about \\d+ s left: crash before COMMIT")));
         }
     }
 }

@@ -46,7 +46,8 @@ final class SampleBurst {
     SampleBurst fault(FaultKind kind, String step, String code) {
         String name = kind.text() + " at " + step;
         faults.add(new TriedFault(
-                new TriedFault.Names("a " + name, name, kind.text() + " at", step, "its " + step + " meets one " + kind.text()),
+                new TriedFault.Names(
+                        "a " + name, name, kind.text() + " at", step, "its " + step + " meets one " + kind.text()),
                 kind,
                 (kind == FaultKind.ERROR || kind == FaultKind.OUTAGE) && !step.startsWith("send"),
                 code,
@@ -62,7 +63,8 @@ final class SampleBurst {
         Difference.Form form = guarantee == Guarantee.LOST ? Difference.Form.MISSING : Difference.Form.REPEATED;
         String fault = faults.get(faults.size() - 1).names().released();
         Stream.of(places)
-                .forEach(place -> guarantees.add(new Finding(new Difference(place, guarantee, form, "it differs"), fault)));
+                .forEach(place ->
+                        guarantees.add(new Finding(new Difference(place, guarantee, form, "it differs"), fault)));
         return this;
     }
 

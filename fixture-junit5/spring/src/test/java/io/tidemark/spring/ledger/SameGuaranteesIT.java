@@ -1,6 +1,5 @@
 package io.tidemark.spring.ledger;
 
-import io.tidemark.requests.FaultKind;
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static io.tidemark.chaos.judge.exact.Guarantee.AT_LEAST_ONCE;
 import static io.tidemark.chaos.judge.exact.Guarantee.CHANGED;
@@ -16,6 +15,7 @@ import io.tidemark.chaos.judge.exact.Guarantee;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Replay;
 import io.tidemark.junit5.Topic;
+import io.tidemark.requests.FaultKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
