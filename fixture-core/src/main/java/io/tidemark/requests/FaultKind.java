@@ -13,9 +13,9 @@ import java.util.Locale;
  */
 @ApiStatus.Experimental
 public enum FaultKind {
-    /** The application is killed before, during or after a request. Or one request is slow, and a kill follows if a commit overtakes it. */
+    /** The application is killed before, during or after a request. Or one write is slow, and a kill follows if a commit overtakes it. */
     CRASH,
-    /** One request fails or loses its answer, a transaction is aborted, or a partition gets another leader. */
+    /** One request fails or loses its answer, a query is slow, a transaction is aborted, or a partition gets another leader. */
     ERROR,
     /** A database or another service fails for up to 10 seconds, which is longer than most bounded retries last. */
     OUTAGE,

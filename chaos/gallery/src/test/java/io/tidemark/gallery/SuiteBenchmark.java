@@ -19,10 +19,15 @@ import org.springframework.util.FileSystemUtils;
 final class SuiteBenchmark {
     private static final Path SUITE = Path.of("suite", "target").toAbsolutePath();
 
+    private static final String REPLAY = "-Dtidemark.replay=true";
+
     private final List<String> runs = new ArrayList<>();
 
     void beside(Path release, String run) throws Exception {
-        ofThisCheckout(run).printBeside("", measure(run, release, run + "-released"));
+        Measurement released = measure(run, release, run + "-released", REPLAY);
+        ofThisCheckout(run).printBeside("", released);
+        measure(run, Measurement.CHECKOUT, run + "-crashes", VerdictBenchmark.CRASHES)
+                .printBeside("all faults: ", released);
     }
 
     void scaling() throws Exception {
@@ -67,10 +72,10 @@ final class SuiteBenchmark {
 
     private Measurement ofThisCheckout(String run) throws Exception {
         runs.add(run);
-        return measure(run, Measurement.CHECKOUT, run);
+        return measure(run, Measurement.CHECKOUT, run, REPLAY);
     }
 
-    private static Measurement measure(String run, Path checkout, String name) throws Exception {
+    private static Measurement measure(String run, Path checkout, String name, String setting) throws Exception {
         // What an earlier run has found would change the order of the faults.
         FileSystemUtils.deleteRecursively(reportsOf(name));
         String classPath = SUITE.resolve("test-classes")
@@ -80,7 +85,8 @@ final class SuiteBenchmark {
                 name,
                 checkout,
                 classPath,
-                "-Dtidemark.replay=true",
+                REPLAY,
+                setting,
                 "-Dtidemark.evidence.directory=" + reportsOf(name),
                 "io.tidemark.gallery.suite.SuiteRun",
                 run);

@@ -38,11 +38,13 @@ public final class VerdictBenchmark {
     private static final String REPLAY = "REPLAY";
     private static final String REPLAY_WITH_OLD_ROWS = "REPLAY_WITH_OLD_ROWS";
 
+    static final String CRASHES = "-Dtidemark.replay.faults=crash";
+
     private VerdictBenchmark() {}
 
     /**
      * @param arguments the compiled checkout of the release, and then the applications: GUIDE, SPRING_STREAMS, LOST_UPDATE,
-     *     AFTER_A_FIX, REPLAY, REPLAY_WITH_OLD_ROWS, CORRECT_SUITE, WRONG_SUITE, SUITE_SCALING or pairs
+     *     AFTER_A_FIX, REPLAY, REPLAY_WITH_OLD_ROWS, ROW_SCALING, CORRECT_SUITE, WRONG_SUITE, SUITE_SCALING or pairs
      */
     public static void main(String[] arguments) throws Exception {
         Files.createDirectories(RESULTS);
@@ -54,6 +56,12 @@ public final class VerdictBenchmark {
                 case "AFTER_A_FIX" -> afterAFix();
                 case "CORRECT_SUITE", "WRONG_SUITE" -> suites.beside(release, application);
                 case "SUITE_SCALING" -> suites.scaling();
+                case "ROW_SCALING" -> withRows(10_000).printBeside("1,000 rows: ", withRows(1_000));
+                case REPLAY -> {
+                    Measurement released = measure(REPLAY, release, REPLAY + "-released");
+                    measure(REPLAY, CHECKOUT, REPLAY).printBeside("", released);
+                    measure(REPLAY, CHECKOUT, REPLAY + "-crashes", CRASHES).printBeside("all faults: ", released);
+                }
                 case REPLAY_WITH_OLD_ROWS ->
                     measure(application, CHECKOUT, application)
                             .printBeside("without them: ", measure(REPLAY, CHECKOUT, REPLAY));
@@ -75,12 +83,27 @@ public final class VerdictBenchmark {
                 Locale.ROOT, "| AFTER_A_FIX | %.1f s | the whole run: %.1f s | %.2f |%n", first, whole, first / whole);
     }
 
+    private static Measurement withRows(int rows) throws Exception {
+        return Measurement.of(
+                "ROWS_" + rows,
+                CHECKOUT,
+                System.getProperty("java.class.path"),
+                CRASHES,
+                RowsReplay.class.getName(),
+                Integer.toString(rows));
+    }
+
     private static Measurement measure(String application, Path checkout, String name) throws Exception {
+        return measure(application, checkout, name, "-Dtidemark.verdict.strict=true");
+    }
+
+    private static Measurement measure(String application, Path checkout, String name, String setting)
+            throws Exception {
         return Measurement.of(
                 name,
                 checkout,
                 System.getProperty("java.class.path"),
-                "-Dtidemark.verdict.strict=true",
+                setting,
                 (application.startsWith(REPLAY) ? OneReplay.class : One.class).getName(),
                 application);
     }

@@ -1,5 +1,7 @@
 package io.tidemark.chaos.replay;
 
+import static io.tidemark.chaos.replay.FaultWords.kindOf;
+
 import io.tidemark.chaos.engine.injection.ApplicationProfile;
 import io.tidemark.chaos.engine.injection.FaultInjector;
 import io.tidemark.chaos.engine.injection.Leaders;
@@ -160,7 +162,7 @@ public final class BurstFaults {
             }
             List<Trial> wanted =
                     due.stream().filter(other -> whyLeftOut(other).isEmpty()).toList();
-            kinds.onDue(wanted.stream().map(BurstFaults::kindOf).collect(Collectors.toSet()));
+            kinds.onDue(wanted.stream().map(FaultWords::kindOf).collect(Collectors.toSet()));
             Optional<String> why = whyLeftOut(one);
             if (why.isEmpty() && kinds.takeTimeFor(kindOf(one), later)) {
                 environment.terms().progress().onFault(shown(FaultWords.shortNameOf(one, names)), wanted.size());
@@ -180,10 +182,6 @@ public final class BurstFaults {
                 .sorted(Comparator.comparingInt((Trial one) -> kinds.rankOf(kindOf(one)))
                         .thenComparingInt(this::rankOf))
                 .toList();
-    }
-
-    private static FaultKind kindOf(Trial one) {
-        return FaultWords.kindOf(one.fault());
     }
 
     /** Returns the tests that have had the faults of a kind in place of this burst. */

@@ -106,7 +106,7 @@ final class BurstResults {
                         FaultWords.wordsOf(trial),
                         names.of(trial.step()),
                         FaultWords.clauseOf(trial, names)),
-                FaultWords.kindOf(trial.fault()),
+                FaultWords.kindOf(trial),
                 trial.step().isToService()
                         && (trial.fault().has(StepFault.Trait.REFUSES)
                                 || trial.fault().has(StepFault.Trait.BREAKS_CONNECTIONS)),

@@ -42,9 +42,12 @@ final class FaultWords {
 
     private FaultWords() {}
 
-    static FaultKind kindOf(StepFault fault) {
+    /** A slow write counts as a crash, because only it shows that a commit overtakes the work on another record. */
+    static FaultKind kindOf(Trial trial) {
+        StepFault fault = trial.fault();
         return switch (fault.kind()) {
-            case KILL, SLOW_REQUEST -> FaultKind.CRASH;
+            case KILL -> FaultKind.CRASH;
+            case SLOW_REQUEST -> trial.step().isOutput() ? FaultKind.CRASH : FaultKind.ERROR;
             case SERVICE_OUTAGE -> FaultKind.OUTAGE;
             case ORDERLY_STOP, NEW_MEMBER, REBALANCE, MOVE_COORDINATOR -> FaultKind.REBALANCE;
             default -> fault.words().equals(FAILED_DEAD_LETTER) ? FaultKind.OUTAGE : FaultKind.ERROR;

@@ -18,13 +18,13 @@ enum ReplayMutant {
             "replay/comparison/TemplateMatching", "return agree(symbol, known, value);", "return true;", 2),
     REPEAT_WITH_A_NEW_ID_IS_EQUAL(
             "replay/comparison/EntryDifferences",
-            "times.areSame(entry, entries.get(one))",
+            "sameAs(entry).anyMatch(paired::contains)",
             "originalOf(entry).isPresent()",
             5),
     REPEAT_WITH_A_NEW_ID_HIDES_A_LOSS(
             "replay/comparison/EntryDifferences",
-            "|| originalOf(other).isEmpty()",
-            "|| true",
+            "originalOf(other).isEmpty() ||",
+            "true ||",
             "repeatWithANewIdDoesNotHideALoss"),
     ANY_COARSER_TIME_IS_ROUNDED(
             "replay/comparison/SameTimes",

@@ -131,6 +131,9 @@ public final class Expectation {
     }
 
     private void findOrders(List<List<Entry>> runs) {
+        if (templates.stream().allMatch(template -> template.entry().sequence().isEmpty())) {
+            return;
+        }
         List<TemplateMatching> matchings =
                 runs.stream().map(run -> new TemplateMatching(templates, run)).toList();
         for (int later = 0; later < templates.size(); later++) {

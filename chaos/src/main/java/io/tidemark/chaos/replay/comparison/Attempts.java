@@ -31,11 +31,16 @@ public final class Attempts {
         if (!areIn(replays)) {
             return;
         }
-        for (Template template : templates) {
-            List<Template> copies = copiesOf(template, templates);
+        TemplateIndex index = new TemplateIndex(templates);
+        List<List<Template>> copiesOfShapes = new ArrayList<>();
+        index.shapes().forEach(any -> copiesOfShapes.add(new ArrayList<>()));
+        templates.forEach(template -> index.shapesOf(template.entry())
+                .forEach(shape -> copiesOfShapes.get(shape).add(template)));
+        for (int shape = 0; shape < copiesOfShapes.size(); shape++) {
+            List<Template> copies = copiesOfShapes.get(shape);
             int least = copies.size() > 1 ? equalInputsOf(copies, replays.get(0).input()) : 1;
             if (least < copies.size()) {
-                due.put(template, least);
+                index.shapes().get(shape).forEach(template -> due.put(templates.get(template), least));
             }
         }
     }

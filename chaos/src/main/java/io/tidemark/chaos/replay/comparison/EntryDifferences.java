@@ -7,6 +7,8 @@ import io.tidemark.chaos.judge.exact.Target;
 import io.tidemark.chaos.replay.comparison.Template.Use;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,10 +17,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Says in words how the entries of a run differ from the templates. */
 public final class EntryDifferences {
+    /** With more pairs of a missing and a surplus entry, only the next few surplus ones are candidates for each. */
+    private static final long MOST_PAIRS = 250_000;
+
+    private static final int NEXT_FEW = 16;
+
     private final List<Template> templates;
+    private final TemplateIndex byEntry;
     private final List<Entry> entries;
     private final TemplateMatching matching;
     private final SameTimes times;
@@ -26,6 +35,14 @@ public final class EntryDifferences {
     private final Map<Target, String> doubts = new TreeMap<>();
     private final List<Difference> found = new ArrayList<>();
     private final Map<Target, Set<String>> changedPaths = new TreeMap<>();
+    private final Map<Entry, Optional<Entry>> originals = new IdentityHashMap<>();
+    private final Map<Integer, List<Integer>> positions = new HashMap<>();
+    private final Set<Integer> paired;
+
+    /** The indexes of the entries that may be the same, by {@link SameTimes#keyOf their key}; empty until it is needed. */
+    private final Map<Object, List<Integer>> alike = new HashMap<>();
+
+    private int mostCandidates = Integer.MAX_VALUE;
     private DeadLetteredEntries deadLettered = DeadLetteredEntries.NONE;
 
     /** True if leaving a record out changes entries that others write too, such as a row with the id of the last order. */
@@ -39,7 +56,9 @@ public final class EntryDifferences {
         this.attempts = attempts;
         this.templates = templates;
         this.entries = entries;
-        this.matching = new TemplateMatching(templates, entries);
+        this.byEntry = new TemplateIndex(templates);
+        this.matching = new TemplateMatching(byEntry, entries);
+        this.paired = matching.pairedEntries();
         this.times = new SameTimes(templates, entries);
     }
 
@@ -74,15 +93,13 @@ public final class EntryDifferences {
     /** Returns what is missing, repeated, changed or unexpected. */
     public List<Difference> inContent() {
         found.clear();
-        Set<Integer> paired = matching.pairedEntries();
         List<Entry> others = new ArrayList<>();
         for (int index = 0; index < entries.size(); index++) {
             Entry entry = entries.get(index);
             if (paired.contains(index)) {
                 continue;
             }
-            if (paired.stream()
-                    .anyMatch(one -> one != TemplateMatching.NONE && times.areSame(entry, entries.get(one)))) {
+            if (sameAs(entry).anyMatch(paired::contains)) {
                 add(entry, Guarantee.AT_LEAST_ONCE, Form.REPEATED, "an equal " + nounOf(entry) + " is repeated");
             } else {
                 others.add(entry);
@@ -90,13 +107,20 @@ public final class EntryDifferences {
         }
         Map<Template, List<Use>> disagreeing = new LinkedHashMap<>();
         Map<Template, List<Use>> changed = new LinkedHashMap<>();
-        lacking().stream()
-                // A template that is really missing must not take the changed entry of another.
-                .sorted(Comparator.comparingInt(template -> nearestTo(template, others)
-                        .map(other -> differingPaths(template, other).size())
-                        .orElse(0)))
-                .toList()
-                .forEach(template -> addMissing(template, others, disagreeing, changed));
+        List<Template> lacking = new ArrayList<>(lacking());
+        if ((long) lacking.size() * others.size() > MOST_PAIRS) {
+            mostCandidates = NEXT_FEW;
+        } else {
+            // A template that is really missing must not take the changed entry of another.
+            Map<Template, Integer> distances = new IdentityHashMap<>();
+            lacking.forEach(template -> distances.put(
+                    template,
+                    nearestTo(template, others)
+                            .map(other -> differingPaths(template, other).size())
+                            .orElse(0)));
+            lacking.sort(Comparator.comparing(template -> distances.getOrDefault(template, 0)));
+        }
+        lacking.forEach(template -> addMissing(template, others, disagreeing, changed));
         disagreeing.forEach((template, uses) -> addDisagreement(template, uses, others));
         changed.forEach((template, uses) -> uses.forEach(use -> addDissenters(template, use, others)));
         others.forEach(this::addSurplus);
@@ -115,7 +139,9 @@ public final class EntryDifferences {
             Map<Template, List<Use>> changed) {
         Entry expected = template.entry();
         Optional<Entry> nearest = nearestTo(template, others);
-        if (nearest.isEmpty() && attempts.mayExplainLackOf(template, templatesThatArePaired(true))) {
+        if (nearest.isEmpty()
+                && attempts.mayRepeat(template)
+                && attempts.mayExplainLackOf(template, templatesThatArePaired(true))) {
             addDoubt(expected, "is written less often");
             return;
         }
@@ -213,18 +239,31 @@ public final class EntryDifferences {
         return others.stream()
                 .filter(other -> other.target().equals(template.entry().target()))
                 .filter(other ->
-                        template.usesIn(other).isPresent() || originalOf(other).isEmpty())
+                        originalOf(other).isEmpty() || template.usesIn(other).isPresent())
+                .limit(mostCandidates)
                 .min(Comparator.comparingInt(
                         other -> differingPaths(template, other).size()));
     }
 
     /** Returns a paired entry from which this one differs only in generated values. */
     private Optional<Entry> originalOf(Entry entry) {
-        return IntStream.range(0, templates.size())
-                .filter(index -> matching.entryOf(index) != TemplateMatching.NONE
-                        && templates.get(index).usesIn(entry).isPresent())
-                .mapToObj(index -> entries.get(matching.entryOf(index)))
-                .findFirst();
+        return originals.computeIfAbsent(entry, first -> byEntry.shapesOf(entry).stream()
+                .flatMap(shape -> byEntry.shapes().get(shape).stream()
+                        .filter(template -> matching.entryOf(template) != TemplateMatching.NONE)
+                        .limit(1))
+                .min(Comparator.naturalOrder())
+                .map(template -> entries.get(matching.entryOf(template))));
+    }
+
+    /** Returns the indexes of the entries that differ from this one at most in the way in which they write their times. */
+    private Stream<Integer> sameAs(Entry entry) {
+        if (alike.isEmpty()) {
+            IntStream.range(0, entries.size())
+                    .forEach(one -> alike.computeIfAbsent(SameTimes.keyOf(entries.get(one)), first -> new ArrayList<>())
+                            .add(one));
+        }
+        return alike.getOrDefault(SameTimes.keyOf(entry), List.of()).stream()
+                .filter(one -> times.areSame(entry, entries.get(one)));
     }
 
     private static List<String> differingPaths(Template template, Entry entry) {
@@ -246,9 +285,8 @@ public final class EntryDifferences {
             add(entry, Guarantee.CHANGED, Form.UNEXPECTED, "there is a further " + nounOf(entry) + " " + entry.shown());
             return;
         }
-        if (templates.stream()
-                .anyMatch(template ->
-                        attempts.mayRepeat(template) && template.usesIn(entry).isPresent())) {
+        if (!attempts.isEmpty()
+                && byEntry.templatesOf(entry).map(templates::get).anyMatch(attempts::mayRepeat)) {
             addDoubt(entry, "is written more often");
             return;
         }
@@ -299,18 +337,11 @@ public final class EntryDifferences {
     }
 
     /** Returns the positions of an entry and of its repeats. If several templates have equal entries, a repeat is nobody's. */
-    private List<Integer> positionsOf(int index) {
-        List<Integer> equal = IntStream.range(0, entries.size())
-                .filter(other -> times.areSame(entries.get(other), entries.get(index)))
-                .boxed()
-                .toList();
-        return equal.size() > 1
-                        && equal.stream()
-                                        .filter(matching.pairedEntries()::contains)
-                                        .count()
-                                > 1
-                ? List.of(index)
-                : equal;
+    private List<Integer> positionsOf(int entry) {
+        return positions.computeIfAbsent(entry, first -> {
+            List<Integer> equal = sameAs(entries.get(entry)).toList();
+            return equal.stream().filter(paired::contains).count() > 1 ? List.of(entry) : equal;
+        });
     }
 
     private static String nounOf(Entry entry) {

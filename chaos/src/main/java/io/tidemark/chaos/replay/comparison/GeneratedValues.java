@@ -4,6 +4,7 @@ import io.tidemark.chaos.judge.exact.Target;
 import io.tidemark.chaos.replay.comparison.Template.Part;
 import io.tidemark.chaos.replay.comparison.Template.Symbol;
 import io.tidemark.chaos.replay.comparison.Template.Value;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -32,10 +33,19 @@ public final class GeneratedValues {
     private final Map<Slot, List<Set<String>>> varying = new LinkedHashMap<>();
 
     private final Map<String, Integer> timesInTables = new HashMap<>();
+    private final Map<Slot, Traits> traits = new HashMap<>();
     private int times;
 
     /** @param index that of a word in the values of a field, or {@link #WHOLE} */
     private record Slot(Target target, String path, int index) {}
+
+    /**
+     * What all words of a slot have in common.
+     *
+     * @param keys the counted keys whose values it has
+     */
+    private record Traits(
+            boolean isTime, boolean hasMicroseconds, boolean isNew, boolean isRising, boolean hasId, List<Slot> keys) {}
 
     /** @param runs the replays, and then the test's own run. A place counts only in those that have entries in it */
     public GeneratedValues(List<List<Entry>> runs, Map<Target, Set<String>> keyColumns) {
@@ -107,7 +117,7 @@ public final class GeneratedValues {
             Slot slot = new Slot(target, path, index);
             String word = words.get(index);
             List<Symbol> symbols = varies(slot, word) ? symbolsOf(slot, word) : List.of();
-            if (symbols.isEmpty() && varies(slot, word) && isRising(slot)) {
+            if (symbols.isEmpty() && varies(slot, word) && traitsOf(slot).isRising()) {
                 symbols = Tokens.seriesOf(String.join("", words.subList(0, index)), word)
                         .map(series -> new Symbol(series, word))
                         .stream()
@@ -141,24 +151,41 @@ public final class GeneratedValues {
         if (codes.contains(word)) {
             return List.of(new Symbol(Symbol.ID, word));
         }
-        if (wordsOf(slot).stream().allMatch(Tokens::isTime) && !isAmount(slot)) {
+        Traits all = traitsOf(slot);
+        if (all.isTime()) {
             // The rows of one transaction can have the same time, and need not be in one transaction after a fault.
             String time = Tokens.withoutLastZeros(word);
-            boolean isShared = Tokens.isPreciseTime(word, wordsOf(slot)) && timesInTables.getOrDefault(time, 0) <= 1;
+            boolean isShared = all.hasMicroseconds()
+                    && Tokens.hasDigitsBelowMilliseconds(word)
+                    && timesInTables.getOrDefault(time, 0) <= 1;
             return List.of(new Symbol("", isShared ? time : "#" + ++times));
         }
-        if (!isNewInEachRun(slot)) {
+        if (!all.isNew()) {
             return List.of();
         }
-        List<Symbol> keys = isCountedKey(slot)
-                ? List.of(new Symbol(slot.toString(), word))
-                : varying.keySet().stream()
-                        .filter(key -> isCountedKey(key) && isCopyOf(slot, key))
+        return all.keys().isEmpty() && all.hasId()
+                ? List.of(new Symbol(Symbol.ID, word))
+                : all.keys().stream()
                         .map(key -> new Symbol(key.toString(), word))
                         .toList();
-        return keys.isEmpty() && wordsOf(slot).stream().anyMatch(Tokens::isId)
-                ? List.of(new Symbol(Symbol.ID, word))
-                : keys;
+    }
+
+    private Traits traitsOf(Slot slot) {
+        return traits.computeIfAbsent(slot, first -> {
+            List<String> words = wordsOf(slot);
+            boolean isTime = words.stream().allMatch(Tokens::isTime) && !isAmount(slot);
+            return new Traits(
+                    isTime,
+                    isTime && words.stream().anyMatch(Tokens::hasMicroseconds),
+                    isNewInEachRun(slot),
+                    isRising(slot),
+                    words.stream().anyMatch(Tokens::isId),
+                    isCountedKey(slot)
+                            ? List.of(slot)
+                            : varying.keySet().stream()
+                                    .filter(key -> isCountedKey(key) && isCopyOf(slot, key))
+                                    .toList());
+        });
     }
 
     private boolean isRising(Slot slot) {
@@ -176,11 +203,11 @@ public final class GeneratedValues {
         List<Set<String>> inTurn = new ArrayList<>(byRun(slot));
         Collections.rotate(inTurn, 1);
         inTurn.removeIf(Set::isEmpty);
-        return greatestOf(inTurn.get(inTurn.size() - 1)) <= greatestOf(inTurn.get(0));
+        return greatestOf(inTurn.get(inTurn.size() - 1)).compareTo(greatestOf(inTurn.get(0))) <= 0;
     }
 
-    private static long greatestOf(Set<String> numbers) {
-        return numbers.stream().mapToLong(Long::parseLong).max().orElseThrow();
+    private static BigInteger greatestOf(Set<String> numbers) {
+        return numbers.stream().map(BigInteger::new).max(BigInteger::compareTo).orElseThrow();
     }
 
     private boolean isCountedKey(Slot slot) {

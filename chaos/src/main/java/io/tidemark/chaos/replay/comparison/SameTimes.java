@@ -4,8 +4,11 @@ import io.tidemark.chaos.judge.exact.Target;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoField;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -24,8 +27,34 @@ record SameTimes(List<Template> templates, List<Entry> entries) {
             List.of(Duration.ofNanos(1), Duration.ofNanos(100), Duration.ofNanos(1_000));
     private static final List<Duration> COARSE_UNITS = List.of(Duration.ofMillis(1), Duration.ofSeconds(1));
 
+    /** Each form of a time has a date, a clock, an exponent, or many digits. */
+    private static final Pattern SIGN_OF_A_TIME =
+            Pattern.compile("\\d{4}-\\d\\d-\\d\\d|\\d\\d:\\d\\d|\\d{8}[T\\d]\\d|\\.\\d+[eE]");
+
     /** Leaves out {@code 09:00-17:00}, which is a range and has no zone. */
     private static final Pattern TIME_OF_DAY = Pattern.compile("\\d\\d:\\d\\d(?::.*|Z)?");
+
+    /** Returns false only if no other text is the same as this one. */
+    static boolean mayHaveTime(String value) {
+        return SIGN_OF_A_TIME.matcher(value).find();
+    }
+
+    /** Returns a key that is equal for all entries that are the same. */
+    static Object keyOf(Entry entry) {
+        Map<String, List<String>> fields = new HashMap<>();
+        entry.fields()
+                .forEach((path, values) -> fields.put(
+                        path, values.stream().map(SameTimes::withoutTimes).toList()));
+        return List.of(entry.target(), fields);
+    }
+
+    private static String withoutTimes(String value) {
+        return mayHaveTime(value)
+                ? Tokens.of(value).stream()
+                        .filter(word -> instantsOf(word).findAny().isEmpty())
+                        .collect(Collectors.joining())
+                : value;
+    }
 
     boolean areSame(Entry one, Entry other) {
         return one.target().equals(other.target())

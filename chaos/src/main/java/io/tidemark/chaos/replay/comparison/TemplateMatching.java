@@ -2,15 +2,17 @@ package io.tidemark.chaos.replay.comparison;
 
 import io.tidemark.chaos.replay.comparison.Template.Symbol;
 import io.tidemark.chaos.replay.comparison.Template.Use;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -24,7 +26,10 @@ public final class TemplateMatching {
 
     private final List<Template> templates;
     private final SameTimes times;
-    private final List<List<Candidate>> candidates = new ArrayList<>();
+    private final List<Entry> entries;
+
+    /** The indexes of the entries that fit each template. The templates of one shape share one list. */
+    private final List<List<Integer>> candidates;
 
     /** True for a template that competes with others for too few entries. */
     private final boolean[] isContested;
@@ -35,31 +40,43 @@ public final class TemplateMatching {
     private final Set<List<String>> usedInDomains = new HashSet<>();
     private final List<Symbol> assigned = new ArrayList<>();
     private final List<Use> references = new ArrayList<>();
+    private final Map<Symbol, List<Integer>> users = new HashMap<>();
     private final int leastMissing;
     private int[] best;
     private int missing = Integer.MAX_VALUE;
-    private int missingIndexes;
+    private long missingIndexes;
     private int firstConflict = -1;
     private int steps;
 
-    private record Candidate(int index, List<Use> uses) {}
-
     public TemplateMatching(List<Template> templates, List<Entry> entries) {
-        this.templates = templates;
+        this(new TemplateIndex(templates), entries);
+    }
+
+    TemplateMatching(TemplateIndex index, List<Entry> entries) {
+        this.templates = index.templates();
+        this.entries = entries;
         this.times = new SameTimes(templates, entries);
-        Map<List<Integer>, Integer> competitors = new HashMap<>();
-        for (Template template : templates) {
-            List<Candidate> fitting = IntStream.range(0, entries.size())
-                    .mapToObj(index -> template.usesIn(entries.get(index)).map(uses -> new Candidate(index, uses)))
-                    .flatMap(Optional::stream)
-                    .toList();
-            candidates.add(fitting);
-            competitors.merge(indexesOf(fitting), 1, Integer::sum);
+        List<List<Integer>> shapes = index.shapes();
+        List<List<Integer>> fitting = new ArrayList<>();
+        shapes.forEach(any -> fitting.add(new ArrayList<>()));
+        for (int entry = 0; entry < entries.size(); entry++) {
+            for (int shape : index.shapesOf(entries.get(entry))) {
+                fitting.get(shape).add(entry);
+            }
         }
+        Map<List<Integer>, Integer> competitors = new HashMap<>();
+        for (int shape = 0; shape < shapes.size(); shape++) {
+            competitors.merge(fitting.get(shape), shapes.get(shape).size(), Integer::sum);
+        }
+        candidates = new ArrayList<>(Collections.nCopies(templates.size(), List.of()));
         isContested = new boolean[templates.size()];
-        for (int i = 0; i < templates.size(); i++) {
-            isContested[i] = competitors.getOrDefault(indexesOf(candidates.get(i)), 0)
-                    > candidates.get(i).size();
+        for (int shape = 0; shape < shapes.size(); shape++) {
+            List<Integer> ofShape = fitting.get(shape);
+            boolean hasTooFew = competitors.getOrDefault(ofShape, 0) > ofShape.size();
+            for (int template : shapes.get(shape)) {
+                candidates.set(template, ofShape);
+                isContested[template] = hasTooFew;
+            }
         }
         leastMissing = competitors.entrySet().stream()
                 .mapToInt(group -> Math.max(0, group.getValue() - group.getKey().size()))
@@ -67,11 +84,11 @@ public final class TemplateMatching {
         chosen = new int[templates.size()];
         isTaken = new boolean[entries.size()];
         best = chosen;
-        search(0, 0, 0, Integer.MAX_VALUE);
+        search();
     }
 
-    private static List<Integer> indexesOf(List<Candidate> some) {
-        return some.stream().map(Candidate::index).toList();
+    private List<Use> usesAt(int template, int entry) {
+        return templates.get(template).usesIn(entries.get(entry)).orElseThrow();
     }
 
     /** Returns the index of the entry that a template has got, or {@link #NONE}. */
@@ -85,20 +102,44 @@ public final class TemplateMatching {
 
     /** Returns false if the search was cut off, so that a better pairing may exist. */
     boolean isCertain() {
-        return steps <= MOST_STEPS || missing <= leastMissing;
+        return steps <= MOST_STEPS + templates.size() || missing <= leastMissing;
     }
 
     private boolean isOver() {
-        return missing <= leastMissing || (steps > MOST_STEPS && missing < Integer.MAX_VALUE);
+        return missing <= leastMissing || (steps > MOST_STEPS + templates.size() && missing < Integer.MAX_VALUE);
+    }
+
+    /** Tries the choices depth first. It keeps its own stack, because a run may have more rows than a thread has frames. */
+    private void search() {
+        Deque<Choice> path = new ArrayDeque<>();
+        enter(path, 0, 0, 0, Integer.MAX_VALUE);
+        while (!path.isEmpty() && !isOver()) {
+            Choice choice = path.getLast();
+            int template = choice.template;
+            if (choice.takeNextEntry()) {
+                enter(path, template + 1, choice.skipped, choice.indexes, choice.conflict);
+            } else {
+                path.removeLast();
+                if (!choice.hasFitted || isContested[template]) {
+                    chosen[template] = NONE;
+                    enter(
+                            path,
+                            template + 1,
+                            choice.skipped + 1,
+                            choice.indexes + template,
+                            leastMissing == 0 ? Math.min(choice.conflict, template) : choice.conflict);
+                }
+            }
+        }
     }
 
     /**
-     * Of two places that disagree, the later one is blamed.
+     * Goes on to a template, unless that cannot lead to a better pairing. Of two places that disagree, the later one is blamed.
      *
      * @param indexes the sum of those of the skipped templates
      * @param conflict the first skipped template, if the run lacks no entry
      */
-    private void search(int template, int skipped, int indexes, int conflict) {
+    private void enter(Deque<Choice> path, int template, int skipped, long indexes, int conflict) {
         steps++;
         boolean skipsMore = skipped > missing || (skipped == missing && indexes <= missingIndexes);
         if (conflict < firstConflict || (conflict == firstConflict && skipsMore) || isOver()) {
@@ -109,39 +150,64 @@ public final class TemplateMatching {
             missingIndexes = indexes;
             firstConflict = conflict;
             best = chosen.clone();
-            return;
+        } else {
+            path.addLast(new Choice(template, skipped, indexes, conflict));
         }
-        boolean hasFitted = false;
-        for (Candidate candidate : inOrder(template)) {
-            int assignedBefore = assigned.size();
-            int referencesBefore = references.size();
-            if (!isTaken[candidate.index()] && !isOver() && assign(candidate.uses())) {
-                hasFitted = true;
-                chosen[template] = candidate.index();
-                isTaken[candidate.index()] = true;
-                search(template + 1, skipped, indexes, conflict);
-                isTaken[candidate.index()] = false;
+    }
+
+    /** The entries that one template has still to try. */
+    private final class Choice {
+        final int template;
+        final int skipped;
+        final long indexes;
+        final int conflict;
+        boolean hasFitted;
+        private final Iterator<Integer> untried;
+        private final int assignedBefore = assigned.size();
+        private final int referencesBefore = references.size();
+        private int taken = NONE;
+
+        Choice(int template, int skipped, long indexes, int conflict) {
+            this.template = template;
+            this.skipped = skipped;
+            this.indexes = indexes;
+            this.conflict = conflict;
+            this.untried = inOrder(template).iterator();
+        }
+
+        /** Gives back the entry that it has, and takes the next free one whose values agree. Returns false if there is none. */
+        boolean takeNextEntry() {
+            if (taken != NONE) {
+                isTaken[taken] = false;
+                taken = NONE;
+                undo(assignedBefore, referencesBefore);
             }
-            undo(assignedBefore, referencesBefore);
-        }
-        if (!hasFitted || isContested[template]) {
-            chosen[template] = NONE;
-            search(
-                    template + 1,
-                    skipped + 1,
-                    indexes + template,
-                    leastMissing == 0 ? Math.min(conflict, template) : conflict);
+            while (untried.hasNext()) {
+                int entry = untried.next();
+                if (isTaken[entry]) {
+                    continue;
+                }
+                if (assign(usesAt(template, entry))) {
+                    hasFitted = true;
+                    taken = entry;
+                    chosen[template] = entry;
+                    isTaken[entry] = true;
+                    return true;
+                }
+                undo(assignedBefore, referencesBefore);
+            }
+            return false;
         }
     }
 
     /** Prefers the entries behind that of the template before it in its sequence. */
-    private List<Candidate> inOrder(int template) {
+    private List<Integer> inOrder(int template) {
         String sequence = templates.get(template).entry().sequence();
         for (int earlier = template - 1; earlier >= 0 && !sequence.isEmpty(); earlier--) {
             if (templates.get(earlier).entry().sequence().equals(sequence)) {
                 int behind = chosen[earlier];
-                List<Candidate> sorted = new ArrayList<>(candidates.get(template));
-                sorted.sort(Comparator.comparing(candidate -> candidate.index() < behind));
+                List<Integer> sorted = new ArrayList<>(candidates.get(template));
+                sorted.sort(Comparator.comparing(entry -> entry < behind));
                 return sorted;
             }
         }
@@ -186,12 +252,27 @@ public final class TemplateMatching {
     /** Returns the paired templates that have another value for one of the variables of a use, by their indexes. */
     Map<Integer, Use> dissentersOf(Use use) {
         Map<Integer, Use> dissenters = new TreeMap<>();
-        IntStream.range(0, templates.size()).forEach(template -> candidates.get(template).stream()
-                .filter(candidate -> candidate.index() == best[template])
-                .flatMap(candidate -> candidate.uses().stream())
-                .filter(other -> !Collections.disjoint(other.symbols(), use.symbols())
-                        && !agree(use.symbols().get(0), other.value(), use.value()))
-                .forEach(other -> dissenters.putIfAbsent(template, other)));
+        use.symbols().stream()
+                .flatMap(symbol -> usersOf(symbol).stream())
+                .distinct()
+                .filter(template -> best[template] != NONE)
+                .forEach(template -> usesAt(template, best[template]).stream()
+                        .filter(other -> !Collections.disjoint(other.symbols(), use.symbols())
+                                && !agree(use.symbols().get(0), other.value(), use.value()))
+                        .forEach(other -> dissenters.putIfAbsent(template, other)));
         return dissenters;
+    }
+
+    /** Returns the indexes of the templates that have a variable. */
+    private List<Integer> usersOf(Symbol symbol) {
+        if (users.isEmpty()) {
+            IntStream.range(0, templates.size()).forEach(template -> templates.get(template).open().values().stream()
+                    .flatMap(List::stream)
+                    .flatMap(value -> value.parts().stream())
+                    .flatMap(part -> part.symbols().stream())
+                    .forEach(one -> users.computeIfAbsent(one, first -> new ArrayList<>())
+                            .add(template)));
+        }
+        return users.getOrDefault(symbol, List.of());
     }
 }

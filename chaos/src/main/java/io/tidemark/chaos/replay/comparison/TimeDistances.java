@@ -7,7 +7,6 @@ import io.tidemark.chaos.judge.exact.Target;
 import io.tidemark.chaos.replay.comparison.Template.Use;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -37,7 +36,7 @@ public final class TimeDistances {
     /** No time zone is further from UTC. */
     private static final long FURTHEST_ZONE = 15 * HOUR;
 
-    private final List<Template> templates;
+    private final TemplateIndex templates;
     private final List<Outcome> replays;
     private final Outcome first;
 
@@ -89,9 +88,9 @@ public final class TimeDistances {
 
     /** @param templates those of the first of the replays without a fault */
     public TimeDistances(List<Template> templates, List<Outcome> replays, List<List<Entry>> entries) {
-        this.templates = templates.stream()
+        this.templates = new TemplateIndex(templates.stream()
                 .filter(template -> !template.open().isEmpty())
-                .toList();
+                .toList());
         this.replays = List.copyOf(replays);
         this.first = replays.get(0);
         for (int run = 1; run < replays.size(); run++) {
@@ -180,13 +179,23 @@ public final class TimeDistances {
             return List.of();
         }
         return entries.stream()
-                .flatMap(entry -> templates.stream()
-                        .flatMap(
-                                template -> template.usesIn(entry).map(uses -> movedFrom(template, uses, run)).stream())
-                        .min(Comparator.comparingInt(List::size))
-                        .stream())
-                .flatMap(List::stream)
+                .flatMap(entry -> leastMoved(entry, run).stream())
                 .toList();
+    }
+
+    private List<Moved> leastMoved(Entry entry, Outcome run) {
+        Optional<List<Moved>> least = Optional.empty();
+        for (int shape : templates.shapesOf(entry)) {
+            for (int index : templates.shapes().get(shape)) {
+                Template template = templates.templates().get(index);
+                List<Moved> moved = movedFrom(template, template.usesIn(entry).orElseThrow(), run);
+                if (moved.isEmpty()) {
+                    return moved;
+                }
+                least = least.filter(earlier -> earlier.size() <= moved.size()).or(() -> Optional.of(moved));
+            }
+        }
+        return least.orElse(List.of());
     }
 
     private List<Moved> movedFrom(Template template, List<Use> uses, Outcome run) {

@@ -67,14 +67,14 @@ final class Tokens {
         return TIME.matcher(token).matches();
     }
 
-    /**
-     * Returns true for a time that two readings of the clock do not share by chance. Its own digits do not tell, because a format may
-     * add zeros or drop them.
-     *
-     * @param alike the times that the same field has in all runs
-     */
-    static boolean isPreciseTime(String time, List<String> alike) {
-        return BELOW_MILLISECONDS.matcher(time).matches() && alike.stream().anyMatch(MICROSECONDS.asMatchPredicate());
+    /** Returns true for a time that two readings of a clock with microseconds do not share by chance. */
+    static boolean hasDigitsBelowMilliseconds(String time) {
+        return BELOW_MILLISECONDS.matcher(time).matches();
+    }
+
+    /** Returns true if a time shows that its clock has microseconds. Not each one does, because a format may drop zeros. */
+    static boolean hasMicroseconds(String time) {
+        return MICROSECONDS.matcher(time).matches();
     }
 
     /** Returns a word without the zeros at the end of its fraction. */
