@@ -6,6 +6,7 @@ import io.tidemark.control.ClusterControl;
 import io.tidemark.control.ClusterTime;
 import io.tidemark.inspection.UnfinishedWork;
 import io.tidemark.node.Node;
+import io.tidemark.requests.FaultSentences;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -96,13 +97,22 @@ public final class ClusterClock {
                 clock.advance(stepMs);
                 cluster.view();
             });
-            cluster.faultLog().add("clock", "advanced by " + by + ", with that of clients");
+            cluster.faultLog()
+                    .add(
+                            "clock",
+                            "advanced by " + by + ", with that of clients",
+                            "The clocks of the cluster and of its clients were advanced by " + FaultSentences.of(by)
+                                    + ".");
             work.awaitDone();
             return;
         }
         Duration first = by.compareTo(FIRST_STEP) > 0 ? FIRST_STEP : by;
         clock.advance(first.toMillis());
-        cluster.faultLog().add("clock", "advanced by " + by);
+        cluster.faultLog()
+                .add(
+                        "clock",
+                        "advanced by " + by,
+                        "The clock of the cluster was advanced by " + FaultSentences.of(by) + ".");
         work.awaitDone();
         if (by.compareTo(first) > 0) {
             clock.advance(by.minus(first).toMillis());
@@ -122,7 +132,14 @@ public final class ClusterClock {
     public void skew(int nodeId, Duration by) {
         Node node = cluster.members().node(nodeId);
         control.skewClock(nodeId, by.toMillis());
-        node.recordAction(by.isZero() ? "its clock is right" : "its clock is off by " + by);
+        if (by.isZero()) {
+            node.recordAction("its clock is right", "has the right time again");
+        } else {
+            node.recordAction(
+                    "its clock is off by " + by,
+                    "now has a clock that is " + FaultSentences.of(by.abs())
+                            + (by.isNegative() ? " behind" : " ahead"));
+        }
     }
 
     @Override

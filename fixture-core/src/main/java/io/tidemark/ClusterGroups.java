@@ -69,7 +69,11 @@ public final class ClusterGroups {
                     "Group [" + groupId + "] has no member with client id [" + clientId + "].\n" + group);
         }
         remove(group, members);
-        cluster.faultLog().add("group " + groupId, "members of [" + clientId + "] expired on purpose");
+        cluster.faultLog()
+                .add(
+                        "group " + groupId,
+                        "members of [" + clientId + "] expired on purpose",
+                        "The sessions of [" + clientId + "] in group " + groupId + " were expired.");
         return members.size();
     }
 
@@ -147,7 +151,12 @@ public final class ClusterGroups {
                     "Group [" + groupId + "] has no locks: it is a " + group.type() + " group, not a share group");
         }
         long expired = ShareGroupInspection.expireLocks(cluster.members(), groupId);
-        cluster.faultLog().add("group " + groupId, "locks of " + expired + " records ended on purpose");
+        cluster.faultLog()
+                .add(
+                        "group " + groupId,
+                        "locks of " + expired + " records ended on purpose",
+                        "The locks of group " + groupId + " were expired, on " + expired
+                                + (expired == 1 ? " record." : " records."));
         return expired;
     }
 
@@ -227,7 +236,11 @@ public final class ClusterGroups {
     public int moveCoordinator(String groupId) {
         PartitionHandle partition = coordinatorPartition(groupId);
         int coordinator = cluster.leadership().move(partition.topic(), partition.partition());
-        cluster.faultLog().add("group " + groupId, "coordinated by broker " + coordinator + " on purpose");
+        cluster.faultLog()
+                .add(
+                        "group " + groupId,
+                        "coordinated by broker " + coordinator + " on purpose",
+                        "The coordinator of group " + groupId + " was moved to broker " + coordinator + ".");
         return coordinator;
     }
 

@@ -49,7 +49,11 @@ public final class ClusterLeadership {
         }
         election.elect(state, brokerId);
         cluster.running().failover().afterElection(cluster.view().partition(topic, partition));
-        cluster.faultLog().add(topic + "-" + partition, "broker " + brokerId + " elected on purpose");
+        cluster.faultLog()
+                .add(
+                        topic + "-" + partition,
+                        "broker " + brokerId + " elected on purpose",
+                        "Broker " + brokerId + " was made the leader of " + topic + "-" + partition + ".");
     }
 
     /**
@@ -62,7 +66,12 @@ public final class ClusterLeadership {
     public int electUnclean(String topic, int partition) {
         int leader = election.electUnclean(topic, partition);
         cluster.running().failover().afterElection(cluster.view().partition(topic, partition));
-        cluster.faultLog().add(topic + "-" + partition, "broker " + leader + " elected unclean on purpose");
+        cluster.faultLog()
+                .add(
+                        topic + "-" + partition,
+                        "broker " + leader + " elected unclean on purpose",
+                        "Broker " + leader + " was made the leader of " + topic + "-" + partition
+                                + " by an unclean election.");
         return leader;
     }
 

@@ -4,6 +4,8 @@ import io.tidemark.broker.faults.network.LinkScope;
 import io.tidemark.broker.transport.LinkPurpose;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.control.LinkHolds;
+import io.tidemark.requests.FaultSentences;
+import io.tidemark.timeline.FaultLog;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -42,7 +44,10 @@ public final class ClusterLinks {
         SortedSet<Integer> left = known(some);
         SortedSet<Integer> right = known(others);
         return hold(
-                "cut(" + left + " <-> " + right + ")", LinkScope.between(left, right), LinkScope.between(right, left));
+                "cut(" + left + " <-> " + right + ")",
+                "cuts the links of " + nodes(left) + " to and from " + nodes(right),
+                LinkScope.between(left, right),
+                LinkScope.between(right, left));
     }
 
     /**
@@ -64,14 +69,20 @@ public final class ClusterLinks {
             }
         }
         String name = parts.stream().map(Object::toString).collect(Collectors.joining(" <-> ", "split(", ")"));
-        return hold(name, scopes.toArray(new LinkScope[0]));
+        return hold(
+                name,
+                parts.stream().map(ClusterLinks::nodes).collect(Collectors.joining(" from ", "separates ", "")),
+                scopes.toArray(new LinkScope[0]));
     }
 
     /** Cuts the links from one group of nodes to another in this direction only. The opposite direction stays open. */
     public LinkFault cutOneWay(Collection<Integer> from, Collection<Integer> to) {
         SortedSet<Integer> senders = known(from);
         SortedSet<Integer> receivers = known(to);
-        return hold("cutOneWay(" + senders + " -> " + receivers + ")", LinkScope.between(senders, receivers));
+        return hold(
+                "cutOneWay(" + senders + " -> " + receivers + ")",
+                "holds back the traffic from " + nodes(senders) + " to " + nodes(receivers),
+                LinkScope.between(senders, receivers));
     }
 
     /** Cuts every link between a node and all other nodes, including controllers. */
@@ -83,7 +94,11 @@ public final class ClusterLinks {
         if (others.isEmpty()) {
             throw new IllegalArgumentException("Cannot isolate node [" + nodeId + "]: the cluster has no other");
         }
-        return hold("isolate(" + nodeId + ")", LinkScope.between(alone, others), LinkScope.between(others, alone));
+        return hold(
+                "isolate(" + nodeId + ")",
+                "cuts node " + nodeId + " off from all other nodes",
+                LinkScope.between(alone, others),
+                LinkScope.between(others, alone));
     }
 
     /**
@@ -102,6 +117,7 @@ public final class ClusterLinks {
         }
         return hold(
                 "isolateFromControllers(" + brokerId + ")",
+                "cuts broker " + brokerId + " off from the controllers",
                 LinkScope.between(broker, controllers),
                 LinkScope.between(controllers, broker));
     }
@@ -116,6 +132,7 @@ public final class ClusterLinks {
         cluster.stallHints().onStall(brokerId);
         return hold(
                 "stallReplication(" + brokerId + ")",
+                "stalls the replication to broker " + brokerId,
                 LinkScope.between(follower, List.of()).on(LinkPurpose.REPLICA_FETCHER));
     }
 
@@ -130,6 +147,8 @@ public final class ClusterLinks {
         SortedSet<Integer> leaders = leaderIds.isEmpty() ? new TreeSet<>() : known(leaderIds);
         return hold(
                 "holdMarkers(" + coordinatorId + " -> " + (leaders.isEmpty() ? "any" : leaders) + ")",
+                "holds back the transaction markers from broker " + coordinatorId
+                        + (leaders.isEmpty() ? "" : " to " + nodes(leaders)),
                 LinkScope.between(coordinator, leaders).on(LinkPurpose.TRANSACTION_MARKERS));
     }
 
@@ -137,10 +156,11 @@ public final class ClusterLinks {
     public void heal() {
         cluster.running().failover().beforeHeal();
         faults.releaseAll();
-        cluster.faultLog().add("links", "healed");
+        cluster.faultLog().add("links", "healed", FaultLog.LINKS_HEALED);
     }
 
-    private LinkFault hold(String name, LinkScope... scopes) {
+    /** @param effect a clause for {@link FaultSentences} */
+    private LinkFault hold(String name, String effect, LinkScope... scopes) {
         // Faults with the same name are counted separately, so identity is used here.
         Object which = new Object() {
             @Override
@@ -150,14 +170,30 @@ public final class ClusterLinks {
         };
         List<LinkHolds.Hold> holds = List.of(scopes).stream()
                 .map(scope -> faults.hold(scope, (from, to, purpose) -> cluster.faultLog()
-                        .onTriggered(which, "link " + named(from) + " -> " + named(to), purpose)))
+                        .onTriggered(
+                                which,
+                                "link " + named(from) + " -> " + named(to),
+                                purpose,
+                                "The fault that " + effect + " holds back traffic from " + sender(from) + " to "
+                                        + sender(to) + " (" + purpose + ").")))
                 .toList();
         LinkFault fault =
                 new LinkFault(name, holds, cluster.members(), cluster.running().failover(), times -> cluster.faultLog()
-                        .add("links", "healed " + name + ", triggered " + times + (times == 1 ? " time" : " times")));
-        cluster.faultLog().add("links", name);
-        cluster.faultLog().standing(fault, fault::isHealed, fault::triggerCount);
+                        .add(
+                                "links",
+                                "healed " + name + ", triggered " + times + (times == 1 ? " time" : " times"),
+                                FaultSentences.end(effect, times)));
+        cluster.faultLog().add("links", name, FaultSentences.beginning(effect));
+        cluster.faultLog().standing(fault, effect, fault::isHealed, fault::triggerCount);
         return fault;
+    }
+
+    private static String nodes(Collection<Integer> ids) {
+        return FaultSentences.numbered("node", ids);
+    }
+
+    private static String sender(int nodeId) {
+        return nodeId < 0 ? "a node" : "node " + nodeId;
     }
 
     private static String named(int nodeId) {

@@ -90,7 +90,10 @@ public final class ClusterServices {
         return service.faults(fault -> {
             faults.removeIf(injected -> injected.fault().isHealed());
             faults.push(new Injected(service, fault));
-            cluster.faultLog().add(service.name(), fault.toString());
+            String name = service.name();
+            String effect = name + " " + fault + ".";
+            cluster.faultLog().add(name, fault.toString(), "A fault begins: " + effect);
+            fault.afterHeal(() -> cluster.faultLog().add(name, "healed " + fault, "This fault has ended: " + effect));
             listener.accept(fault);
         });
     }

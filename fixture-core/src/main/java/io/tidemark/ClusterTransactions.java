@@ -75,7 +75,9 @@ public final class ClusterTransactions {
                 .add(
                         "transactions",
                         "opened " + transactionalId + " in " + partition.topic() + "-" + partition.partition()
-                                + " at offset " + opened.firstOffset());
+                                + " at offset " + opened.firstOffset(),
+                        "The transaction " + transactionalId + " was opened at offset " + opened.firstOffset() + " of "
+                                + partition.topic() + "-" + partition.partition() + ".");
         return opened;
     }
 
@@ -146,7 +148,9 @@ public final class ClusterTransactions {
         cluster.faultLog()
                 .add(
                         "transactions",
-                        "orphan in " + partition.topic() + "-" + partition.partition() + " at offset " + firstOffset);
+                        "orphan in " + partition.topic() + "-" + partition.partition() + " at offset " + firstOffset,
+                        "A transaction that no coordinator knows was opened at offset " + firstOffset + " of "
+                                + partition.topic() + "-" + partition.partition() + ".");
         try {
             partition.settle();
         } catch (ClusterException e) {
@@ -180,7 +184,10 @@ public final class ClusterTransactions {
         cluster.faultLog()
                 .add(
                         "transactional id " + transactionalId,
-                        "fenced on purpose, epoch " + before.producerEpoch() + " to " + second.producerEpoch());
+                        "fenced on purpose, epoch " + before.producerEpoch() + " to " + second.producerEpoch(),
+                        "The producer with the transactional id " + transactionalId
+                                + " was fenced: its producer epoch rose from " + before.producerEpoch() + " to "
+                                + second.producerEpoch() + ".");
     }
 
     /**
@@ -195,7 +202,11 @@ public final class ClusterTransactions {
             throw new IllegalStateException("Transactional id [" + transactionalId
                     + "] has no open transaction that could expire: it is [" + before.state() + "]");
         }
-        cluster.faultLog().add("transactional id " + transactionalId, "expired on purpose");
+        cluster.faultLog()
+                .add(
+                        "transactional id " + transactionalId,
+                        "expired on purpose",
+                        "The transactional id " + transactionalId + " was expired.");
         cluster.clock().advance(before.timeout().plusSeconds(1));
         Readiness.awaitNothing(
                 cluster.members(),
@@ -220,7 +231,11 @@ public final class ClusterTransactions {
         int coordinator = cluster.leadership()
                 .move(InternalTopics.TRANSACTION_STATE, CoordinatorPartition.of(transactionalId, partitions));
         cluster.faultLog()
-                .add("transactional id " + transactionalId, "coordinated by broker " + coordinator + " on purpose");
+                .add(
+                        "transactional id " + transactionalId,
+                        "coordinated by broker " + coordinator + " on purpose",
+                        "The coordinator of the transactional id " + transactionalId + " was moved to broker "
+                                + coordinator + ".");
         return coordinator;
     }
 

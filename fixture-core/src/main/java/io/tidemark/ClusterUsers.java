@@ -50,7 +50,7 @@ public final class ClusterUsers {
         String before = security.passwords().get(user);
         Uninterrupted.run(() -> changes.put(user, password));
         if (before == null) {
-            recorder.add(subject(user), "added", () -> deleteIfPresent(user));
+            recorder.add(subject(user), "added", "User " + user + " was added.", () -> deleteIfPresent(user));
         } else {
             recorder.add(subject(user), "has another password", () -> changes.put(user, before));
         }
@@ -74,7 +74,7 @@ public final class ClusterUsers {
     public void delete(String user) {
         String password = requireUser(user);
         Uninterrupted.run(() -> changes.delete(user));
-        recorder.add(subject(user), "deleted", () -> changes.put(user, password));
+        recorder.add(subject(user), "deleted", "User " + user + " was deleted.", () -> changes.put(user, password));
     }
 
     private static String subject(String user) {

@@ -112,7 +112,9 @@ public final class OpenTransaction {
         cluster.faultLog()
                 .add(
                         "transactions",
-                        transactionalId + " holds offset " + offset + " of group " + groupId + " in " + name);
+                        transactionalId + " holds offset " + offset + " of group " + groupId + " in " + name,
+                        "The open transaction " + transactionalId + " now holds offset " + offset + " of " + name
+                                + " for group " + groupId + ".");
         return this;
     }
 

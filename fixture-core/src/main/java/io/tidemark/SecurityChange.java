@@ -19,12 +19,14 @@ public final class SecurityChange {
     private final FaultLog faultLog;
     private final String subject;
     private final String text;
+    private final String sentence;
     private final Runnable undo;
 
-    private SecurityChange(FaultLog faultLog, String subject, String text, Runnable undo) {
+    private SecurityChange(FaultLog faultLog, String subject, String text, String sentence, Runnable undo) {
         this.faultLog = faultLog;
         this.subject = subject;
         this.text = text;
+        this.sentence = sentence;
         this.undo = undo;
     }
 
@@ -41,7 +43,7 @@ public final class SecurityChange {
     /** Restores the former state. It is in force on every running node on return. */
     public void undo() {
         Uninterrupted.run(undo);
-        faultLog.add(subject, "undone: " + text);
+        faultLog.add(subject, "undone: " + text, "This change was undone: " + sentence);
     }
 
     @Override
@@ -64,8 +66,12 @@ public final class SecurityChange {
         }
 
         void add(String subject, String text, Runnable undo) {
-            faultLog.add(subject, text);
-            listener.accept(new SecurityChange(faultLog, subject, text, undo));
+            add(subject, text, FaultLog.sentence(subject, text), undo);
+        }
+
+        void add(String subject, String text, String sentence, Runnable undo) {
+            faultLog.add(subject, text, sentence);
+            listener.accept(new SecurityChange(faultLog, subject, text, sentence, undo));
         }
     }
 }

@@ -18,6 +18,7 @@ public final class ServiceFault {
     private final Runnable heal;
     private final AtomicBoolean isHealed = new AtomicBoolean();
     private volatile boolean isMaybe;
+    private volatile Runnable afterHeal = () -> {};
 
     private ServiceFault(String text, LongSupplier triggerCount, Runnable heal) {
         this.text = text;
@@ -63,6 +64,7 @@ public final class ServiceFault {
     public void heal() {
         if (isHealed.compareAndSet(false, true)) {
             heal.run();
+            afterHeal.run();
         }
     }
 
@@ -73,5 +75,10 @@ public final class ServiceFault {
     @Override
     public String toString() {
         return text;
+    }
+
+    /** Sets what runs after the fault was healed. */
+    void afterHeal(Runnable listener) {
+        afterHeal = listener;
     }
 }

@@ -10,6 +10,7 @@ import io.tidemark.node.ClusterNodes;
 import io.tidemark.node.Failover;
 import io.tidemark.node.Node;
 import io.tidemark.ports.SilentPort;
+import io.tidemark.requests.FaultSentences;
 import io.tidemark.settings.ListenerNames;
 import io.tidemark.state.NodeState;
 import io.tidemark.timeline.FaultLog;
@@ -48,11 +49,13 @@ public final class AddressFaults implements AutoCloseable {
     /** A fault of an address. Thread-safe. */
     public final class AddressFault {
         private final String name;
+        private final String effect;
         private final Runnable end;
         private volatile LongSupplier triggerCount;
 
-        private AddressFault(String name, LongSupplier triggerCount, Runnable end) {
+        private AddressFault(String name, String effect, LongSupplier triggerCount, Runnable end) {
             this.name = name;
+            this.effect = effect;
             this.triggerCount = triggerCount;
             this.end = end;
         }
@@ -69,7 +72,10 @@ public final class AddressFaults implements AutoCloseable {
             end.run();
             long last = triggerCount();
             triggerCount = () -> last;
-            faultLog.add(SUBJECT, "healed " + name + ", triggered " + last + (last == 1 ? " time" : " times"));
+            faultLog.add(
+                    SUBJECT,
+                    "healed " + name + ", triggered " + last + (last == 1 ? " time" : " times"),
+                    FaultSentences.end(effect, last));
             return true;
         }
 
@@ -89,10 +95,10 @@ public final class AddressFaults implements AutoCloseable {
         this.moves = new BrokerMoves(nodes, layout, control.obstacles(), failover, this::isSilent);
     }
 
-    private AddressFault begin(String name, LongSupplier triggerCount, Runnable end) {
-        AddressFault fault = new AddressFault(name, triggerCount, end);
+    private AddressFault begin(String name, String effect, LongSupplier triggerCount, Runnable end) {
+        AddressFault fault = new AddressFault(name, effect, triggerCount, end);
         inForce.add(fault);
-        faultLog.add(SUBJECT, name);
+        faultLog.add(SUBJECT, name, FaultSentences.beginning(effect));
         return fault;
     }
 
@@ -102,8 +108,11 @@ public final class AddressFaults implements AutoCloseable {
         control.require(Capability.REQUEST_FAULTS);
         Node broker = nodes.broker(brokerId);
         List<SilentPort> opened = silenceClientPorts(broker);
-        listener.accept(
-                begin("dropConnects(" + brokerId + ")", () -> attemptsAt(opened), () -> giveBack(broker, opened)));
+        listener.accept(begin(
+                "dropConnects(" + brokerId + ")",
+                "leaves the attempts of clients to connect to broker " + brokerId + " unanswered",
+                () -> attemptsAt(opened),
+                () -> giveBack(broker, opened)));
     }
 
     /** Kills a broker, and lets its open connections and new connects go unanswered. Each of these is a trigger. */
@@ -116,6 +125,7 @@ public final class AddressFaults implements AutoCloseable {
         long connections = control.journal().connectionBook().openAt(brokerId);
         AddressFault fault = begin(
                 "vanish(" + brokerId + ")",
+                "keeps the address of broker " + brokerId + " silent",
                 () -> connections + attemptsAt(opened),
                 () -> Uninterrupted.run(() -> {
                     broker.endVanishedRun();
@@ -223,7 +233,11 @@ public final class AddressFaults implements AutoCloseable {
         control.require(Capability.ADDRESS_FAULTS);
         List<Node> brokers = brokerIds.stream().map(nodes::broker).toList();
         brokers.forEach(moves::check);
-        listener.accept(begin("move of brokers " + brokerIds + how, this::clientCount, () -> moves.heal(brokers)));
+        listener.accept(begin(
+                "move of brokers " + brokerIds + how,
+                "moves " + FaultSentences.numbered("broker", brokerIds) + (how.isEmpty() ? " to another address" : how),
+                this::clientCount,
+                () -> moves.heal(brokers)));
         return brokers;
     }
 
@@ -237,7 +251,11 @@ public final class AddressFaults implements AutoCloseable {
     /** Returns the one address that leads to the running brokers. Each connection to it is a trigger. */
     public String bootstrapAddress(Consumer<AddressFault> listener) {
         BootstrapAddress address = bootstrap();
-        listener.accept(begin("bootstrap address " + address, address.connectionsFromNow(), () -> {}));
+        listener.accept(begin(
+                "bootstrap address " + address,
+                "routes clients through the bootstrap address " + address,
+                address.connectionsFromNow(),
+                () -> {}));
         return address.toString();
     }
 
@@ -253,6 +271,7 @@ public final class AddressFaults implements AutoCloseable {
         address.pin(broker);
         listener.accept(begin(
                 "bootstrap address " + address + " pinned to " + broker,
+                "pins the bootstrap address " + address + " to " + broker,
                 address.connectionsFromNow(),
                 () -> address.unpin(broker)));
         return address.toString();

@@ -63,7 +63,7 @@ public final class ClusterMembership {
                 () -> Readiness.missingOf(nodes.view(), id, true),
                 "The new " + broker + " is not ready",
                 timeoutMs());
-        broker.recordAction("added");
+        broker.recordAction("added", "was added");
         return broker;
     }
 
@@ -90,8 +90,10 @@ public final class ClusterMembership {
         unregister(id);
         forget(broker);
         List<PartitionState> left = reassignment.held();
+        String replicas = left.isEmpty() ? "" : "gave up its replicas of " + ReplicaReassignment.names(left);
         broker.recordAction(
-                "removed" + (left.isEmpty() ? "" : ", gave up its replicas of " + ReplicaReassignment.names(left)));
+                left.isEmpty() ? "removed" : "removed, " + replicas,
+                left.isEmpty() ? "was removed" : replicas + ", and was removed");
         return left;
     }
 

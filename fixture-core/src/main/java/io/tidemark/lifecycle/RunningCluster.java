@@ -416,7 +416,7 @@ public final class RunningCluster {
     public void heal() {
         requireOpen();
         healing.healAll();
-        faultLog.add("cluster", "healed");
+        faultLog.add("cluster", "healed", FaultLog.HEALED);
     }
 
     /**
@@ -438,7 +438,7 @@ public final class RunningCluster {
             deleteTopics();
         }
         topics.create(declared, timeoutMs());
-        faultLog.add("cluster", "reset");
+        faultLog.add("cluster", "reset", FaultLog.RESET);
     }
 
     /** Deletes the topics of the test from a cluster that others use too, so that the next test can declare them. */

@@ -123,19 +123,33 @@ public final class Node {
         this.current = control.create(first);
     }
 
-    /** Records an action on the node. */
+    /** Records an action on the node. Its text continues a sentence whose subject is the node. */
     public void recordAction(String text) {
+        recordAction(text, text);
+    }
+
+    /**
+     * Records an action on the node.
+     *
+     * @param predicate continues a sentence whose subject is the node; empty if the action has changed nothing
+     */
+    public void recordAction(String text, String predicate) {
         FaultListener registered = listener;
         if (registered != null) {
-            registered.onAction(toString(), text);
+            registered.onAction(toString(), text, predicate.isEmpty() ? "" : sentence(predicate));
         }
     }
 
+    private String sentence(String predicate) {
+        String name = toString();
+        return Character.toUpperCase(name.charAt(0)) + name.substring(1) + " " + predicate + ".";
+    }
+
     /** Records that a fault of this node was triggered. */
-    void recordTrigger(String fault, String text) {
+    void recordTrigger(String fault, String text, String predicate) {
         FaultListener registered = listener;
         if (registered != null) {
-            registered.onTriggered(new NodeFault(toString(), fault), toString(), text);
+            registered.onTriggered(new NodeFault(toString(), fault), toString(), text, sentence(predicate));
         }
     }
 
@@ -381,7 +395,7 @@ public final class Node {
         leaveFor(NodeState.KILLED);
         current.kill();
         control.onNodeEnded(id);
-        recordAction(how);
+        recordAction(how, "was " + how);
     }
 
     /**
@@ -486,7 +500,7 @@ public final class Node {
         }
         leaveFor(NodeState.STOPPED);
         control.onNodeEnded(id);
-        recordAction("stopped");
+        recordAction("stopped", "was stopped");
     }
 
     /**
@@ -514,7 +528,8 @@ public final class Node {
             joined = current.start();
             awaitStart(needed, isCutOff);
             state = NodeState.RUNNING;
-            recordAction(broker && isJoining() ? "restarted, and cannot register yet" : "restarted");
+            String how = broker && isJoining() ? "restarted, and cannot register yet" : "restarted";
+            recordAction(how, "was " + how);
         } catch (RuntimeException e) {
             current.kill();
             state = before;
@@ -572,7 +587,7 @@ public final class Node {
         leaveFor(NodeState.PAUSED);
         listenerChange = CompletableFuture.allOf();
         current.pause();
-        recordAction("paused");
+        recordAction("paused", "was paused");
     }
 
     public synchronized void resume() {
@@ -583,7 +598,7 @@ public final class Node {
         current.resume();
         control.obstacles().noteLostHeartbeats();
         state = NodeState.RUNNING;
-        recordAction("resumed");
+        recordAction("resumed", "was resumed");
         awaitListeners(listenerChange, "change the listeners of");
     }
 
@@ -596,7 +611,7 @@ public final class Node {
     public synchronized void acceptConnections() {
         refuse(false, "take connections again at");
         claims.clear(FaultClaims.LISTENERS);
-        recordAction("takes connections");
+        recordAction("takes connections", "accepts connections again");
     }
 
     private void refuse(boolean isRefused, String what) {

@@ -12,13 +12,15 @@ public final class NodeDiskFaults {
     private final Node node;
     private final DiskControl faults;
     private final List<SegmentCorruption> corruptions;
+    private volatile boolean hasFault;
 
     /** @param corruptions the bit flips that have not been reverted; they are added and removed here */
     NodeDiskFaults(Node node, DiskControl faults, List<SegmentCorruption> corruptions) {
         this.node = node;
         this.faults = faults;
         this.corruptions = corruptions;
-        faults.onTriggered((how, what) -> node.recordTrigger("disk: " + how, what));
+        faults.onTriggered((how, what) -> node.recordTrigger(
+                "disk: " + how, what, "hit a fault of its disk (" + how + ") at this operation: " + what));
     }
 
     /**
@@ -28,7 +30,27 @@ public final class NodeDiskFaults {
      */
     public void inject(DiskFault fault, String text) {
         faults.inject(fault);
-        node.recordAction("disk: " + text);
+        hasFault = true;
+        node.recordAction("disk: " + text, "now has a disk " + effectOf(fault, text));
+    }
+
+    private static String effectOf(DiskFault fault, String text) {
+        if (fault instanceof DiskFault.LimitedSpace) {
+            return "that is " + text;
+        }
+        if (fault instanceof DiskFault.SlowWrites slow) {
+            return "on which writes take " + slow.delayMs() + " ms longer";
+        }
+        if (fault instanceof DiskFault.SlowReads slow) {
+            return "on which reads take " + slow.delayMs() + " ms longer";
+        }
+        if (fault instanceof DiskFault.SlowColdReads slow) {
+            return "on which reads outside the page cache take " + slow.delayMs() + " ms longer";
+        }
+        if (fault instanceof DiskFault.SlowFolder slow) {
+            return "on which one log directory takes " + slow.delayMs() + " ms longer";
+        }
+        return "on which " + text;
     }
 
     /** Makes reads fail. A broker reads a new record of its metadata log twice a second, and would stop at the next one. */
@@ -77,6 +99,10 @@ public final class NodeDiskFaults {
         node.onBitFlipped();
         corruptions.add(Uninterrupted.get(() -> SegmentCorruption.flipBit(folder, offset)));
         faults.onBitFlipped(partition, offset);
+        hasFault = true;
+        node.recordAction(
+                "disk: bit flipped in " + partition + " at offset " + offset,
+                "now has a flipped bit in the batch at offset " + offset + " of " + partition);
     }
 
     /** Heals all faults and reverts flipped bits whose batches still exist. */
@@ -87,7 +113,8 @@ public final class NodeDiskFaults {
             Uninterrupted.run(corruption::heal);
             corruptions.remove(corruption);
         }
-        node.recordAction("disk: healed");
+        node.recordAction("disk: healed", hasFault ? "has a healthy disk again" : "");
+        hasFault = false;
     }
 
     /** Returns how many operations the faults have affected, including faults that are healed. */

@@ -27,6 +27,11 @@ public interface FaultListener {
      */
     void onAction(String subject, String text);
 
+    /** Passes an action together with the sentence by which the evidence of a failed test describes it. */
+    default void onAction(String subject, String text, String sentence) {
+        onAction(subject, text);
+    }
+
     /**
      * Called when a fault was triggered.
      *
@@ -35,4 +40,9 @@ public interface FaultListener {
      * @param text what it was applied to, for example a request
      */
     void onTriggered(Object fault, String place, String text);
+
+    /** Passes a trigger together with the sentence by which the evidence of a failed test describes it. */
+    default void onTriggered(Object fault, String place, String text, String sentence) {
+        onTriggered(fault, place, text);
+    }
 }

@@ -79,6 +79,8 @@ public final class ReplicationRule {
         }
         RequestRule rule = partition == EVERY_PARTITION ? fetches.topic(topic) : fetches.partition(topic, partition);
         String what = "stall replication" + (offset == 0 ? "" : " at offset " + offset);
-        return rule.declare(what, new FetchAction.WithholdRecords(offset));
+        String records = offset == 0 ? "the records" : "the records from offset " + offset + " on";
+        return rule.declare(
+                what, "withholds " + records + " from the response to %s", new FetchAction.WithholdRecords(offset));
     }
 }

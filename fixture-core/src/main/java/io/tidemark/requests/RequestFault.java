@@ -38,6 +38,7 @@ public final class RequestFault implements AutoCloseable {
     private final RequestFaultRegistry registry;
     private final String name;
     private final RequestFaultSpec spec;
+    private final RequestFaultText text;
     private final FaultListener listener;
     private final Trigger.Count count;
     private final List<AffectedRequest> affectedRequests = new ArrayList<>();
@@ -53,12 +54,13 @@ public final class RequestFault implements AutoCloseable {
     RequestFault(
             RequestFaultRegistry registry,
             String name,
-            RequestFaultSpec spec,
+            RequestFaultText text,
             BooleanSupplier condition,
             FaultListener listener) {
         this.registry = registry;
         this.name = name;
-        this.spec = spec;
+        this.spec = text.spec();
+        this.text = text;
         this.listener = listener;
         this.count = spec.trigger().count(condition);
     }
@@ -85,7 +87,7 @@ public final class RequestFault implements AutoCloseable {
                 affectedRequests.add(affected);
             }
         }
-        listener.onTriggered(this, "node " + nodeId, affected.toString());
+        listener.onTriggered(this, "node " + nodeId, affected.toString(), text.trigger(affected));
     }
 
     /** Returns false if the fault has met no request yet, or if the retry of a request gets past it. */
@@ -173,7 +175,7 @@ public final class RequestFault implements AutoCloseable {
             held.clear();
         }
         if (!going.isEmpty()) {
-            listener.onAction("requests", name + " released " + going.size());
+            listener.onAction("requests", name + " released " + going.size(), text.release(going.size()));
         }
         going.forEach(this::release);
     }
@@ -208,7 +210,11 @@ public final class RequestFault implements AutoCloseable {
             held.clear();
         }
         registry.remove(this);
-        listener.onAction("requests", "healed " + name);
+        long times;
+        synchronized (this) {
+            times = triggerCount;
+        }
+        listener.onAction("requests", "healed " + name, text.end(times));
     }
 
     public synchronized boolean isHealed() {

@@ -257,12 +257,15 @@ public final class RequestRule {
      * behind it get the error too. Otherwise they would overtake it, and it could never be written.
      */
     public RequestFault answer(ErrorCode error) {
-        return declare("answer " + error, new AnswerAction.Answer(error, false));
+        return declare("answer " + error, "answers %s with " + error, new AnswerAction.Answer(error, false));
     }
 
     /** Handles the request, but answers everything in it with an error, so that the client believes that it failed. */
     public RequestFault answerAfterwards(ErrorCode error) {
-        return declare("do it and answer " + error, new AnswerAction.Answer(error, true));
+        return declare(
+                "do it and answer " + error,
+                "lets the node handle %s, and then answers with " + error,
+                new AnswerAction.Answer(error, true));
     }
 
     /**
@@ -270,7 +273,7 @@ public final class RequestRule {
      * request was handled.
      */
     public RequestFault loseAnswer() {
-        return declare("lose the answer", new ConnectionAction.LoseAnswer());
+        return declare("lose the answer", "loses the response to %s", new ConnectionAction.LoseAnswer());
     }
 
     /**
@@ -278,7 +281,10 @@ public final class RequestRule {
      * client runs into its {@code request.timeout.ms}. Healing the fault resets the connection.
      */
     public RequestFault leaveUnanswered() {
-        return declare("leave unanswered", new ConnectionAction.Mute(true));
+        return declare(
+                "leave unanswered",
+                "lets the node handle %s, and then keeps the connection open and silent",
+                new ConnectionAction.Mute(true));
     }
 
     /**
@@ -286,7 +292,10 @@ public final class RequestRule {
      * neither an answer nor an error. The request is not handled. Healing the fault resets the connection.
      */
     public RequestFault halfOpen() {
-        return declare("half-open connection", new ConnectionAction.Mute(false));
+        return declare(
+                "half-open connection",
+                "swallows %s, and keeps the connection open and silent",
+                new ConnectionAction.Mute(false));
     }
 
     /**
@@ -295,7 +304,10 @@ public final class RequestRule {
      * request or response that a connection loses. Healing it resets these connections.
      */
     public RequestFault forgetConnections() {
-        return declare("forget the open connections", new ConnectionAction.Forget(0));
+        return declare(
+                "forget the open connections",
+                "swallows %s on connections that were open when it began",
+                new ConnectionAction.Forget(0));
     }
 
     /**
@@ -310,7 +322,10 @@ public final class RequestRule {
             throw new IllegalArgumentException("Connections cannot be forgotten after [" + idle
                     + "]: give 1 ms or more, or use forgetConnections() for all that are open now");
         }
-        return declare("forget connections idle for " + idle, new ConnectionAction.Forget(idle.toMillis()));
+        return declare(
+                "forget connections idle for " + idle,
+                "swallows %s on connections that were idle for " + FaultSentences.of(idle),
+                new ConnectionAction.Forget(idle.toMillis()));
     }
 
     /**
@@ -318,22 +333,30 @@ public final class RequestRule {
      * TCP would retransmit in vain.
      */
     public RequestFault drop(Duration giveUpAfter) {
-        return declare("drop", new ConnectionAction.Drop(giveUpAfter.toMillis()));
+        return declare(
+                "drop",
+                "drops %s, and ends the connection after " + FaultSentences.of(giveUpAfter),
+                new ConnectionAction.Drop(giveUpAfter.toMillis()));
     }
 
     /** Closes the connection cleanly instead of handling the request. */
     public RequestFault closeConnection() {
-        return declare("close the connection", new ConnectionAction.Close(false));
+        return declare(
+                "close the connection", "closes the connection on receiving %s", new ConnectionAction.Close(false));
     }
 
     /** Resets the connection instead of handling the request. */
     public RequestFault resetConnection() {
-        return declare("reset the connection", new ConnectionAction.Close(true));
+        return declare(
+                "reset the connection", "resets the connection on receiving %s", new ConnectionAction.Close(true));
     }
 
     /** Delays the handling of each request, and with it all later requests on the same connection. */
     public RequestFault delay(Duration by) {
-        return declare("delay by " + by, new TimingAction.Delay(by.toMillis(), 0, false));
+        return declare(
+                "delay by " + by,
+                "delays %s by " + FaultSentences.of(by),
+                new TimingAction.Delay(by.toMillis(), 0, false));
     }
 
     /**
@@ -345,12 +368,16 @@ public final class RequestRule {
     public RequestFault delay(Duration by, Duration jitter) {
         return declare(
                 "delay by " + by + " to " + by.plus(jitter),
+                "delays %s by " + FaultSentences.of(by) + " to " + FaultSentences.of(by.plus(jitter)),
                 new TimingAction.Delay(by.toMillis(), jitter.toMillis(), false));
     }
 
     /** Handles each request, but delays its answer. */
     public RequestFault delayAnswer(Duration by) {
-        return declare("delay the answer by " + by, new TimingAction.Delay(by.toMillis(), 0, true));
+        return declare(
+                "delay the answer by " + by,
+                "delays the response to %s by " + FaultSentences.of(by),
+                new TimingAction.Delay(by.toMillis(), 0, true));
     }
 
     /** Limits the bandwidth of each connection, for requests and answers. */
@@ -358,7 +385,10 @@ public final class RequestRule {
         if (bytesPerSecond < 1) {
             throw new IllegalArgumentException("No request ever passes at [" + bytesPerSecond + "] bytes a second");
         }
-        return declare("limit to " + bytesPerSecond + " bytes/s", new TimingAction.Bandwidth(bytesPerSecond));
+        return declare(
+                "limit to " + bytesPerSecond + " bytes/s",
+                "limits %s to " + bytesPerSecond + " bytes a second",
+                new TimingAction.Bandwidth(bytesPerSecond));
     }
 
     /**
@@ -366,12 +396,12 @@ public final class RequestRule {
      * healed.
      */
     public RequestFault hold() {
-        return declare("hold", new TimingAction.Hold(true, false));
+        return declare("hold", "holds back %s", new TimingAction.Hold(true, false));
     }
 
     /** Handles each request, but holds its answer until it is released or the fault is healed. */
     public RequestFault holdAnswer() {
-        return declare("hold the answer", new TimingAction.Hold(false, true));
+        return declare("hold the answer", "holds back the response to %s", new TimingAction.Hold(false, true));
     }
 
     /**
@@ -380,12 +410,12 @@ public final class RequestRule {
      * with TCP.
      */
     public RequestFault cutOff() {
-        return declare("cut off", new TimingAction.Hold(true, true));
+        return declare("cut off", "holds back %s, in both directions", new TimingAction.Hold(true, true));
     }
 
     /** Handles each request twice and sends only the second answer, as if the client had sent the request again. */
     public RequestFault duplicate() {
-        return declare("duplicate", new AnswerAction.Duplicate());
+        return declare("duplicate", "duplicates %s", new AnswerAction.Duplicate());
     }
 
     /**
@@ -394,22 +424,33 @@ public final class RequestRule {
      * twice.
      */
     public RequestFault answerOutOfOrder() {
-        return on(ApiKey.FETCH).declare("answer out of order", new FetchAction.ReverseBatches());
+        return on(ApiKey.FETCH)
+                .declare(
+                        "answer out of order",
+                        "reverses the batches in the response to %s",
+                        new FetchAction.ReverseBatches());
     }
 
     /** Answers each fetch with only the next record of one partition. A compressed batch stays whole. */
     public RequestFault answerOneRecord() {
-        return on(ApiKey.FETCH).declare("answer one record", new DeliveryAction.OneRecord());
+        return on(ApiKey.FETCH)
+                .declare("answer one record", "answers %s with one record at a time", new DeliveryAction.OneRecord());
     }
 
     /** Answers each fetch with one batch for each record. A compressed batch stays whole. */
     public RequestFault splitBatches() {
-        return on(ApiKey.FETCH).declare("split batches", new DeliveryAction.SmallBatches());
+        return on(ApiKey.FETCH)
+                .declare(
+                        "split batches", "splits the batches in the response to %s", new DeliveryAction.SmallBatches());
     }
 
     /** Delays those answers to fetches that have records. */
     public RequestFault delayRecords(Duration by) {
-        return on(ApiKey.FETCH).declare("delay records by " + by, new DeliveryAction.Late(by.toMillis()));
+        return on(ApiKey.FETCH)
+                .declare(
+                        "delay records by " + by,
+                        "delays the records in the response to %s by " + FaultSentences.of(by),
+                        new DeliveryAction.Late(by.toMillis()));
     }
 
     /**
@@ -418,7 +459,11 @@ public final class RequestRule {
      * all its fetches, and takes it back into the ISR if the high watermark stands.
      */
     public RequestFault withholdRecords() {
-        return on(ApiKey.FETCH).declare("withhold records", new FetchAction.WithholdRecords(0));
+        return on(ApiKey.FETCH)
+                .declare(
+                        "withhold records",
+                        "withholds the records from the response to %s",
+                        new FetchAction.WithholdRecords(0));
     }
 
     /** Passes a copy of each request and of its answer to a listener. The rule must have no trigger such as {@link #once}. */
@@ -443,14 +488,15 @@ public final class RequestRule {
         return observe(listener, true);
     }
 
-    RequestFault declare(String what, RequestAction action) {
+    RequestFault declare(String what, String effect, RequestAction action) {
         String name = what + ": " + scope + trigger;
         RequestFaultRegistry registry = context.registry();
         FaultListener faultListener = context.faultListener();
         RequestFaultSpec spec = new RequestFaultSpec(registry.nextId(), scope, trigger, action);
-        RequestFault fault = new RequestFault(registry, name, spec, condition, faultListener);
+        RequestFaultText text = new RequestFaultText(effect, spec);
+        RequestFault fault = new RequestFault(registry, name, text, condition, faultListener);
         registry.add(fault);
-        faultListener.onAction("requests", name);
+        faultListener.onAction("requests", name, text.beginning());
         context.onDeclared().accept(fault);
         return fault;
     }

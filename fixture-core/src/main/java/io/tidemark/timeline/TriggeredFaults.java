@@ -23,10 +23,13 @@ final class TriggeredFaults {
     private static final class Occurrences {
         final List<TimelineEvent> told = new ArrayList<>();
         long more;
+        /** The first and the last occurrence in sentences. */
+        final List<TimelineEvent> sentences = new ArrayList<>();
+
         TimelineEvent last = new TimelineEvent(0, Kind.TRIGGERED, "", "");
     }
 
-    void add(long timestampMs, Object fault, String place, String text) {
+    void add(long timestampMs, Object fault, String place, String text, String sentence) {
         Occurrences occurrences = faults.get(fault);
         if (occurrences == null) {
             if (faults.size() == MOST_FAULTS) {
@@ -39,6 +42,15 @@ final class TriggeredFaults {
             faults.put(fault, occurrences);
         }
         TimelineEvent event = new TimelineEvent(timestampMs, Kind.TRIGGERED, place, fault + " triggered by " + text);
+        if (occurrences.sentences.size() == 2) {
+            occurrences.sentences.remove(1);
+        }
+        long number = occurrences.told.size() + occurrences.more + 1;
+        occurrences.sentences.add(new TimelineEvent(
+                timestampMs,
+                Kind.TRIGGERED,
+                place,
+                number == 1 ? sentence : sentence + " It was triggered " + number + " times in all."));
         if (occurrences.told.size() < MOST_TOLD) {
             occurrences.told.add(event);
         } else {
@@ -68,5 +80,10 @@ final class TriggeredFaults {
             }
         }
         return all;
+    }
+
+    /** Returns the first and the last occurrence of each fault, with a sentence as its text. */
+    List<TimelineEvent> sentences() {
+        return faults.values().stream().flatMap(each -> each.sentences.stream()).toList();
     }
 }
