@@ -1,6 +1,7 @@
 package io.tidemark.account;
 
 import io.tidemark.broker.faults.event.NodeEvent.ClientMessage;
+import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.EntityVisitor;
 import io.tidemark.broker.protocol.message.CreateTopicsResponse;
@@ -64,12 +65,25 @@ public final class AccountKeeper {
         }
         clients.put(clientId, client);
         Call call = new Call(now, nodeId, message.linkId(), client, message.api(), topicNames, errors);
-        if (message.isRequest()) {
+        if (client.takeInjection(nodeId, call.api()) && !message.isRequest()) {
+            client.markInjected(now);
+        }
+        if (call.api() == ApiKey.SHARE_FETCH || call.api() == ApiKey.SHARE_ACKNOWLEDGE) {
+            client.shareBook().add(call, message.body());
+        } else if (message.isRequest()) {
             client.onRequest(call.api(), nodeId, now);
             onRequest(call, message.body(), message.version());
             closeCalls.onRequest(call, message.body());
         } else {
             onAnswer(call, message.body());
+        }
+    }
+
+    /** Notes that a fault is about to answer the current request of a client with an error. */
+    public synchronized void onInjectedError(int nodeId, String clientId, ApiKey api) {
+        ClientProfile client = clients.get(shortened(clientId));
+        if (client != null) {
+            client.awaitInjection(nodeId, api);
         }
     }
 

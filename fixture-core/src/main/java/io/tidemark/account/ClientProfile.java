@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClientProfile {
     private static final int MOST_TOPICS = 32;
     private static final int MAX_PARTITIONS = 1_000;
+    private static final int MAX_INJECTIONS = 1_000;
 
     /** A client sends these to whichever broker is least busy. */
     private static final Set<ApiKey> FOR_ANY_BROKER = Set.of(
@@ -37,6 +38,16 @@ public final class ClientProfile {
     private When lastSeen;
     private @Nullable SplitBatches splitBatches;
     private boolean owesSplitBatch;
+    private @Nullable ShareBook shareBook;
+    private List<ShareStep> shareSteps = List.of();
+    private boolean hasAllShareSteps = true;
+
+    /** The nodes and APIs whose next response to this client is an error of a fault. */
+    private final Set<List<Object>> awaitedInjections = new HashSet<>();
+
+    /** The moments of the writes and errors that such responses have answered, as {@link When#nanos}. */
+    private final Newest<Long, Boolean> injections = new Newest<>(MAX_INJECTIONS);
+
     final FetchedLogs fetchedLogs = new FetchedLogs();
     final Newest<TopicPartition, Commit> askedCommits = new Newest<>(MAX_PARTITIONS);
     When lastJoin;
@@ -86,6 +97,26 @@ public final class ClientProfile {
         }
     }
 
+    ShareBook shareBook() {
+        if (shareBook == null) {
+            shareBook = new ShareBook();
+        }
+        return shareBook;
+    }
+
+    void awaitInjection(int nodeId, ApiKey api) {
+        awaitedInjections.add(List.of(nodeId, api));
+    }
+
+    /** Notes a response, or a new request, after which the response to the one before cannot come. Returns true if a fault had one waiting. */
+    boolean takeInjection(int nodeId, ApiKey api) {
+        return !awaitedInjections.isEmpty() && awaitedInjections.remove(List.of(nodeId, api));
+    }
+
+    void markInjected(When when) {
+        injections.put(when.nanos(), true);
+    }
+
     ClientProfile copy() {
         ClientProfile copy = new ClientProfile(id, lastSeen);
         copy.topics.addAll(topics);
@@ -94,6 +125,13 @@ public final class ClientProfile {
         fetchedLogs.copyTo(copy.fetchedLogs);
         askedCommits.toMap().forEach(copy.askedCommits::put);
         copy.owesSplitBatch = owesSplitBatch;
+        for (Long nanos : injections.toMap().keySet()) {
+            copy.injections.put(nanos, true);
+        }
+        if (shareBook != null) {
+            copy.shareSteps = shareBook.steps.values();
+            copy.hasAllShareSteps = shareBook.steps.isComplete();
+        }
         copy.lastJoin = lastJoin;
         copy.advancedOn = advancedOn;
         copy.groupId = groupId;
@@ -217,5 +255,20 @@ public final class ClientProfile {
     /** Returns the longest time for which a quota has held it back. */
     public int throttleMs() {
         return throttleMs;
+    }
+
+    /** Returns true if a fault of the test has made up the error of its {@link Write} or {@link ErrorSeen} with this moment. */
+    public boolean isInjected(When when) {
+        return injections.get(when.nanos()) != null;
+    }
+
+    /** Returns what it has done as a member of a share group, the oldest step first. */
+    public List<ShareStep> shareSteps() {
+        return shareSteps;
+    }
+
+    /** Returns false if older steps were dropped. */
+    public boolean hasAllShareSteps() {
+        return hasAllShareSteps;
     }
 }

@@ -54,6 +54,9 @@ final class WriteBook {
                 Write answered = writes.get(id);
                 if (answered != null) {
                     call.client().onAnswer(answered);
+                    if (call.client().isInjected(call.when())) {
+                        call.client().markInjected(answered.when());
+                    }
                 }
             }
         }));

@@ -19,6 +19,7 @@ import io.tidemark.broker.faults.event.NodeEvent.RemoteFaultTriggered;
 import io.tidemark.broker.faults.event.NodeEvent.RequestFaultTriggered;
 import io.tidemark.broker.faults.event.NodeListener;
 import io.tidemark.broker.faults.event.TriggerQuestion;
+import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.journal.ClusterJournal;
 import io.tidemark.requests.RequestFaultRegistry;
@@ -272,6 +273,9 @@ public final class ClusterControl {
             if (event instanceof Journaled journaled) {
                 journal.add(nodeId, journaled);
             } else if (event instanceof RequestFaultTriggered triggered) {
+                if (requestFaults.injectsError(triggered.faultId())) {
+                    journal.account().onInjectedError(nodeId, triggered.clientId(), ApiKey.valueOf(triggered.api()));
+                }
                 requestFaults.onTriggered(nodeId, triggered);
                 fetchWatches.onTriggered(triggered);
             } else if (event instanceof MessageObserved observed) {

@@ -9,6 +9,7 @@ import io.tidemark.broker.faults.control.FaultCommand.ReleaseRequest;
 import io.tidemark.broker.faults.control.FaultCommand.YieldPorts;
 import io.tidemark.broker.faults.event.NodeEvent.MessageObserved;
 import io.tidemark.broker.faults.event.NodeEvent.RequestFaultTriggered;
+import io.tidemark.broker.faults.request.AnswerAction;
 import io.tidemark.broker.faults.request.ObserveAction;
 import io.tidemark.broker.faults.request.RequestFaultSpec;
 import io.tidemark.broker.types.ApiStatus;
@@ -55,6 +56,12 @@ public final class RequestFaultRegistry {
     public void forget(int nodeId) {
         refusing.remove(nodeId);
         forgetHeldRequests(nodeId);
+    }
+
+    /** Returns true if a fault answers requests with an error. */
+    public boolean injectsError(long faultId) {
+        RequestFault fault = faults.get(faultId);
+        return fault != null && fault.spec().action() instanceof AnswerAction.Answer;
     }
 
     /** Forgets the requests that a node held. Called when the node has ended, and their connections with it. */

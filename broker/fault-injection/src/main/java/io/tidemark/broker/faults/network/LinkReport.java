@@ -15,6 +15,7 @@ import io.tidemark.broker.protocol.RequestFrames;
 import io.tidemark.broker.protocol.ResponseFrames;
 import io.tidemark.broker.protocol.message.FetchResponse;
 import io.tidemark.broker.protocol.message.ProduceRequest;
+import io.tidemark.broker.protocol.message.ShareFetchResponse;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -43,6 +44,8 @@ final class LinkReport {
             ApiKey.TXN_OFFSET_COMMIT,
             ApiKey.CONSUMER_GROUP_HEARTBEAT,
             ApiKey.SHARE_GROUP_HEARTBEAT,
+            ApiKey.SHARE_FETCH,
+            ApiKey.SHARE_ACKNOWLEDGE,
             ApiKey.STREAMS_GROUP_HEARTBEAT);
 
     /** A larger message is not decoded a second time, unless its size comes from records. */
@@ -88,12 +91,17 @@ final class LinkReport {
             return;
         }
         try {
-            MessageReader in = new MessageReader(withoutFiles(answer, request.version() >= FIRST_FLEXIBLE_FETCH));
+            boolean isShared = request.apiKey() == ApiKey.SHARE_FETCH;
+            MessageReader in =
+                    new MessageReader(withoutFiles(answer, isShared || request.version() >= FIRST_FLEXIBLE_FETCH));
             ResponseFrames.readHeader(in, request.apiKey(), request.version());
             ApiMessage body = ResponseFrames.readBody(in, request.apiKey(), request.version());
             if (body instanceof FetchResponse fetch) {
                 fetch.responses().forEach(topic -> topic.partitions()
                         .forEach(data -> data.setRecords(lastHeader(data.records()))));
+            } else if (isShared && body instanceof ShareFetchResponse fetch) {
+                fetch.responses()
+                        .forEach(topic -> topic.partitions().forEach(data -> data.setRecords(BufferRecords.EMPTY)));
             }
             listener.accept(new ClientMessage(linkId, request.clientId(), request.version(), false, body));
         } catch (InvalidMessageException e) {
