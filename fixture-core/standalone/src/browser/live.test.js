@@ -94,11 +94,11 @@ test('each node can be paused, cut, stalled and killed, and comes back', async (
     await press(`Resume: ${node}`);
     await press(`Cut: ${node}`);
     await press(`End cut: ${node}`);
-    await see('#chart', `healed isolate(${id})`);
+    await see('#chart', `no longer cuts node ${id} off`);
     if (role === 'broker') {
       await press(`Stall: ${node}`);
       await press(`End stall: ${node}`);
-      await see('#chart', `healed stallReplication(${id})`);
+      await see('#chart', `no longer stalls the replication to broker ${id}`);
     }
     await press(`Kill: ${node}`);
     await see('#controls h2', `${node} killed`);

@@ -6,9 +6,13 @@ import io.tidemark.account.When;
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.inspection.GroupSurvey;
+import io.tidemark.inspection.ShareGroupInspection;
 import io.tidemark.inspection.SubscribedGroup;
 import io.tidemark.logged.ErrorBook;
 import io.tidemark.state.ClusterState;
+import io.tidemark.state.GroupState;
+import io.tidemark.state.SharePartitionState;
+import io.tidemark.state.TimelineEvent;
 import io.tidemark.timeline.Period;
 import java.util.List;
 import java.util.Optional;
@@ -116,5 +120,26 @@ public final class ClusterAccount {
     /** Returns the state of all nodes and partitions at once, without waiting for work that is under way. */
     public static ClusterState stateNow(Cluster cluster) {
         return cluster.view().toState(cluster.clusterId());
+    }
+
+    /** Returns a timeline of the cluster in which the text of each fault and each trigger is a sentence. */
+    public static List<TimelineEvent> inSentences(Cluster cluster, List<TimelineEvent> timeline) {
+        return cluster.faultLog().inSentences(timeline);
+    }
+
+    /** Returns the moment of a past {@link System#nanoTime}. */
+    public static When at(Cluster cluster, long nanos) {
+        return new When(cluster.faultLog().timeMsAt(nanos), nanos);
+    }
+
+    /** Returns when the test of this thread began, if an extension has announced it. */
+    public static Optional<When> testStart(Cluster cluster) {
+        return RunningTests.of(cluster).find().map(test -> at(cluster, test.startNanos));
+    }
+
+    /** Returns how far a share group has come in each of its partitions. */
+    public static List<SharePartitionState> sharePartitions(Cluster cluster, GroupState group) {
+        return List.copyOf(
+                ShareGroupInspection.partitions(cluster.members(), group).values());
     }
 }

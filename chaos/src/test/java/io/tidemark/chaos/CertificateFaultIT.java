@@ -49,7 +49,7 @@ class CertificateFaultIT {
             assertThatThrownBy(() -> connect(cluster)).hasCauseInstanceOf(SslAuthenticationException.class);
             // docs: end
             assertThat(Evidence.of(cluster, "test", null).findings())
-                    .contains("brokers have a certificate that no client trusts")
+                    .contains("Brokers have a certificate that no client trusts")
                     .contains("A client at 127.0.0.1 may not connect to SSL: the TLS handshake has failed");
             chaos.heal();
             connect(cluster);

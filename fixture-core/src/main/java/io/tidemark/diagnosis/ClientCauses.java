@@ -5,7 +5,7 @@ import io.tidemark.account.ClientProfile;
 import io.tidemark.account.ErrorSeen;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ErrorCode;
-import io.tidemark.names.FixtureClients;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -26,14 +26,34 @@ final class ClientCauses {
     static Stream<Cause> errors(Facts facts) {
         return facts.account.errors().stream()
                 .filter(seen -> seen.count() > 1 || !seen.error().isRetriable())
-                .filter(seen -> !seen.isOvercome() && seen.api() != ApiKey.PRODUCE && !ROUTINE.contains(seen.error()))
-                .map(seen -> new Cause(
-                        weightOf(seen),
+                .filter(seen -> !seen.isOvercome()
+                        && seen.api() != ApiKey.PRODUCE
+                        && (facts.isInjected(seen) || !ROUTINE.contains(seen.error())))
+                .map(seen -> causeOf(facts, seen));
+    }
+
+    static Cause causeOf(Facts facts, ErrorSeen seen) {
+        boolean isInjected = facts.isInjected(seen);
+        Cause cause = new Cause(
+                        isInjected && !seen.error().isRetriable() ? Cause.Weight.HARM : weightOf(seen),
                         seen.when(),
-                        Words.client(seen.clientId()) + " got " + seen.error() + " for " + seen.api()
+                        Words.client(seen.clientId()) + " got " + Words.of(seen.error(), isInjected) + " for "
+                                + seen.api()
                                 + (seen.subject().isEmpty() ? "" : " of [" + seen.subject() + "]")
-                                + (seen.count() > 1 ? ", " + seen.count() + " times" : "") + messageOf(seen)
-                                + Cures.of(seen.error())));
+                                + (seen.count() > 1 ? ", " + seen.count() + " times" : "")
+                                + (isInjected ? "" : messageOf(seen) + Cures.of(seen.error())))
+                .ofClient(seen.clientId());
+        return cause.inTopics(topicsOf(seen));
+    }
+
+    /** The subject of the other APIs is a group or a transactional id. */
+    private static List<String> topicsOf(ErrorSeen seen) {
+        return switch (seen.api()) {
+            case METADATA, CREATE_TOPICS -> List.of(seen.subject());
+            case PRODUCE, FETCH, SHARE_FETCH, LIST_OFFSETS, OFFSET_FETCH ->
+                List.of(seen.subject().substring(0, Math.max(0, seen.subject().lastIndexOf('-'))));
+            default -> List.of();
+        };
     }
 
     private static Cause.Weight weightOf(ErrorSeen seen) {
@@ -60,28 +80,10 @@ final class ClientCauses {
         return account.clients().values().stream()
                 .filter(client -> client.throttleMs() > 0)
                 .map(client -> Cause.unusual(
-                        client.lastSeen(),
-                        "A quota has held " + Words.client(client.id()) + " back for up to " + client.throttleMs()
-                                + " ms. Raise the quota, or wait longer"));
-    }
-
-    /** An application may have a producer that it does not use, so this counts only if no record was written or read since its last request. */
-    static Stream<Cause> onlyBootstrapped(Facts facts) {
-        return facts.clients()
-                .filter(client -> facts.account.writes().stream()
-                                .allMatch(write -> write.when().isBefore(client.lastSeen()))
-                        && facts.account.deliveries().stream()
-                                .allMatch(sent -> sent.when().isBefore(client.lastSeen()))
-                        && mayProduce(client)
-                        && client.hasSent(ApiKey.METADATA)
-                        && client.topics().isEmpty()
-                        && !FixtureClients.includes(client.id()))
-                .map(
-                        client -> Cause.hint(
                                 client.lastSeen(),
-                                Silence.faultBefore(facts, client) + Words.client(client.id())
-                                        + " has got the list of brokers, and has written nothing."
-                                        + " If it should have, check that it can reach their addresses in advertised.listeners"));
+                                "A quota has held " + Words.client(client.id()) + " back for up to "
+                                        + client.throttleMs() + " ms. Raise the quota, or wait longer")
+                        .ofClient(client.id()));
     }
 
     static boolean isAdmin(ClientProfile client) {

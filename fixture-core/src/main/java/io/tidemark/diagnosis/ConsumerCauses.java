@@ -55,6 +55,7 @@ final class ConsumerCauses {
                     return told.contains(key)
                             ? Stream.empty()
                             : skippedBy(seek)
+                                    .map(cause -> cause.in(seek.partition().topic()))
                                     .filter(cause -> cause.weight() == Cause.Weight.HINT || told.add(key))
                                     .stream();
                 });
@@ -82,16 +83,21 @@ final class ConsumerCauses {
         }
         When written = facts.writtenAt(seek.partition(), skipped.get(skipped.size() - 1));
         String text = start + ", and skipped " + Words.of(skipped);
-        boolean wasOutOfRange = account.errors().stream()
-                .anyMatch(seen -> seen.error() == ErrorCode.OFFSET_OUT_OF_RANGE
+        String outOfRange = account.errors().stream()
+                .filter(seen -> seen.error() == ErrorCode.OFFSET_OUT_OF_RANGE
                         && seen.clientId().equals(client.id())
-                        && seen.subject().equals(seek.partition().toString()));
-        return Optional.of(
+                        && seen.subject().equals(seek.partition().toString()))
+                .map(seen -> facts.isInjected(seen)
+                        ? "it got " + Words.of(seen.error(), true) + ", so "
+                        : "its offset was out of range, so ")
+                .findFirst()
+                .orElse("");
+        Cause cause =
                 switch (seek.origin()) {
                     case LATEST ->
                         Cause.harm(
                                 written,
-                                text + ": " + (wasOutOfRange ? "its offset was out of range, so " : "")
+                                text + ": " + outOfRange
                                         + "it asked for the latest offset. Set auto.offset.reset=earliest and do not seek to the end, or write after cluster.group(...).awaitReading(...)");
                     case COMMITTED ->
                         Cause.harm(
@@ -99,7 +105,8 @@ final class ConsumerCauses {
                                 text
                                         + ": the group had committed that offset without fetching them. auto.offset.reset counts only for a group without an offset");
                     default -> Cause.unusual(written, text + ". Check its calls of seek()");
-                });
+                };
+        return Optional.of(cause.at(seek.partition().topic(), skipped));
     }
 
     private Optional<String> committerOf(Seek seek) {
@@ -132,6 +139,7 @@ final class ConsumerCauses {
                         account.client(reader.clientId()),
                         reader.partition(),
                         account.positions().getOrDefault(reader, 0L))
+                        .map(cause -> cause.in(reader.partition().topic()))
                         .stream());
     }
 
@@ -217,21 +225,19 @@ final class ConsumerCauses {
                         && !log.records().isEmpty()
                         && !fetched.contains(log.partition())
                         && failure.mayComeFromReadersOf(log.state().topic()))
-                .flatMap(
-                        log -> account.positions().keySet().stream()
-                                .filter(reader -> reader.partition()
-                                        .topic()
-                                        .equals(log.state().topic()))
-                                .limit(1)
-                                .map(reader -> account.client(reader.clientId()))
-                                .map(
-                                        client -> Cause.unusual(
-                                                client.lastSeen(),
-                                                Words.of(log.records()) + " is in " + log.partition() + ", but "
-                                                        + Words.of(client) + " fetches only other partitions. "
-                                                        + (client.pollIntervalMs() == 0
-                                                                ? "Assign all partitions, or subscribe"
-                                                                : "A group notices a new partition only after metadata.max.age.ms, and a member fetches only while it polls"))));
+                .flatMap(log -> account.positions().keySet().stream()
+                        .filter(reader ->
+                                reader.partition().topic().equals(log.state().topic()))
+                        .limit(1)
+                        .map(reader -> account.client(reader.clientId()))
+                        .map(client -> Cause.unusual(
+                                        client.lastSeen(),
+                                        Words.of(log.records()) + " is in " + log.partition() + ", but "
+                                                + Words.of(client) + " fetches only other partitions. "
+                                                + (client.pollIntervalMs() == 0
+                                                        ? "Assign all partitions, or subscribe"
+                                                        : "A group notices a new partition only after metadata.max.age.ms, and a member fetches only while it polls"))
+                                .in(log.state().topic())));
     }
 
     /** Finds consumers that have not come as far as their first fetch. */
@@ -243,14 +249,18 @@ final class ConsumerCauses {
                         && (client.pollIntervalMs() > 0 || !client.hasSent(ApiKey.OFFSET_COMMIT)))
                 .flatMap(client -> {
                     List<String> waiting = client.topics().stream()
-                            .filter(topic -> hasRecordsFor(client, topic) && failure.mayComeFromReadersOf(topic))
+                            .filter(topic -> hasRecordsFor(client, topic)
+                                    && failure.links().includes(topic)
+                                    && failure.mayComeFromReadersOf(topic))
                             .toList();
                     return waiting.isEmpty()
                             ? Stream.empty()
                             : Stream.of(Cause.unusual(
-                                    client.lastSeen(),
-                                    Silence.faultBefore(facts, client) + Words.of(client) + " has never fetched from "
-                                            + Words.listed(waiting.stream()) + ". " + reasonOf(client)));
+                                            client.lastSeen(),
+                                            Silence.faultBefore(facts, client) + Words.of(client)
+                                                    + " has never fetched from " + Words.listed(waiting.stream()) + ". "
+                                                    + reasonOf(client))
+                                    .inTopics(waiting));
                 });
     }
 

@@ -1,6 +1,7 @@
 package io.tidemark.diagnosis;
 
 import io.tidemark.account.When;
+import io.tidemark.diagnosis.Links.Closeness;
 import io.tidemark.diagnosis.Symptom.Kind;
 import io.tidemark.inspection.SubscribedGroup;
 import io.tidemark.logged.LoggedError;
@@ -8,7 +9,9 @@ import io.tidemark.state.RecordText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -26,6 +29,7 @@ public final class Diagnosis {
     private final boolean isIdle;
 
     private final List<Cause> found = new ArrayList<>();
+    private final Map<Cause, Closeness> closeness = new IdentityHashMap<>();
 
     /** How many of the first causes are logged errors. */
     private int loggedCount;
@@ -36,7 +40,8 @@ public final class Diagnosis {
     }
 
     /**
-     * Returns the causes that can explain a failure, by weight. Of the same weight, a cause comes before its usual consequences.
+     * Returns the causes that are linked to a failure, the closest first and then by weight. Otherwise, a cause comes before its usual
+     * consequences.
      *
      * @param errors those that the applications have logged
      */
@@ -57,6 +62,7 @@ public final class Diagnosis {
         GroupCauses groups = new GroupCauses(facts, groupStates, failure.connected);
         TopicCauses topics = new TopicCauses(facts, failure);
         OutputCauses outputs = new OutputCauses(facts, failure);
+        ShareCauses shares = new ShareCauses(facts, failure);
 
         all.addErrors(facts, logged, ofServices);
 
@@ -76,6 +82,9 @@ public final class Diagnosis {
         }
         all.add(Kind.LACK, groups::rebalances);
         all.add(Kind.LACK, consumers::skipped);
+        all.add(Kind.LACK, shares::skipped);
+        all.add(Kind.LACK, shares::givenUp);
+        all.add(Kind.EXCESS, shares::redelivered);
         all.add(Kind.EXCESS, () -> producers.duplicates(failure.symptom));
         all.add(Kind.OTHER, producers::overtakenRetries);
         all.add(Kind.OTHER, () -> topics.deadLetters(new Progress(facts, failure)));
@@ -86,13 +95,15 @@ public final class Diagnosis {
             all.add(Kind.LACK, () -> topics.neverStarted(logged));
             all.add(Kind.LACK, () -> producers.failedInClient(failure));
             all.add(Kind.LACK, () -> producers.neverSent(failure));
-            all.add(Kind.LACK, () -> groups.idleMembers(logged));
+            all.add(Kind.LACK, () -> groups.idleMembers(logged, failure));
             all.add(Kind.LACK, consumers::unreadPartitions);
             all.add(Kind.LACK, consumers::neverFetched);
             all.add(Kind.LACK, topics::unnoticed);
             all.add(Kind.LACK, topics::empty);
             if (!logged.namesTheEnd()) {
                 all.add(Kind.LACK, consumers::behind);
+                all.add(Kind.LACK, shares::unfinished);
+                all.add(Kind.LACK, shares::behind);
                 all.add(Kind.LACK, outputs::neverCame);
             }
         }
@@ -102,8 +113,8 @@ public final class Diagnosis {
         all.add(Kind.OTHER, producers::splitKeys);
         all.add(Kind.OTHER, surplus::markers);
         all.add(Kind.LACK, topics::withoutConsumer);
-        all.add(Kind.LACK, () -> ClientCauses.onlyBootstrapped(facts));
-        return all.found.stream().sorted(order(failure.testStart)).toList();
+
+        return all.found.stream().sorted(all.order()).toList();
     }
 
     /** Returns only what the applications and the services have told themselves. That needs no account of clients. */
@@ -122,7 +133,7 @@ public final class Diagnosis {
         add(Kind.OTHER, logged::earlier);
         loggedCount = found.size();
         add(Kind.LACK, () -> ofServices.stream()
-                .map(report -> new Cause(report.weight(), facts.account.now(), report.text())));
+                .map(report -> new Cause(report.weight(), facts.account.now(), report.text()).logged()));
     }
 
     /** Logged errors do not count, because the test may have provoked them. */
@@ -139,25 +150,38 @@ public final class Diagnosis {
         Kind seen = failure.symptom.kind();
         if (effect == Kind.OTHER || effect == seen || seen == Kind.OTHER) {
             When start = failure.testStart;
-            firstOf(causes.get().filter(cause -> isIdle || !cause.when().isBefore(start)), start)
+            firstOf(
+                            causes.get()
+                                    .filter(cause -> isIdle || !cause.when().isBefore(start))
+                                    .filter(cause -> closenessOf(cause) != Closeness.NONE),
+                            start)
                     .filter(cause -> cause.weight() != Cause.Weight.HINT || effect == Kind.OTHER || effect == seen)
                     .forEach(found::add);
         }
     }
 
-    private static Comparator<Cause> order(When testStart) {
-        return Comparator.comparing(Cause::weight)
-                .thenComparing(cause -> cause.when().isBefore(testStart));
+    private Closeness closenessOf(Cause cause) {
+        return closeness.computeIfAbsent(cause, failure.links()::of);
     }
 
-    private static Stream<Cause> firstOf(Stream<Cause> kind, When testStart) {
+    /** Hints and errors that the application has passed come last, however close they are. */
+    private Comparator<Cause> order() {
+        return Comparator.comparing(
+                        (Cause cause) -> cause.weight() == Cause.Weight.UNUSUAL ? Cause.Weight.HARM : cause.weight())
+                .thenComparing(this::closenessOf)
+                .thenComparing(Cause::weight)
+                .thenComparing(cause -> !cause.concern().topics().contains(failure.symptom.topic()))
+                .thenComparing(cause -> cause.when().isBefore(failure.testStart));
+    }
+
+    private Stream<Cause> firstOf(Stream<Cause> kind, When testStart) {
         Set<String> told = new HashSet<>();
         List<Cause> all = kind.filter(cause ->
                         cause.weight() == Cause.Weight.HARM || !cause.when().isBefore(testStart))
                 .map(cause -> cause.when().isBefore(testStart)
-                        ? Cause.hint(cause.when(), "Before this test: " + cause.text())
+                        ? cause.reworded(Cause.Weight.HINT, "Before this test: " + cause.text())
                         : cause)
-                .sorted(order(testStart))
+                .sorted(order())
                 .filter(cause -> told.add(cause.text()))
                 .toList();
         return IntStream.range(0, Math.min(all.size(), MOST_OF_A_KIND)).mapToObj(i -> {
@@ -168,9 +192,8 @@ public final class Diagnosis {
                             .skip(MOST_OF_A_KIND)
                             .filter(other -> other.weight() == cause.weight())
                             .count();
-            return new Cause(
+            return cause.reworded(
                     cause.weight(),
-                    cause.when(),
                     RecordText.legible(cause.text()).replaceAll("[\\t\\r\\n]+", " ")
                             + (more == 0 ? "" : " (and " + more + " more of this kind)"));
         });

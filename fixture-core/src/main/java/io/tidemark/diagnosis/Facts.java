@@ -3,6 +3,8 @@ package io.tidemark.diagnosis;
 import io.tidemark.account.Account;
 import io.tidemark.account.ClientProfile;
 import io.tidemark.account.Delivery;
+import io.tidemark.account.ErrorSeen;
+import io.tidemark.account.ShareStep;
 import io.tidemark.account.When;
 import io.tidemark.account.Write;
 import io.tidemark.broker.protocol.ApiKey;
@@ -12,7 +14,9 @@ import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TimelineEvent.Kind;
 import io.tidemark.state.TransactionOutcome;
+import io.tidemark.timeline.FaultLog;
 import java.nio.ByteBuffer;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +46,7 @@ public final class Facts {
     private final Map<TopicPartition, List<Delivery>> deliveries;
     private final Map<String, Boolean> ownTopics = new HashMap<>();
     private final Map<List<Object>, When> lastAppends = new HashMap<>();
+    private final List<ShareStep> shareSteps;
     private @Nullable Map<Kind, List<TimelineEvent>> events;
 
     /** @param timeline called at most once */
@@ -53,6 +58,11 @@ public final class Facts {
         this.account = account;
         this.partitions = partitions;
         this.timeline = timeline;
+        shareSteps = account.clients().values().stream()
+                .flatMap(client -> client.shareSteps().stream())
+                .sorted(Comparator.comparingLong(
+                        step -> step.when().nanos() - account.now().nanos()))
+                .toList();
         logs.forEach(log -> this.logs.put(log.partition(), log));
         writes = account.writes().stream().collect(Collectors.groupingBy(Write::partition));
         account.writes()
@@ -114,6 +124,41 @@ public final class Facts {
         long deletedMs = deletedMs(partition.topic());
         return deliveries.getOrDefault(partition, List.of()).stream()
                 .filter(delivery -> delivery.when().timeMs() > deletedMs);
+    }
+
+    /** Returns the steps of all members of share groups, the oldest first. */
+    Stream<ShareStep> shareSteps() {
+        return shareSteps.stream();
+    }
+
+    Stream<Delivery> shareDeliveries() {
+        return shareSteps()
+                .filter(step -> step.type() == ShareStep.Type.ACQUIRED)
+                .map(ShareStep::asDelivery);
+    }
+
+    /** Returns true if a member of a share group has accepted or rejected a record. */
+    boolean isSettled(TopicPartition partition, long offset) {
+        return shareSteps()
+                .anyMatch(step -> step.partition().equals(partition)
+                        && step.covers(offset)
+                        && (step.type() == ShareStep.Type.ACCEPTED || step.type() == ShareStep.Type.REJECTED));
+    }
+
+    boolean isInjected(ErrorSeen seen) {
+        return account.client(seen.clientId()).isInjected(seen.when());
+    }
+
+    boolean isInjected(Write write) {
+        return account.client(write.clientId()).isInjected(write.when());
+    }
+
+    /** Returns true if an event is older than the test. */
+    boolean isEarlier(TimelineEvent event) {
+        return events(Kind.CONNECTION)
+                .anyMatch(start -> start.subject().equals(FaultLog.TEST)
+                        && start.text().equals(FaultLog.BEGINS)
+                        && event.timestampMs() < start.timestampMs());
     }
 
     boolean wasDelivered(Write write) {

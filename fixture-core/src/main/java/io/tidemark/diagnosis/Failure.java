@@ -7,8 +7,10 @@ import io.tidemark.account.When;
 import io.tidemark.account.Write;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.names.FixtureClients;
+import io.tidemark.state.SharePartitionState;
 import io.tidemark.waiting.Wait;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +44,8 @@ public final class Failure {
     final Set<String> connected;
 
     final Map<String, Long> failedSends;
+    final Map<String, List<SharePartitionState>> shares;
+    private final Links links;
 
     private final Facts facts;
     private final Supplier<Account> later;
@@ -54,14 +58,21 @@ public final class Failure {
         this.testStart = testStart;
         this.connected = moment.connected();
         this.failedSends = moment.failedSends();
+        this.shares = moment.shares();
         this.facts = facts;
         this.later = later;
         this.dependsOnReaders = dependsOnReadersOf(symptom.topic());
-        this.deliveries = facts.account.deliveries().stream()
+        this.deliveries = Stream.concat(facts.account.deliveries().stream(), facts.shareDeliveries())
+                .sorted(Comparator.comparingLong(sent -> sent.when().nanos() - testStart.nanos()))
                 .filter(sent -> testStart.isBefore(sent.when())
                         && !facts.valid(sent.partition(), sent.fromOffset(), sent.endOffset())
                                 .isEmpty())
                 .toList();
+        this.links = new Links(facts, this);
+    }
+
+    public Links links() {
+        return links;
     }
 
     /** Returns the deliveries of this test that have records of an application. */

@@ -73,7 +73,8 @@ final class LoggedCauses {
     /** Returns true if an error names the record at which the work of the application has ended. */
     boolean namesTheEnd() {
         return Stream.concat(of(LoggedError.Kind.PROCESSING), of(LoggedError.Kind.SKIPPED))
-                .anyMatch(error -> error.place() != null);
+                .flatMap(error -> Stream.ofNullable(error.place()))
+                .anyMatch(place -> failure.links().includes(place.partition().topic()));
     }
 
     /** Finds the errors after which the application has gone on, the newest first. */
@@ -86,24 +87,28 @@ final class LoggedCauses {
         Collections.reverse(newestFirst);
         return newestFirst.stream()
                 .filter(error -> error.kind() != LoggedError.Kind.UNREADABLE && told.add(error.quote()))
-                .map(error -> new Cause(
-                        Cause.Weight.PASSED,
-                        facts.account.now(),
-                        "The application has "
-                                + (error.kind() == LoggedError.Kind.PROCESSING ? "failed" : "logged an error")
-                                + tell(error) + ". It has gone on since"));
+                .map(error -> about(
+                        error,
+                        new Cause(
+                                Cause.Weight.PASSED,
+                                facts.account.now(),
+                                "The application has "
+                                        + (error.kind() == LoggedError.Kind.PROCESSING ? "failed" : "logged an error")
+                                        + tell(error) + ". It has gone on since")));
     }
 
     /** Finds errors of listeners, serdes and stream threads. */
     Stream<Cause> ofProcessing() {
         return of(LoggedError.Kind.PROCESSING)
-                .map(error -> Cause.harm(facts.account.now(), "The application has failed" + tell(error)));
+                .map(error ->
+                        about(error, Cause.harm(facts.account.now(), "The application has failed" + tell(error))));
     }
 
     Stream<Cause> skippedRecords() {
         return of(LoggedError.Kind.SKIPPED)
                 .filter(error -> of(LoggedError.Kind.PROCESSING).findAny().isEmpty())
-                .map(error -> Cause.harm(facts.account.now(), "The application has logged" + tell(error)));
+                .map(error ->
+                        about(error, Cause.harm(facts.account.now(), "The application has logged" + tell(error))));
     }
 
     /** Finds errors that clients have got. The brokers usually know more about them. */
@@ -115,7 +120,9 @@ final class LoggedCauses {
     /** Finds errors that name no part of Kafka, as in the application's own poll loop, and that came right after a record. */
     Stream<Cause> afterRecords() {
         return of(LoggedError.Kind.OTHER)
-                .map(error -> Cause.unusual(facts.account.now(), "The application has logged an error" + tell(error)));
+                .map(error -> about(
+                        error,
+                        Cause.unusual(facts.account.now(), "The application has logged an error" + tell(error))));
     }
 
     /** Returns the warnings of frameworks. A client that has tried another address shows that they have kept nothing from starting. */
@@ -149,6 +156,22 @@ final class LoggedCauses {
                     boolean isAtNewRecord = error.place() != null && told.add(error.place());
                     return told.add(error.thread()) || isAtNewRecord;
                 });
+    }
+
+    /** Gives a cause the record that its error names. An error that names no part of Kafka belongs to the delivery before it. */
+    private Cause about(LoggedError error, Cause cause) {
+        LoggedError.Place place = error.place();
+        if (place != null) {
+            return cause.at(
+                            place.partition().topic(),
+                            facts.valid(place.partition(), place.offset(), place.offset() + 1))
+                    .logged();
+        }
+        return error.kind() == LoggedError.Kind.OTHER
+                ? cause.inTopics(
+                        deliveryBefore(error).map(sent -> sent.partition().topic()).stream()
+                                .toList())
+                : cause.logged();
     }
 
     private String tell(LoggedError error) {

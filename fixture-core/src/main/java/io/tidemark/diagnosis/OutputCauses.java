@@ -46,6 +46,7 @@ final class OutputCauses {
         List<Write> waiting = written.stream()
                 .filter(write -> write.when().msUntil(account.now()) < WITHOUT_WAITING_MS
                         && !read.contains(write.partition().topic())
+                        && failure.links().includes(write.partition().topic())
                         && !failure.symptom.isAbout(write.partition().topic())
                         && !failure.symptom.names(write.partition().toString()))
                 .limit(Diagnosis.MOST_EXAMINED)
@@ -61,12 +62,13 @@ final class OutputCauses {
                                 .filter(write ->
                                         write.partition().equals(sent.partition()) && sent.covers(write.baseOffset()))
                                 .map(write -> Cause.harm(
-                                        account.now(),
-                                        Words.of(write) + " reached " + Words.of(later.client(sent.clientId()))
-                                                + " only "
-                                                + account.now().msUntil(sent.when())
-                                                + " ms after the test had failed. Make the test wait for the result,"
-                                                + " with eventually() or Awaitility")))
+                                                account.now(),
+                                                Words.of(write) + " reached " + Words.of(later.client(sent.clientId()))
+                                                        + " only "
+                                                        + account.now().msUntil(sent.when())
+                                                        + " ms after the test had failed. Make the test wait for the result,"
+                                                        + " with eventually() or Awaitility")
+                                        .in(write.partition().topic())))
                         .findFirst())
                 .stream();
     }
@@ -80,11 +82,13 @@ final class OutputCauses {
                 .filter(topic -> !TopicCauses.isForDeadLetters(topic))
                 .limit(Diagnosis.MOST_EXAMINED)
                 .flatMap(topic -> delivered.stream()
-                        .filter(sent ->
-                                !sent.partition().topic().equals(topic) && !FixtureClients.includes(sent.clientId()))
+                        .filter(sent -> !sent.partition().topic().equals(topic)
+                                && !FixtureClients.includes(sent.clientId())
+                                && failure.links().includes(sent.partition().topic()))
                         .reduce((earlier, later) -> later)
-                        .filter(input -> isShort(topic, input) && isAwaited(topic, input))
-                        .map(input -> Cause.unusual(account.now(), sentence(topic, input)))
+                        .filter(input -> isShort(topic, input) && isAwaited(topic, input) && !isUnfinishedShare(input))
+                        .map(input -> Cause.unusual(account.now(), sentence(topic, input))
+                                .inTopics(List.of(input.partition().topic(), topic)))
                         .stream());
     }
 
@@ -97,12 +101,12 @@ final class OutputCauses {
                         && account.client(join.clientId()).beganWithState()
                         && delivered.stream().anyMatch(sent -> sent.groupId().equals(join.owner()))
                         && changelogsOf(join.owner()).allMatch(changelog -> wasEmptyAt(changelog, join.when())))
-                .map(
-                        join -> Cause.unusual(
+                .map(join -> Cause.unusual(
                                 join.when(),
                                 "The Streams application " + join.owner()
                                         + " began with state in its state.dir, although its changelogs were empty."
-                                        + " That state may be from an earlier test or run. Give each test its own state.dir, or call cleanUp() before start()"));
+                                        + " That state may be from an earlier test or run. Give each test its own state.dir, or call cleanUp() before start()")
+                        .ofClient(join.clientId()));
     }
 
     private Stream<PartitionState> changelogsOf(String groupId) {
@@ -115,6 +119,11 @@ final class OutputCauses {
         return state.highWatermark().orElse(1) == 0
                 || facts.writes(new TopicPartition(state.topic(), state.partition()))
                         .anyMatch(write -> write.covers(0) && moment.isBefore(write.when()));
+    }
+
+    /** {@link ShareCauses} says more about a record that a share group has not finished. */
+    private boolean isUnfinishedShare(Delivery input) {
+        return failure.shares.containsKey(input.groupId()) && !facts.isSettled(input.partition(), input.fromOffset());
     }
 
     private long countOf(String topic) {
@@ -195,7 +204,8 @@ final class OutputCauses {
 
     /** A paused consumer keeps the response to its last fetch, and passes none of its records to the application. */
     private boolean hasGoneOn(Delivery input) {
-        return account.positions().getOrDefault(new Account.Reader(input.clientId(), input.partition()), 0L)
+        return facts.isSettled(input.partition(), input.fromOffset())
+                || account.positions().getOrDefault(new Account.Reader(input.clientId(), input.partition()), 0L)
                         > input.fromOffset()
                 || account.commits().stream()
                         .anyMatch(commit -> commit.groupId().equals(input.groupId())

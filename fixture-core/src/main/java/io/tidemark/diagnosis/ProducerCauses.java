@@ -44,7 +44,8 @@ final class ProducerCauses {
                         || (write.error() != null && write.error() != ErrorCode.NONE))
                 .flatMap(write -> fates
                         .of(write)
-                        .map(fate -> new Cause(fate.weight(), fate.when(), Words.of(write) + " " + fate.text()))
+                        .map(fate -> new Cause(fate.weight(), fate.when(), Words.of(write) + " " + fate.text())
+                                .at(write.partition().topic(), write.records()))
                         .stream());
     }
 
@@ -83,7 +84,10 @@ final class ProducerCauses {
         return copies.values().stream()
                 .filter(same -> same.size() > 1)
                 .limit(Diagnosis.MOST_EXAMINED)
-                .flatMap(same -> Stream.of(duplicate(same))
+                .flatMap(same -> Stream.of(duplicate(same)
+                                .at(
+                                        same.get(0).partition().topic(),
+                                        List.of(same.get(0).record())))
                         .filter(cause -> cause.weight() != Cause.Weight.HINT
                                 || symptom.names(valueOf(same.get(0).record()))
                                 || symptom.counts()
@@ -149,8 +153,8 @@ final class ProducerCauses {
                 && first.clientId().equals(second.clientId());
     }
 
-    private static String resultOf(Write write) {
-        return write.error() == null ? "no answer" : write.error().toString();
+    private String resultOf(Write write) {
+        return write.error() == null ? "no answer" : Words.of(write.error(), facts.isInjected(write));
     }
 
     Stream<Cause> overtakenRetries() {
@@ -171,10 +175,12 @@ final class ProducerCauses {
                                             !failed.when().isBefore(earlier.when()) && isRetry(earlier, later.get(0)));
                     return isOvertaken
                             ? Stream.of(Cause.harm(
-                                    failed.when(),
-                                    Words.of(later.get(0)) + " has overtaken " + Words.of(failed) + " in "
-                                            + failed.partition() + ", which " + Words.client(failed.clientId())
-                                            + " retried after " + resultOf(failed) + ". Set enable.idempotence=true"))
+                                            failed.when(),
+                                            Words.of(later.get(0)) + " has overtaken " + Words.of(failed) + " in "
+                                                    + failed.partition() + ", which " + Words.client(failed.clientId())
+                                                    + " retried after " + resultOf(failed)
+                                                    + ". Set enable.idempotence=true")
+                                    .at(failed.partition().topic(), failed.records()))
                             : Stream.empty();
                 });
     }
@@ -194,11 +200,12 @@ final class ProducerCauses {
                 .flatMap(client -> Stream.of(failure.failedSends.getOrDefault(client.id(), 0L))
                         .filter(count -> count > 0)
                         .map(count -> Cause.unusual(
-                                client.lastSeen(),
-                                Silence.faultBefore(facts, client) + Words.client(client.id()) + " has counted "
-                                        + Words.count(count, "failed send")
-                                        + " that no broker has seen. A record may have exceeded max.request.size or delivery.timeout.ms."
-                                        + " Only the result of send() has the exception")));
+                                        client.lastSeen(),
+                                        Silence.faultBefore(facts, client) + Words.client(client.id()) + " has counted "
+                                                + Words.count(count, "failed send")
+                                                + " that no broker has seen. A record may have exceeded max.request.size or delivery.timeout.ms."
+                                                + " Only the result of send() has the exception")
+                                .ofClient(client.id())));
     }
 
     Stream<Cause> neverSent(Failure failure) {
@@ -214,23 +221,22 @@ final class ProducerCauses {
                 .filter(client -> ClientCauses.mayProduce(client)
                         && !client.hasSent(ApiKey.PRODUCE)
                         && !Facts.isOfStreams(client.id()))
-                .flatMap(
-                        client -> client.topics().stream()
-                                .filter(topic -> facts.account.errors().stream()
-                                        .noneMatch(seen -> seen.clientId().equals(client.id())
-                                                && !seen.isOvercome()
-                                                && !seen.error().isRetriable()))
-                                .filter(topic -> sizes.containsKey(topic)
-                                        && facts.isOfApplication(topic)
-                                        && !written.contains(topic))
-                                .map(
-                                        topic -> Cause.unusual(
-                                                client.lastSeen(),
-                                                Silence.faultBefore(facts, client) + Words.client(client.id())
-                                                        + " has looked up " + topic + " ("
-                                                        + Words.count(sizes.getOrDefault(topic, 0L), "partition")
-                                                        + "), but no record of it has arrived. Perhaps it lacks a flush(), or send() has failed in the client: at the serializer, max.request.size,"
-                                                        + " the number of the partition, or the address in advertised.listeners. Check the result of send()")));
+                .flatMap(client -> client.topics().stream()
+                        .filter(topic -> facts.account.errors().stream()
+                                .noneMatch(seen -> seen.clientId().equals(client.id())
+                                        && !seen.isOvercome()
+                                        && !seen.error().isRetriable()))
+                        .filter(topic ->
+                                sizes.containsKey(topic) && facts.isOfApplication(topic) && !written.contains(topic))
+                        .map(topic -> Cause.unusual(
+                                        client.lastSeen(),
+                                        Silence.faultBefore(facts, client) + Words.client(client.id())
+                                                + " has looked up " + topic + " ("
+                                                + Words.count(sizes.getOrDefault(topic, 0L), "partition")
+                                                + "), but no record of it has arrived. Perhaps it lacks a flush(), or send() has failed in the client: at the serializer, max.request.size,"
+                                                + " the number of the partition, or the address in advertised.listeners. Check the result of send()")
+                                .in(topic)
+                                .ofClient(client.id())));
     }
 
     /** Finds a failure that lists the same records in two orders, or takes one for another, while they are in several partitions. */
@@ -253,12 +259,13 @@ final class ProducerCauses {
                         .filter(other -> !other.partition().equals(copies.get(0).partition()))
                         .limit(1)
                         .map(other -> Cause.unusual(
-                                facts.writtenAt(other.partition(), other.record()),
-                                "Kafka keeps the order of records only within a partition, and these are in several partitions: "
-                                        + Words.of(copies.get(0).record()) + " in "
-                                        + copies.get(0).partition() + " and "
-                                        + Words.of(other.record()) + " in " + other.partition()
-                                        + ANY_ORDER)));
+                                        facts.writtenAt(other.partition(), other.record()),
+                                        "Kafka keeps the order of records only within a partition, and these are in several partitions: "
+                                                + Words.of(copies.get(0).record()) + " in "
+                                                + copies.get(0).partition() + " and "
+                                                + Words.of(other.record()) + " in " + other.partition()
+                                                + ANY_ORDER)
+                                .at(other.partition().topic(), List.of(other.record()))));
     }
 
     Stream<Cause> splitKeys() {
@@ -272,9 +279,10 @@ final class ProducerCauses {
                                 log.partition()))
                         .filter(first -> !first.equals(log.partition()))
                         .map(first -> Cause.hint(
-                                facts.writtenAt(log.partition(), record),
-                                "Records of the key " + Words.shown(String.valueOf(RecordText.exactKey(record)))
-                                        + " are in " + first + " and in " + log.partition() + ANY_ORDER)))
+                                        facts.writtenAt(log.partition(), record),
+                                        "Records of the key " + Words.shown(String.valueOf(RecordText.exactKey(record)))
+                                                + " are in " + first + " and in " + log.partition() + ANY_ORDER)
+                                .in(log.state().topic())))
                 .limit(1));
     }
 
@@ -287,9 +295,10 @@ final class ProducerCauses {
                 .flatMap(sent -> facts.valid(sent.partition(), sent.fromOffset(), sent.endOffset()).stream()
                         .filter(record -> record.value() == null)
                         .map(record -> Cause.hint(
-                                sent.when(),
-                                new Copy(sent.partition(), record)
-                                        + " has no value. Many listeners fail on such a tombstone, or skip it")))
+                                        sent.when(),
+                                        new Copy(sent.partition(), record)
+                                                + " has no value. Many listeners fail on such a tombstone, or skip it")
+                                .in(sent.partition().topic())))
                 .limit(1);
     }
 }

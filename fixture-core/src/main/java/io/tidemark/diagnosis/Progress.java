@@ -24,13 +24,18 @@ final class Progress {
 
     /** Returns true if a record at which an error was logged is behind its consumers, and is not what the test waits for. */
     boolean hasPassed(TopicPartition partition, long offset, When logged) {
-        return facts.deliveries(partition)
+        boolean isBehind = facts.isSettled(partition, offset)
+                || facts.deliveries(partition)
                         .filter(sent -> sent.covers(offset) && sent.when().isBefore(logged))
                         .reduce((earlier, later) -> later)
                         .filter(sent -> isBehindConsumer(sent, offset, logged))
-                        .isPresent()
-                && hasLaterInput(partition, offset)
-                && !isAwaited(partition, offset);
+                        .isPresent();
+        return isBehind && hasTestPassed(partition, offset);
+    }
+
+    /** Returns true if the test has sent later input, and does not wait for this record. */
+    boolean hasTestPassed(TopicPartition partition, long offset) {
+        return hasLaterInput(partition, offset) && !isAwaited(partition, offset);
     }
 
     /** Returns the same for the input that a dead letter is a copy of. */
@@ -40,8 +45,7 @@ final class Progress {
                 .flatMap(log -> log.records().stream()
                         .filter(record -> Facts.contentOf(record).equals(Facts.contentOf(deadLetter)))
                         .reduce((earlier, later) -> later)
-                        .map(record -> hasLaterInput(log.partition(), record.offset())
-                                && !isAwaited(log.partition(), record.offset()))
+                        .map(record -> hasTestPassed(log.partition(), record.offset()))
                         .stream())
                 .toList();
         // The test waits for this very dead letter if it checks such a topic.

@@ -4,6 +4,7 @@ import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.TopicHandle;
 import io.tidemark.account.Account;
+import io.tidemark.account.When;
 import io.tidemark.account.Write;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.diagnosis.ProducerCauses.Copy;
@@ -12,6 +13,7 @@ import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TransactionOutcome;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +30,13 @@ public final class RecordStories {
     private final TopicHandle topic;
     private final Cluster cluster;
     private final Account account;
+    private final Optional<When> testStart;
 
     public RecordStories(TopicHandle topic) {
         this.topic = topic;
         this.cluster = topic.cluster();
         this.account = ClusterAccount.of(cluster);
+        this.testStart = ClusterAccount.testStart(cluster);
     }
 
     /** Returns a sentence for each of the first values. */
@@ -50,7 +54,8 @@ public final class RecordStories {
                         write.records().stream().anyMatch(record -> value.equals(RecordText.exactValue(record))))
                 .reduce((earlier, later) -> isHere(earlier) && !isHere(later) ? earlier : later);
         if (last.filter(this::isHere).isPresent()) {
-            return fateOf(last.get(), factsOf(List.of(last.get())));
+            return fateOf(last.get(), factsOf(List.of(last.get())))
+                    .map(fate -> isEarlier(last.get()) ? "(from before this test) " + fate : fate);
         }
         boolean knowsAll = ClusterAccount.isKept(cluster)
                 && account.hasAllWrites()
@@ -97,12 +102,21 @@ public final class RecordStories {
     public List<String> ofLostWrites() {
         List<Write> all = ProducerCauses.lastAttempts(
                 account.writes().stream().filter(this::isHere).toList());
-        List<Write> newest = all.subList(Math.max(0, all.size() - MOST_WRITES), all.size());
+        List<Write> newest = all.stream()
+                .skip(Math.max(0, all.size() - MOST_WRITES))
+                .sorted(Comparator.comparing(this::isEarlier))
+                .toList();
         Facts facts = factsOf(newest);
         return newest.stream()
-                .flatMap(write -> fateOf(write, facts).map(fate -> Words.of(write) + " " + fate).stream())
+                .flatMap(write -> fateOf(write, facts)
+                        .map(fate -> (isEarlier(write) ? "Before this test: " : "") + Words.of(write) + " " + fate)
+                        .stream())
                 .limit(MOST_TOLD)
                 .toList();
+    }
+
+    private boolean isEarlier(Write write) {
+        return testStart.filter(write.when()::isBefore).isPresent();
     }
 
     private boolean isHere(Write write) {

@@ -82,6 +82,7 @@ final class Silence {
         return Optional.of(Words.client(client.id()) + " has sent no "
                 + (client.lastSeen().timeMs() <= fault.timestampMs() ? "request" : "fetch") + " since "
                 + fault.subject() + " " + OUTAGES.get(firstWord(fault))
+                + (facts.isEarlier(fault) ? " before this test" : "")
                 + (move.isPresent()
                         ? ". It may know only old addresses: see metadata.recovery.strategy and chaos.bootstrapAddress(). "
                         : ". It may still wait for that broker. "));
@@ -116,8 +117,9 @@ final class Silence {
                 .filter(event -> event.timestampMs() >= last.timeMs()
                         && event.text().contains(" of " + Words.client(client.id()) + " to node "))
                 .findFirst()
-                .map(event -> "A fault of the test has hit one of the last requests of " + Words.client(client.id())
-                        + ": " + event.text() + ". ");
+                .map(event -> "A fault of " + (facts.isEarlier(event) ? "an earlier" : "the")
+                        + " test has hit one of the last requests of " + Words.client(client.id()) + ". " + event.text()
+                        + " ");
     }
 
     private static String firstWord(TimelineEvent event) {

@@ -85,11 +85,13 @@ final class SurplusCauses {
                                     && !logged.hasPassed(
                                             again.partition(), repeated.get(0).offset())))) {
                 return Optional.of(new Cause(
-                        isStuck ? Cause.Weight.HARM : Cause.Weight.UNUSUAL,
-                        again.when(),
-                        Words.of(repeated) + " at offset " + repeated.get(0).offset() + " of " + again.partition()
-                                + " was sent " + (all.size() == 2 ? "twice" : all.size() + " times") + " to "
-                                + readerOf(again) + ": " + reasonOf(sent.get(i - 1), again)));
+                                isStuck ? Cause.Weight.HARM : Cause.Weight.UNUSUAL,
+                                again.when(),
+                                Words.of(repeated) + " at offset "
+                                        + repeated.get(0).offset() + " of " + again.partition()
+                                        + " was sent " + (all.size() == 2 ? "twice" : all.size() + " times") + " to "
+                                        + readerOf(again) + ": " + reasonOf(sent.get(i - 1), again))
+                        .in(again.partition().topic()));
             }
         }
         return Optional.empty();
@@ -132,8 +134,8 @@ final class SurplusCauses {
                 .filter(seen -> seen.clientId().equals(before.clientId())
                         && seen.api() == ApiKey.OFFSET_COMMIT
                         && before.when().isBefore(seen.when()))
-                .map(seen -> "the commit of " + first + " was refused with " + seen.error()
-                        + ". Make the processing idempotent")
+                .map(seen -> "the commit of " + first + " was refused with "
+                        + Words.of(seen.error(), facts.isInjected(seen)) + ". Make the processing idempotent")
                 .findFirst()
                 .orElse(first + " had not committed it when " + second
                         + " started there. Commit or acknowledge after processing, and before closing"
@@ -149,13 +151,14 @@ final class SurplusCauses {
                         .filter(record -> !Facts.isValid(record))
                         .limit(1)
                         .map(record -> Cause.harm(
-                                delivery.when(),
-                                Words.client(delivery.clientId()) + " was sent " + Words.of(record) + " from "
-                                        + log.partition() + ", whose transaction "
-                                        + (record.transactionOutcome() == TransactionOutcome.OPEN
-                                                ? "is still open"
-                                                : "was aborted")
-                                        + ". Set isolation.level=read_committed")))
+                                        delivery.when(),
+                                        Words.client(delivery.clientId()) + " was sent " + Words.of(record) + " from "
+                                                + log.partition() + ", whose transaction "
+                                                + (record.transactionOutcome() == TransactionOutcome.OPEN
+                                                        ? "is still open"
+                                                        : "was aborted")
+                                                + ". Set isolation.level=read_committed")
+                                .in(log.state().topic())))
                 .limit(1));
     }
 
@@ -171,24 +174,21 @@ final class SurplusCauses {
                     .mapToLong(write -> write.baseOffset() + write.batch().recordCount())
                     .max()
                     .orElse(0);
-            return facts.deliveries(log.partition())
-                    .filter(delivery -> testStart.isBefore(delivery.when()))
-                    .flatMap(
-                            delivery -> Stream.of(facts.valid(
-                                            log.partition(),
-                                            delivery.fromOffset(),
-                                            Math.min(endOfOld, delivery.endOffset())))
-                                    .filter(old -> !old.isEmpty()
-                                            && (failure.symptom.kind() == Symptom.Kind.EXCESS
-                                                    || old.stream()
-                                                            .limit(Diagnosis.MOST_EXAMINED)
-                                                            .anyMatch(this::isNamed)))
-                                    .map(
-                                            old -> Cause.unusual(
-                                                    delivery.when(),
-                                                    Words.client(delivery.clientId()) + " was sent " + Words.of(old)
-                                                            + " from " + log.partition()
-                                                            + ", which was written before this test began. Use a topic for each test, or reset() the cluster")))
+            return failure.deliveries()
+                    .filter(delivery -> delivery.partition().equals(log.partition()))
+                    .flatMap(delivery -> Stream.of(facts.valid(
+                                    log.partition(), delivery.fromOffset(), Math.min(endOfOld, delivery.endOffset())))
+                            .filter(old -> !old.isEmpty()
+                                    && (failure.symptom.kind() == Symptom.Kind.EXCESS
+                                            || old.stream()
+                                                    .limit(Diagnosis.MOST_EXAMINED)
+                                                    .anyMatch(this::isNamed)))
+                            .map(old -> Cause.unusual(
+                                            delivery.when(),
+                                            Words.client(delivery.clientId()) + " was sent " + Words.of(old)
+                                                    + " from " + log.partition()
+                                                    + ", which was written before this test began. Use a topic for each test, or reset() the cluster")
+                                    .at(log.state().topic(), old)))
                     .limit(1);
         });
     }
@@ -215,10 +215,12 @@ final class SurplusCauses {
                     .skip(1)
                     .limit(1)
                     .map(second -> Cause.hint(
-                            second.when(),
-                            Words.of(recordsOf(second).get(0)) + " of " + log.partition() + " was sent to each of "
-                                    + Words.listed(same.stream().map(SurplusCauses::readerOf))
-                                    + ". Only consumers that subscribe with the same group.id share the records"));
+                                    second.when(),
+                                    Words.of(recordsOf(second).get(0)) + " of " + log.partition()
+                                            + " was sent to each of "
+                                            + Words.listed(same.stream().map(SurplusCauses::readerOf))
+                                            + ". Only consumers that subscribe with the same group.id share the records")
+                            .in(log.state().topic()));
         });
     }
 
@@ -235,10 +237,11 @@ final class SurplusCauses {
                         && log.records().stream()
                                 .anyMatch(record -> record.transactionOutcome() == TransactionOutcome.COMMITTED))
                 .map(log -> Cause.hint(
-                        account.now(),
-                        log.partition() + " ends at offset "
-                                + log.state().highWatermark().orElse(0) + " and has "
-                                + Words.count(log.records().size(), "record")
-                                + ": each transaction marker takes an offset. Do not count records or lag by offsets"));
+                                account.now(),
+                                log.partition() + " ends at offset "
+                                        + log.state().highWatermark().orElse(0) + " and has "
+                                        + Words.count(log.records().size(), "record")
+                                        + ": each transaction marker takes an offset. Do not count records or lag by offsets")
+                        .in(log.state().topic()));
     }
 }

@@ -1,7 +1,10 @@
 package io.tidemark.diagnosis;
 
 import io.tidemark.account.Mismatch;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -13,8 +16,14 @@ import java.util.stream.Stream;
  * @param message the values that such an assertion has missed or not expected; otherwise the text of the failure
  * @param counts the numbers, or the sizes of the lists, that the assertion has compared
  * @param isAboutOffsets true if offsets, commits or lag may matter
+ * @param values those that an assertion of Tidemark has missed or not expected
  */
-public record Symptom(Kind kind, String topic, String message, Optional<Counts> counts, boolean isAboutOffsets) {
+public record Symptom(
+        Kind kind, String topic, String message, Optional<Counts> counts, boolean isAboutOffsets, Set<String> values) {
+    Symptom(Kind kind, String topic, String message, Optional<Counts> counts, boolean isAboutOffsets) {
+        this(kind, topic, message, counts, isAboutOffsets, Set.of());
+    }
+
     /** The kinds of failure. */
     public enum Kind {
         /** The test has waited in vain, or has found less than it expects. */
@@ -59,14 +68,16 @@ public record Symptom(Kind kind, String topic, String message, Optional<Counts> 
     private static Symptom ofValues(Mismatch.Values values) {
         int missing = values.missing().size();
         int unexpected = values.unexpected().size();
+        List<String> named = Stream.of(values.missing(), values.unexpected())
+                .flatMap(some -> some.stream().limit(Diagnosis.MOST_EXAMINED))
+                .toList();
         return new Symptom(
                 (missing > 0) == (unexpected > 0) ? Kind.OTHER : missing > 0 ? Kind.LACK : Kind.EXCESS,
                 values.topic(),
-                Stream.of(values.missing(), values.unexpected())
-                        .flatMap(some -> some.stream().limit(Diagnosis.MOST_EXAMINED))
-                        .collect(Collectors.joining("\n")),
+                String.join("\n", named),
                 Optional.of(new Counts(values.actual() + missing - unexpected, values.actual())),
-                false);
+                false,
+                named.stream().filter(Objects::nonNull).collect(Collectors.toSet()));
     }
 
     /** Returns true if the test has checked this topic, or if a message that is all that is known names it. */

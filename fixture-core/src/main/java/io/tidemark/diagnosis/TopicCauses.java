@@ -11,6 +11,7 @@ import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TransactionOutcome;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +35,7 @@ final class TopicCauses {
         this.failure = failure;
         this.facts = facts;
         this.account = facts.account;
-        // The account has no fetches of share consumers.
+        // A member of a share group may not have fetched yet.
         Stream<String> shared = facts.clients()
                 .filter(client -> client.hasSent(ApiKey.SHARE_GROUP_HEARTBEAT))
                 .flatMap(client -> client.topics().stream());
@@ -60,9 +61,10 @@ final class TopicCauses {
                     String text = Words.client(seen.clientId()) + " asks for the topic [" + seen.subject()
                             + "], which does not exist and was not created automatically. "
                             + new KnownNames("topics", topics).insteadOf(seen.subject());
-                    return account.client(seen.clientId()).hasSent(ApiKey.FETCH)
+                    Cause cause = account.client(seen.clientId()).hasSent(ApiKey.FETCH)
                             ? Cause.unusual(seen.when(), text)
                             : Cause.harm(seen.when(), text);
+                    return cause.in(seen.subject()).ofClient(seen.clientId());
                 });
     }
 
@@ -72,6 +74,7 @@ final class TopicCauses {
                 .map(write -> write.partition().topic())
                 .filter(topic -> facts.isOfApplication(topic) && !fetched.contains(topic))
                 .distinct()
+                .filter(failure.links()::includes)
                 .toList();
     }
 
@@ -87,15 +90,17 @@ final class TopicCauses {
                         String text = "The topic [" + topic + "] is empty, and nobody reads the records in [" + similar
                                 + "]. Check both names: a misspelled topic is created automatically";
                         return fetched.contains(topic) || failure.symptom.isAbout(topic)
-                                ? Stream.of(Cause.unusual(account.now(), text))
+                                ? Stream.of(Cause.unusual(account.now(), text).inTopics(List.of(topic, similar)))
                                 : Stream.empty();
                     }
                     return account.positions().keySet().stream()
                             .filter(reader -> reader.partition().topic().equals(topic))
                             .limit(1)
                             .map(reader -> account.client(reader.clientId()))
-                            // Once records have reached an application, an idle listener of it is nothing unusual.
-                            .filter(client -> failure.deliveries().findAny().isEmpty())
+                            // An application often has idle listeners, so only the test's own consumer counts.
+                            .filter(client -> failure.deliveries().findAny().isEmpty()
+                                    && failure.symptom.topic().isEmpty()
+                                    && (failure.symptom.names(topic) || failure.isOfTest(client)))
                             .map(client -> Cause.hint(
                                     client.lastSeen(),
                                     Words.of(client) + " reads " + topic + ", which has never had a record"
@@ -138,23 +143,40 @@ final class TopicCauses {
                                         + ", and the application has warned: " + warning));
     }
 
-    /** A test that names a topic in its failure has read it with an assertion, and needs no consumer. */
+    /**
+     * Finds input that nobody reads. For an assertion on a topic, that input must have the missing record. Another failure must lack no
+     * more than the input has, and must name no topic, because the test has then read that topic without a consumer.
+     */
     Stream<Cause> withoutConsumer() {
+        boolean isOfTopic = !failure.symptom.topic().isEmpty();
         boolean hasListeners = fetched.stream().anyMatch(facts::isOfApplication);
         List<String> unread = unread().stream()
-                .filter(topic -> !hasListeners || isAllThatLacks(topic))
+                .filter(topic ->
+                        isOfTopic ? failure.links().carriesRecord(topic) : !hasListeners || isAllThatLacks(topic))
                 .toList();
         if (unread.isEmpty()
-                || facts.topics().stream().anyMatch(failure.symptom::isAbout)
-                || facts.partitions.stream().map(PartitionState::name).anyMatch(failure.symptom::names)
+                || (!isOfTopic && !mayLack(unread))
                 || facts.clients().anyMatch(client -> client.id().startsWith("connector-producer-"))) {
             return Stream.empty();
         }
-        return Stream.of(
-                Cause.hint(
+        return Stream.of(Cause.hint(
                         account.now(),
                         "No consumer has asked for the records in " + Words.listed(unread.stream())
-                                + ". If one should, perhaps it was not started, has other bootstrap.servers, or was polled too briefly: poll in a loop"));
+                                + ". If one should, perhaps it was not started, has other bootstrap.servers, or was polled too briefly: poll in a loop")
+                .inTopics(unread));
+    }
+
+    private boolean mayLack(List<String> unread) {
+        long records = account.writes().stream()
+                .filter(write -> unread.contains(write.partition().topic()))
+                .mapToLong(write -> write.batch().recordCount())
+                .sum();
+        return facts.topics().stream().noneMatch(failure.symptom::names)
+                && facts.partitions.stream().map(PartitionState::name).noneMatch(failure.symptom::names)
+                && failure.symptom
+                        .counts()
+                        .filter(both -> both.actual() > 0 && both.expected() - both.actual() > records)
+                        .isEmpty();
     }
 
     /** Beside a listener, an unread topic is often its output. It counts only if no other topic has as many records as the test lacks. */
@@ -193,7 +215,7 @@ final class TopicCauses {
                         && lastLetterIn(log).isPresent())
                 .map(log -> {
                     ReplicaRecord last = lastLetterIn(log).orElseThrow();
-                    return new Cause(
+                    Cause cause = new Cause(
                             progress.hasPassedSourceOf(last) ? Cause.Weight.PASSED : Cause.Weight.HARM,
                             facts.writtenAt(log.partition(), last),
                             Words.of(last) + " was set aside in the dead letter topic "
@@ -210,6 +232,19 @@ final class TopicCauses {
                                                     + ": check the suffix")
                                             .findFirst()
                                             .orElse(""));
+                    return sourceOf(last)
+                            .map(source -> cause.at(source, List.of(last)))
+                            .orElse(cause);
                 });
+    }
+
+    /** Returns the topic that has the record of which a dead letter is a copy, a linked one if there are several. */
+    private Optional<String> sourceOf(ReplicaRecord letter) {
+        return facts.applicationLogs()
+                .filter(log -> !isForDeadLetters(log.state().topic())
+                        && log.records().stream()
+                                .anyMatch(record -> Facts.contentOf(record).equals(Facts.contentOf(letter))))
+                .map(log -> log.state().topic())
+                .max(Comparator.comparing(failure.links()::includes));
     }
 }

@@ -2,6 +2,7 @@ package io.tidemark.diagnosis;
 
 import io.tidemark.account.ClientProfile;
 import io.tidemark.account.Write;
+import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.html.Html;
 import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
@@ -48,6 +49,11 @@ final class Words {
 
     static String count(long count, String noun) {
         return count + " " + noun + (count == 1 ? "" : "s");
+    }
+
+    /** Names an error, and says so if a fault has made it up. */
+    static String of(ErrorCode error, boolean isInjected) {
+        return error + (isInjected ? " (injected by the test)" : "");
     }
 
     static String client(String clientId) {

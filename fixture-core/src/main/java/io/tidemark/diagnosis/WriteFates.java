@@ -35,6 +35,10 @@ final class WriteFates {
     }
 
     private Cause refused(Write write, ErrorCode error) {
+        if (facts.isInjected(write)) {
+            String text = sent(write) + ", and refused with " + Words.of(error, true) + consequenceOf(error);
+            return error.isRetriable() ? Cause.unusual(write.when(), text) : Cause.harm(write.when(), text);
+        }
         String detail = error == ErrorCode.MESSAGE_TOO_LARGE
                 ? ": its batch has " + write.batch().sizeInBytes() + " bytes"
                 : facts.account.errors().stream()
@@ -43,14 +47,17 @@ final class WriteFates {
                         .map(ClientCauses::messageOf)
                         .findFirst()
                         .orElse("");
-        String text = sent(write) + ", and refused with " + error + detail + Cures.of(error)
-                + (error.isRetriable()
-                        ? ". No retry has succeeded: see retries and delivery.timeout.ms"
-                        : ". Only the result of send() shows this");
+        String text = sent(write) + ", and refused with " + error + detail + Cures.of(error) + consequenceOf(error);
         // The state of the partition, or the refusal with its ACL, says more.
         return error.isRetriable() || ClientCauses.isOfRights(error)
                 ? Cause.unusual(write.when(), text)
                 : Cause.harm(write.when(), text);
+    }
+
+    private static String consequenceOf(ErrorCode error) {
+        return error.isRetriable()
+                ? ". No retry has succeeded: see retries and delivery.timeout.ms"
+                : ". Only the result of send() shows this";
     }
 
     private static String sent(Write write) {
@@ -199,6 +206,11 @@ final class WriteFates {
                             + "by the coordinator, perhaps after transaction.timeout.ms. If so, commit sooner, or raise that timeout");
         }
         String client = Words.client(end.get().clientId());
+        Optional<String> passed = end.filter(step -> step.type() == Milestone.Type.ABORTED)
+                .flatMap(abort -> new PassedInput(facts.account, write, abort.when()).sentence());
+        if (passed.isPresent()) {
+            return Cause.harm(write.when(), text + "by " + client + ". " + passed.get());
+        }
         return end.get().type() == Milestone.Type.ABORTED
                 ? Cause.unusual(
                         write.when(),

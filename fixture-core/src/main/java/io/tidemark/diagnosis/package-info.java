@@ -9,7 +9,8 @@
  * {@link io.tidemark.diagnosis.FailedAssertions}. For any other failure, the symptom is read from its text, and the moment is the end
  * of the test method.
  *
- * <p>A wrong finding is worse than none, so each must pass two tests. It must be able to cause the kind of failure that the test has,
+ * <p>A wrong finding is worse than none, so each must pass three tests. It must be linked to the failed assertion, which
+ * {@link io.tidemark.diagnosis.Links} decides. It must be able to cause the kind of failure that the test has,
  * which is its {@link io.tidemark.diagnosis.Symptom}. And if healthy applications show it too, as they do with idle listeners and
  * transaction markers, the failure must refer to it, by a name, a value or a count. The topics and clients with which Streams,
  * Connect and MirrorMaker keep their own state are left out.

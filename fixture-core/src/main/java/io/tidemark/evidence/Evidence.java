@@ -11,6 +11,7 @@ import io.tidemark.state.ReplicaHistory;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TimelineEvent.Kind;
+import io.tidemark.timeline.FaultLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -154,8 +155,10 @@ public record Evidence(
     }
 
     List<TimelineEvent> tellingWithoutFaults() {
+        long testStartMs = testStartMs();
         return telling().stream()
                 .filter(event -> event.kind() != Kind.FAULT && event.kind() != Kind.TRIGGERED)
+                .filter(event -> event.timestampMs() >= testStartMs || event.kind() == Kind.TRANSACTION)
                 .toList();
     }
 
@@ -182,7 +185,38 @@ public record Evidence(
     }
 
     String line(TimelineEvent event) {
-        return "+" + (event.timestampMs() - startMs()) + " ms  " + shortened(event);
+        String text = isSentence(event) ? event.kind() + " " + event.text() : event.toString();
+        return "+" + (event.timestampMs() - startMs()) + " ms  " + shortened(text) + remarkOn(event);
+    }
+
+    /** Returns a remark for a fault, a trigger or a refusal from before the test, and otherwise an empty text. */
+    String remarkOn(TimelineEvent event) {
+        boolean isAction = event.kind() == Kind.FAULT || event.kind() == Kind.TRIGGERED || event.kind() == Kind.REFUSAL;
+        return isAction && event.timestampMs() < testStartMs() ? " (before this test)" : "";
+    }
+
+    /** Returns when the test began. If that is unknown, all events are the test's. */
+    long testStartMs() {
+        for (int i = events.size() - 1; i >= 0; i--) {
+            TimelineEvent event = events.get(i);
+            if (event.kind() == Kind.CONNECTION
+                    && event.subject().equals(FaultLog.TEST)
+                    && event.text().equals(FaultLog.BEGINS)) {
+                return event.timestampMs();
+            }
+        }
+        return Long.MIN_VALUE;
+    }
+
+    /** Returns what an event says, with its subject. */
+    static String statementOf(TimelineEvent event) {
+        return isSentence(event) ? event.text() : event.subject() + " " + event.text();
+    }
+
+    /** The faults of collected evidence are sentences. Evidence that is built from {@link Cluster#timeline()} has short texts. */
+    private static boolean isSentence(TimelineEvent event) {
+        return (event.kind() == Kind.FAULT || event.kind() == Kind.TRIGGERED)
+                && event.text().endsWith(".");
     }
 
     private String text() {
@@ -212,7 +246,7 @@ public record Evidence(
             TimelineEvent event = events.get(i);
             if (event.kind() == Kind.FAULT
                     && event.subject().equals("cluster")
-                    && event.text().equals("reset")) {
+                    && (event.text().equals("reset") || event.text().equals(FaultLog.RESET))) {
                 return events.subList(i + 1, events.size());
             }
         }

@@ -1,5 +1,6 @@
 package io.tidemark.evidence;
 
+import io.tidemark.Cluster;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.diagnosis.Cause.Weight;
 import io.tidemark.state.PartitionState;
@@ -28,6 +29,11 @@ public final class EvidenceBrief {
                                 Findings.isLikelyCause(event) || event.subject().equals(Weight.PASSED.subject()))
                 ? Findings.of(evidence).stream().findFirst()
                 : Optional.empty();
+    }
+
+    /** Reads a cluster that is about to be closed, so that {@link Evidence#of} still works afterwards. It looks for no cause yet. */
+    public static void beforeClose(Cluster cluster) {
+        EvidenceCollector.keep(cluster);
     }
 
     /** Returns true if a test has done something to the cluster, whose state is then of interest. */

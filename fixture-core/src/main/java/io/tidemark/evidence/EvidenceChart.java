@@ -78,9 +78,9 @@ final class EvidenceChart {
     }
 
     /** A fault or a rebalance, with the row in which its label has enough space. */
-    private record Mark(TimelineEvent event, double x, int row) {
+    private record Mark(TimelineEvent event, boolean isEarlier, double x, int row) {
         String label() {
-            return Html.shortened(event.subject() + " " + event.text(), LONGEST_LABEL);
+            return Html.shortened((isEarlier ? "Earlier: " : "") + Evidence.statementOf(event), LONGEST_LABEL);
         }
 
         double labelX() {
@@ -88,6 +88,9 @@ final class EvidenceChart {
         }
 
         String colour() {
+            if (isEarlier) {
+                return Svg.PALE;
+            }
             return event.kind() == Kind.FAULT ? Svg.RED : Svg.PURPLE;
         }
 
@@ -101,10 +104,11 @@ final class EvidenceChart {
         double[] takenFrom = new double[ROWS];
         Arrays.fill(takenFrom, Double.MAX_VALUE);
         List<Mark> marks = new ArrayList<>();
+        long testStartMs = evidence.testStartMs();
         for (int i = evidence.events().size() - 1; i >= 0; i--) {
             TimelineEvent event = evidence.events().get(i);
             if (event.kind() == Kind.FAULT || event.kind() == Kind.GROUP) {
-                Mark mark = new Mark(event, x(event.timestampMs()), -1);
+                Mark mark = new Mark(event, event.timestampMs() < testStartMs, x(event.timestampMs()), -1);
                 int row = IntStream.range(0, ROWS)
                         .filter(free -> mark.labelX() + mark.length() <= takenFrom[free])
                         .findFirst()
@@ -112,7 +116,7 @@ final class EvidenceChart {
                 if (row >= 0) {
                     takenFrom[row] = mark.labelX();
                 }
-                marks.add(new Mark(event, mark.x(), row));
+                marks.add(new Mark(event, mark.isEarlier(), mark.x(), row));
             }
         }
         Collections.reverse(marks);

@@ -2,6 +2,7 @@ package io.tidemark.evidence;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
+import io.tidemark.HabitControl;
 import io.tidemark.account.Account;
 import io.tidemark.account.When;
 import io.tidemark.diagnosis.Cause;
@@ -12,17 +13,20 @@ import io.tidemark.diagnosis.FailedAssertions;
 import io.tidemark.diagnosis.FailedAssertions.Failed;
 import io.tidemark.diagnosis.Failure;
 import io.tidemark.diagnosis.LeaderLog;
+import io.tidemark.diagnosis.Links;
 import io.tidemark.diagnosis.Moment;
 import io.tidemark.diagnosis.ServiceErrors;
 import io.tidemark.diagnosis.Symptom;
 import io.tidemark.inspection.SubscribedGroup;
 import io.tidemark.logged.LoggedError;
 import io.tidemark.secrets.KnownSecrets;
+import io.tidemark.state.ClusterState;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TimelineEvent.Kind;
 import io.tidemark.state.TransactionOutcome;
+import io.tidemark.timeline.FaultLog;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -40,6 +44,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,24 +72,87 @@ final class EvidenceCollector {
     /** True if the states of the partitions are from an earlier moment than their logs. */
     private boolean isOfPast;
 
+    private List<PartitionState> partitions = List.of();
+    private List<TimelineEvent> timeline = List.of();
+    private List<TimelineEvent> sentences = List.of();
+    private String description = "";
+    private Optional<Moment> last = Optional.empty();
+    private Optional<ClusterState> nodes = Optional.empty();
+    private @Nullable Links links;
+
+    /** What was read before the cluster was closed; null if the cluster itself is read. */
+    private final @Nullable EvidenceCollector kept;
+
+    /** Holds what was read of a cluster before it was closed. */
+    private static final class Kept {
+        volatile @Nullable EvidenceCollector collector;
+    }
+
     EvidenceCollector(Cluster cluster) {
         this.cluster = cluster;
+        this.kept = cluster.isClosed() ? HabitControl.attached(cluster, Kept.class, Kept::new).collector : null;
+    }
+
+    /** Reads a cluster that is about to be closed, so that its evidence can still be collected afterwards. */
+    static void keep(Cluster cluster) {
+        if (!cluster.isClosed()) {
+            EvidenceCollector collector = new EvidenceCollector(cluster);
+            collector.readCluster(true);
+            HabitControl.attached(cluster, Kept.class, Kept::new).collector = collector;
+        }
+    }
+
+    private void readCluster(boolean forCauses) {
+        // Before the logs, so that they have all that it calls acknowledged.
+        Optional<Account> account = forCauses
+                ? read("the account of clients", () -> Optional.of(ClusterAccount.of(cluster)), Optional.empty())
+                : Optional.empty();
+        partitions = read("the partitions", cluster::partitionsNow, List.of());
+        timeline = read("the timeline", cluster::timeline, List.of());
+        sentences = read("the faults", () -> ClusterAccount.inSentences(cluster, timeline), timeline);
+        description = read(
+                "the state of the nodes",
+                cluster::describe,
+                "Cluster " + cluster.clusterId() + " (seed " + cluster.seed() + ")");
+        readRecords(partitions, CommitEvent.latest(timeline));
+        if (account.isPresent()) {
+            last = read(
+                    "the causes",
+                    () -> Optional.of(Moment.of(cluster, account.get(), partitions, groups())),
+                    Optional.empty());
+            nodes = read(
+                    "the state of the controllers",
+                    () -> ClusterAccount.isKept(cluster)
+                            ? Optional.of(ClusterAccount.stateNow(cluster))
+                            : Optional.empty(),
+                    Optional.empty());
+        }
+    }
+
+    private void copy(EvidenceCollector other) {
+        partitions = other.partitions;
+        timeline = other.timeline;
+        sentences = other.sentences;
+        description = other.description;
+        last = other.last;
+        nodes = other.nodes;
+        records.putAll(other.records);
+        lags.putAll(other.lags);
+        logs.addAll(other.logs);
+        gaps.addAll(other.gaps);
     }
 
     /** @param testTime null to look for no causes */
     Evidence collect(String title, @Nullable Throwable failure, @Nullable Duration testTime) {
-        Optional<When> testStart =
-                Optional.ofNullable(testTime).map(time -> new When(0, System.nanoTime() - time.toNanos()));
-        // Before the logs, so that they have all that it calls acknowledged.
-        Optional<Account> account = read(
-                "the account of clients", () -> testStart.map(start -> ClusterAccount.of(cluster)), Optional.empty());
-        List<PartitionState> partitions = read("the partitions", cluster::partitionsNow, List.of());
-        List<TimelineEvent> events = new ArrayList<>(read("the timeline", cluster::timeline, List.of()));
-        String description = read(
-                "the state of the nodes",
-                cluster::describe,
-                "Cluster " + cluster.clusterId() + " (seed " + cluster.seed() + ")");
-        readRecords(partitions, CommitEvent.latest(events));
+        Optional<When> testStart = Optional.ofNullable(testTime)
+                .map(time -> ClusterAccount.at(cluster, System.nanoTime() - time.toNanos()));
+        if (kept == null) {
+            readCluster(testStart.isPresent());
+        } else {
+            copy(kept);
+        }
+        List<TimelineEvent> events = new ArrayList<>(sentences);
+        testStart.ifPresent(start -> markStart(events, start));
         long endMs = events.isEmpty() ? 0 : events.get(events.size() - 1).timestampMs();
         String trace = failure == null ? "" : FailureTrace.of(failure).text();
         read(
@@ -97,24 +165,22 @@ final class EvidenceCollector {
         Optional<Failed> assertion = failure == null
                 ? Optional.empty()
                 : read("the failed assertion", () -> FailedAssertions.behind(cluster, failure), Optional.empty());
-        if (account.isPresent()) {
-            When start = testStart.orElseThrow();
-            Optional<Moment> past = assertion
+        if (testStart.isPresent() && last.isPresent()) {
+            When start = testStart.get();
+            Moment moment = assertion
                     .map(Failed::moment)
-                    .filter(then -> start.isBefore(then.account().now()));
+                    .filter(then -> start.isBefore(then.account().now()))
+                    .orElse(last.get());
             events.addAll(read(
                     "the causes",
-                    () -> {
-                        Moment moment = past.orElseGet(() -> Moment.of(cluster, account.get(), partitions, groups()));
-                        return assertion.isEmpty()
-                                ? causes(moment, events, start, Symptom.of(trace), endMs)
-                                : findingsAt(
-                                        moment,
-                                        events,
-                                        start,
-                                        Symptom.of(assertion.get().mismatch()),
-                                        trace);
-                    },
+                    () -> assertion.isEmpty()
+                            ? causes(moment, events, start, Symptom.of(trace), endMs)
+                            : findingsAt(
+                                    moment,
+                                    events,
+                                    start,
+                                    Symptom.of(assertion.get().mismatch()),
+                                    trace),
                     List.of()));
         }
         gaps.stream().distinct().forEach(gap -> events.add(gapAt(endMs, gap)));
@@ -122,6 +188,16 @@ final class EvidenceCollector {
             events.sort(Comparator.comparingLong(TimelineEvent::timestampMs));
         }
         return evidenceOf(title, description, events, partitions, trace);
+    }
+
+    /** Inserts the beginning of the test, unless the cluster has no earlier event. */
+    private static void markStart(List<TimelineEvent> events, When start) {
+        int earlier = (int) events.stream()
+                .takeWhile(event -> event.timestampMs() < start.timeMs())
+                .count();
+        if (earlier > 0) {
+            events.add(earlier, new TimelineEvent(start.timeMs(), Kind.CONNECTION, FaultLog.TEST, FaultLog.BEGINS));
+        }
     }
 
     private static TimelineEvent gapAt(long timeMs, String gap) {
@@ -155,6 +231,8 @@ final class EvidenceCollector {
                 .collect(Collectors.toCollection(ArrayList::new));
         EvidenceCollector then = new EvidenceCollector(cluster);
         then.isOfPast = true;
+        then.timeline = timeline;
+        then.nodes = nodes;
         then.readRecords(moment.partitions(), CommitEvent.latest(events));
         events.addAll(then.causes(moment, events, testStart, symptom, timeMs));
         gaps.addAll(then.gaps);
@@ -162,6 +240,7 @@ final class EvidenceCollector {
         return Findings.asEvents(
                 EvidenceSecrets.hide(then.evidenceOf("", "", events, moment.partitions(), trace), cluster),
                 symptom,
+                then.links,
                 timeMs);
     }
 
@@ -173,8 +252,7 @@ final class EvidenceCollector {
 
     private List<TimelineEvent> causes(
             Moment moment, List<TimelineEvent> events, When testStart, Symptom symptom, long timeMs) {
-        List<Cause> causes = new ArrayList<>(
-                read("the state of the controllers", () -> lostController(moment.account(), symptom), List.of()));
+        List<Cause> causes = new ArrayList<>(lostController(moment.account(), symptom));
         causes.addAll(read("the causes", () -> diagnose(moment, events, testStart, symptom), List.of()));
         return causes.stream()
                 .map(cause ->
@@ -183,9 +261,9 @@ final class EvidenceCollector {
     }
 
     private List<Cause> lostController(Account account, Symptom symptom) {
-        return symptom.kind() == Symptom.Kind.UNRELATED || !ClusterAccount.isKept(cluster)
+        return symptom.kind() == Symptom.Kind.UNRELATED || nodes.isEmpty()
                 ? List.of()
-                : ControllerCause.of(ClusterAccount.stateNow(cluster), account.now());
+                : ControllerCause.of(nodes.get(), account.now());
     }
 
     private List<Cause> diagnose(Moment moment, List<TimelineEvent> events, When testStart, Symptom symptom) {
@@ -198,8 +276,15 @@ final class EvidenceCollector {
                     + " of clients, so it may miss a cause");
         }
 
-        Facts facts = new Facts(account, moment.partitions(), logs, () -> events);
+        // The diagnosis knows the faults by their short texts.
+        Facts facts = new Facts(account, moment.partitions(), logs, () -> Stream.concat(
+                        events.stream().filter(event -> event.kind() != Kind.FAULT),
+                        timeline.stream()
+                                .filter(event -> event.kind() == Kind.FAULT
+                                        && event.timestampMs() <= account.now().timeMs()))
+                .toList());
         Failure failure = new Failure(symptom, testStart, moment, facts, () -> ClusterAccount.of(cluster));
+        links = failure.links();
         List<LoggedError> errors = ClusterAccount.errors(cluster).since(testStart.nanos());
         errors.forEach(error -> KnownSecrets.noteText(error.quote() + "\n" + error.context()));
         List<ServiceErrors.Report> ofServices =
@@ -248,7 +333,8 @@ final class EvidenceCollector {
         Map<String, Long> unread = new HashMap<>();
         Deque<ReplicaRecord> newest = new ArrayDeque<>();
         AtomicLong bytes = new AtomicLong();
-        AtomicLong knownFromOffset = new AtomicLong();
+        AtomicLong knownFromOffset = new AtomicLong(
+                keptLog(partition).map(LeaderLog::knownFromOffset).orElse(0L));
         forEachRecord(partition, record -> {
             offsets.forEach((group, offset) -> unread.merge(group, partition.lag(List.of(record), offset), Long::sum));
             newest.addLast(record);
@@ -261,9 +347,16 @@ final class EvidenceCollector {
         });
         offsets.keySet().forEach(group -> lags.computeIfAbsent(group, name -> new TreeMap<>())
                 .put(partition.name(), unread.getOrDefault(group, 0L)));
-        List<ReplicaRecord> kept = List.copyOf(newest);
-        logs.add(new LeaderLog(partition, kept, knownFromOffset.get()));
-        return kept;
+        List<ReplicaRecord> found = List.copyOf(newest);
+        logs.add(new LeaderLog(partition, found, knownFromOffset.get()));
+        return found;
+    }
+
+    private Optional<LeaderLog> keptLog(PartitionState state) {
+        return Stream.ofNullable(kept)
+                .flatMap(earlier -> earlier.logs.stream())
+                .filter(log -> log.state().name().equals(state.name()))
+                .findFirst();
     }
 
     /** For an earlier state, leaves out later records, and opens the transaction again that held the last stable offset back. */
@@ -272,7 +365,7 @@ final class EvidenceCollector {
         long endOffset = isOfPast ? state.logEndOffset(leader).orElse(Long.MAX_VALUE) : Long.MAX_VALUE;
         long stableOffset = isOfPast ? state.lastStableOffset().orElse(-1) : -1;
         Set<Long> openProducers = new HashSet<>();
-        cluster.partition(state.topic(), state.partition()).forEachRecordOn(leader, record -> {
+        Consumer<ReplicaRecord> asItWas = record -> {
             if (record.offset() == stableOffset && record.transactionOutcome() != TransactionOutcome.PLAIN) {
                 openProducers.add(record.producerId());
             }
@@ -282,7 +375,12 @@ final class EvidenceCollector {
                                 ? record.withOutcome(TransactionOutcome.OPEN)
                                 : record);
             }
-        });
+        };
+        if (kept == null) {
+            cluster.partition(state.topic(), state.partition()).forEachRecordOn(leader, asItWas);
+        } else {
+            keptLog(state).ifPresent(log -> log.records().forEach(asItWas));
+        }
     }
 
     private static long bytesOf(ReplicaRecord record) {

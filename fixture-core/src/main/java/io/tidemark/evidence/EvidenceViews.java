@@ -43,7 +43,7 @@ public final class EvidenceViews {
 
     /** Returns a list of what is wrong with partitions; an empty text if all are healthy. */
     public String partitionFindings() {
-        return Html.list("findings", new PartitionFindings(evidence).sentences(true, true));
+        return Html.list("findings", new PartitionFindings(evidence, topic -> true).sentences(true, true));
     }
 
     /** Returns a chart of the leaders, the ISR and the offsets of partitions over time, with the faults. */
@@ -128,7 +128,7 @@ public final class EvidenceViews {
             table.row(isLoud(event) ? "loud" : kind)
                     .values("+" + (event.timestampMs() - evidence.startMs()) + " ms", kind)
                     .text(Evidence.shortened(event.subject()))
-                    .text(Evidence.shortened(event.text()));
+                    .text(Evidence.shortened(event.text()) + evidence.remarkOn(event));
         }
         return table.toHtml();
     }

@@ -1,9 +1,9 @@
 package io.tidemark.evidence;
 
 import io.tidemark.diagnosis.Cause.Weight;
+import io.tidemark.diagnosis.Links;
 import io.tidemark.diagnosis.Symptom;
 import io.tidemark.html.Html;
-import io.tidemark.names.FixtureClients;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TimelineEvent.Kind;
@@ -14,7 +14,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,13 +28,13 @@ import org.jspecify.annotations.Nullable;
  * groups, and last the faults.
  */
 final class Findings {
+    private static final Set<String> HEALS = Set.of(FaultLog.HEALED, FaultLog.LINKS_HEALED, "healed", "disk: healed");
     private static final int MOST_REFUSALS = 5;
     private static final int MOST_OF_A_KIND = 10;
     private static final int MOST_GUESSES = 3;
     private static final int LAST_FAULTS = 6;
-    private static final int LONGEST_FAULT = 160;
-    /** A cluster remembers no more clients than these. */
-    private static final int MOST_CLIENTS = 1_000;
+    private static final int LONGEST_FAULT = 280;
+    private static final String EARLIER = "Before this test: ";
 
     /** The subject of the event at which an assertion of Tidemark has failed. The findings for that moment are events too. */
     private static final String ASSERTION = "assertion";
@@ -47,14 +46,33 @@ final class Findings {
     private final List<TimelineEvent> events;
     private final List<String> found = new ArrayList<>();
 
-    private Findings(Evidence evidence) {
+    private final long testStartMs;
+
+    /** Null if the findings are not for an assertion of Tidemark. */
+    private final @Nullable Links links;
+
+    private Findings(Evidence evidence, @Nullable Links links) {
         this.evidence = evidence;
         this.events = evidence.sinceReset();
+        this.testStartMs = evidence.testStartMs();
+        this.links = links;
+    }
+
+    private boolean isEarlier(TimelineEvent event) {
+        return event.timestampMs() < testStartMs;
+    }
+
+    private boolean concerns(String topic) {
+        return links == null || links.concerns(topic);
+    }
+
+    private boolean concernsPartition(String name) {
+        return concerns(name.substring(0, Math.max(0, name.lastIndexOf('-'))));
     }
 
     static List<String> of(Evidence evidence) {
-        Findings findings = new Findings(evidence);
-        findings.warnings(event -> !isGap(event) && !isFinding(event) && !isAssertion(event));
+        Findings findings = new Findings(evidence, null);
+        findings.warnings("", event -> isMistake(event) && !findings.isEarlier(event));
         if (evidence.events().stream().anyMatch(Findings::isAssertion)) {
             evidence.events().stream().filter(Findings::isFinding).forEach(event -> findings.found.add(event.text()));
         } else {
@@ -63,13 +81,15 @@ final class Findings {
         if (hasFaults(evidence)) {
             findings.faults();
         }
-        findings.warnings(Findings::isGap);
+        findings.warnings(EARLIER, event -> isMistake(event) && findings.isEarlier(event));
+        findings.earlierFaults();
+        findings.warnings("", Findings::isGap);
         return findings.found.stream().map(Evidence::shortened).toList();
     }
 
     /** Returns the findings that depend on the symptom and on the moment, in the form in which a later evidence keeps them. */
-    static List<TimelineEvent> asEvents(Evidence then, Symptom symptom, long timeMs) {
-        Findings findings = new Findings(then);
+    static List<TimelineEvent> asEvents(Evidence then, Symptom symptom, @Nullable Links links, long timeMs) {
+        Findings findings = new Findings(then, links);
         findings.describe(symptom);
         Map<String, String> subjects = new HashMap<>();
         findings.eventsOf(Kind.WARNING).forEach(event -> subjects.put(event.text(), event.subject()));
@@ -79,6 +99,10 @@ final class Findings {
                                 .map(text -> new TimelineEvent(
                                         timeMs, Kind.WARNING, subjects.getOrDefault(text, FINDING), text)))
                 .toList();
+    }
+
+    private static boolean isMistake(TimelineEvent event) {
+        return !isGap(event) && !isFinding(event) && !isAssertion(event);
     }
 
     private static boolean isAssertion(TimelineEvent event) {
@@ -93,7 +117,7 @@ final class Findings {
     }
 
     private void describe(Symptom symptom) {
-        PartitionFindings partitions = new PartitionFindings(evidence);
+        PartitionFindings partitions = new PartitionFindings(evidence, this::concerns);
         if (symptom.kind() != Symptom.Kind.UNRELATED) {
             explain(symptom, partitions);
         }
@@ -111,23 +135,31 @@ final class Findings {
 
     private void explain(Symptom symptom, PartitionFindings partitions) {
         int warnings = found.size();
-        causes(Weight.HARM, symptom);
-        refusals();
+        List<TimelineEvent> likely = likelyCauses(symptom);
+        // A refusal and the state of a partition say more than what is only unusual, unless that is linked more closely
+        // than a harm.
+        int leading = likely.stream().map(TimelineEvent::subject).toList().lastIndexOf(Weight.HARM.subject()) + 1;
+        likely.subList(0, leading).forEach(cause -> found.add(cause.text()));
+        refusals("Refused: ", event -> !isEarlier(event));
         addFirstOf(partitions.sentences(/* withHarmful= */ true, /* withHarmless= */ false));
-        // What is known to have gone wrong leaves no room for a guess at the address.
-        if (symptom.mayBeLack()
-                && eventsOf(Kind.WARNING).stream()
-                        .noneMatch(event -> event.subject().equals(Weight.HARM.subject()))) {
-            clients();
-        }
-        causes(Weight.UNUSUAL, symptom);
-        if (symptom.mayBeLack() && eventsOf(Kind.WARNING).stream().noneMatch(Findings::isLikelyCause)) {
-            addFirstOf(MissingOutput.of(evidence, symptom));
+        likely.subList(leading, likely.size()).forEach(cause -> found.add(cause.text()));
+        if (symptom.mayBeLack() && likely.isEmpty()) {
+            addFirstOf(MissingOutput.of(evidence, symptom, this::concerns));
         }
         if (found.size() == warnings) {
-            causes(Weight.HINT, symptom);
+            causes(Weight.HINT, symptom).forEach(cause -> found.add(cause.text()));
         }
-        causes(Weight.PASSED, symptom);
+        refusals("Refused before this test: ", this::isEarlier);
+        causes(Weight.PASSED, symptom).forEach(cause -> found.add(cause.text()));
+    }
+
+    /** Returns the causes that are more than hints. For an assertion on a topic, the diagnosis has put the closest first. */
+    private List<TimelineEvent> likelyCauses(Symptom symptom) {
+        List<TimelineEvent> likely = new ArrayList<>(causes(Weight.HARM, symptom));
+        likely.addAll(causes(Weight.UNUSUAL, symptom));
+        return symptom.topic().isEmpty()
+                ? likely
+                : eventsOf(Kind.WARNING).stream().filter(likely::contains).toList();
     }
 
     /** Returns true for a warning that names a cause, and is more than a hint. */
@@ -137,31 +169,29 @@ final class Findings {
                         || event.subject().equals(Weight.UNUSUAL.subject()));
     }
 
-    /** Returns true if a test has done something to the cluster. Each test of a class may end with a heal. */
+    /** Returns true if this test has done something to the cluster. Each test of a class may end with a heal. */
     static boolean hasFaults(Evidence evidence) {
+        long testStartMs = evidence.testStartMs();
         return evidence.sinceReset().stream()
+                .filter(event -> event.timestampMs() >= testStartMs)
                 .anyMatch(event -> event.kind() == Kind.TRIGGERED
-                        || (event.kind() == Kind.FAULT
-                                && !event.text().equals("healed")
-                                && !event.text().equals("disk: healed")));
+                        || (event.kind() == Kind.FAULT && !HEALS.contains(event.text())));
     }
 
-    /** Adds the first causes of a weight. Those about a topic that the failure names are preferred. */
-    private void causes(Weight weight, Symptom symptom) {
+    /** Returns the first causes of a weight. Of a failure that is only a text, those about a topic that it names are preferred. */
+    private List<TimelineEvent> causes(Weight weight, Symptom symptom) {
         FailureTrace failure = new FailureTrace(new FailureTrace(evidence.failure()).message());
         List<String> named = evidence.partitions().stream()
                 .filter(partition -> symptom.topic().isEmpty()
-                        ? failure.names(partition.topic()) || failure.names(partition.name())
-                        : symptom.isAbout(partition.topic()))
+                        && (failure.names(partition.topic()) || failure.names(partition.name())))
                 .map(PartitionState::topic)
                 .distinct()
                 .toList();
-        eventsOf(Kind.WARNING).stream()
+        return eventsOf(Kind.WARNING).stream()
                 .filter(event -> event.subject().equals(weight.subject()))
-                .map(TimelineEvent::text)
-                .sorted(Comparator.comparing(text -> named.stream().noneMatch(text::contains)))
+                .sorted(Comparator.comparing(event -> named.stream().noneMatch(event.text()::contains)))
                 .limit(weight == Weight.HARM ? MOST_OF_A_KIND : MOST_GUESSES)
-                .forEach(found::add);
+                .toList();
     }
 
     /** Returns true for a warning that the evidence is incomplete. */
@@ -182,39 +212,28 @@ final class Findings {
         return events.stream().filter(event -> event.kind() == kind).toList();
     }
 
-    private void warnings(Predicate<TimelineEvent> which) {
+    private void warnings(String prefix, Predicate<TimelineEvent> which) {
         addFirstOf(eventsOf(Kind.WARNING).stream()
                 .filter(which)
-                .map(event -> "The " + event.subject() + " " + event.text())
+                .map(event -> prefix + "The " + event.subject() + " " + event.text())
                 .distinct()
                 .toList());
     }
 
     /** Reports what clients were refused, the newest refusals first. */
-    private void refusals() {
-        List<String> texts = new ArrayList<>(
-                eventsOf(Kind.REFUSAL).stream().map(TimelineEvent::text).toList());
+    private void refusals(String prefix, Predicate<TimelineEvent> which) {
+        if (links != null && !links.concernsRefusals()) {
+            return;
+        }
+        List<String> texts = new ArrayList<>(eventsOf(Kind.REFUSAL).stream()
+                .filter(which)
+                .map(TimelineEvent::text)
+                .toList());
         Collections.reverse(texts);
         List<String> distinct = texts.stream().distinct().toList();
-        distinct.stream().limit(MOST_REFUSALS).map(text -> "Refused: " + text).forEach(found::add);
+        distinct.stream().limit(MOST_REFUSALS).map(text -> prefix + text).forEach(found::add);
         if (distinct.size() > MOST_REFUSALS) {
             found.add("Refused before that: " + (distinct.size() - MOST_REFUSALS) + " more, see the events");
-        }
-    }
-
-    /**
-     * Reports that nobody has used the address that the test asked for, which reveals an application that uses another
-     * cluster. A client that was refused in its handshake has no id.
-     */
-    private void clients() {
-        if (eventsOf(Kind.CONNECTION).stream().anyMatch(event -> event.text().equals(FaultLog.TAKES_ADDRESS))
-                && eventsOf(Kind.REFUSAL).isEmpty()
-                && evidence.clients().size() < MOST_CLIENTS
-                && evidence.clients().stream().allMatch(FixtureClients::includes)) {
-            found.add("No client of an application has ever connected to this cluster"
-                    + (evidence.clients().isEmpty() ? "" : ", only those that the fixture made for the test")
-                    + ". If the test has an application, it may not run, or may use another address: check its"
-                    + " bootstrap.servers");
         }
     }
 
@@ -231,7 +250,9 @@ final class Findings {
             } else if (event.kind() == Kind.GROUP) {
                 TimelineEvent since = empty.remove(group);
                 Map<String, Long> offsets = committed.getOrDefault(group, Map.of());
-                if (since != null && !offsets.isEmpty()) {
+                if (since != null
+                        && !isEarlier(event)
+                        && offsets.keySet().stream().anyMatch(this::concernsPartition)) {
                     sentences.put(
                             group,
                             "Group " + group + " had no member from " + timeOf(since) + " to " + timeOf(event)
@@ -248,7 +269,7 @@ final class Findings {
         List<String> sentences = new ArrayList<>();
         evidence.lags().forEach((group, lags) -> {
             String unread = lags.entrySet().stream()
-                    .filter(lag -> lag.getValue() > 0)
+                    .filter(lag -> lag.getValue() > 0 && concernsPartition(lag.getKey()))
                     .map(lag -> lag.getValue() + (lag.getValue() == 1 ? " record" : " records") + " of " + lag.getKey()
                             + from(committed.getOrDefault(group, Map.of()).get(lag.getKey())))
                     .collect(Collectors.joining(", "));
@@ -270,18 +291,31 @@ final class Findings {
     }
 
     private void faults() {
-        // The healing of a cluster records this for every disk, also for those without a fault.
+        // A timeline records the healing of each disk, also of those without a fault.
         addLast(
                 "Done to the cluster: ",
                 eventsOf(Kind.FAULT).stream()
-                        .filter(event -> !event.text().equals("disk: healed"))
+                        .filter(event -> !isEarlier(event) && !event.text().equals("disk: healed"))
                         .toList());
-        Set<String> told = new HashSet<>();
         addLast(
                 "Triggered faults: ",
                 eventsOf(Kind.TRIGGERED).stream()
-                        .filter(event -> told.add(event.text().split(" triggered by ", 2)[0]))
+                        .filter(event -> !isEarlier(event))
                         .toList());
+    }
+
+    /** Reports what was done to the cluster between its last healing and this test, if a partition has not recovered. */
+    private void earlierFaults() {
+        if (found.isEmpty()
+                || new PartitionFindings(evidence, topic -> true)
+                        .sentences(/* withHarmful= */ true, /* withHarmless= */ true)
+                        .isEmpty()) {
+            return;
+        }
+        List<TimelineEvent> earlier =
+                eventsOf(Kind.FAULT).stream().filter(this::isEarlier).toList();
+        int healed = earlier.stream().map(TimelineEvent::text).toList().lastIndexOf(FaultLog.HEALED);
+        addLast("Done to the cluster before this test: ", earlier.subList(healed + 1, earlier.size()));
     }
 
     /** Adds one finding with a line for each of the last events. */
@@ -290,8 +324,8 @@ final class Findings {
         if (!all.isEmpty()) {
             found.add(all.stream()
                     .skip(earlier)
-                    .map(event -> "\n    " + Html.shortened(event.subject() + " " + event.text(), LONGEST_FAULT)
-                            + " at " + timeOf(event))
+                    .map(event -> "\n    " + timeOf(event) + "  "
+                            + Html.shortened(Evidence.statementOf(event), LONGEST_FAULT))
                     .collect(Collectors.joining(
                             "", heading + (earlier == 0 ? "" : "the last " + LAST_FAULTS + " of ") + all.size(), "")));
         }

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,6 +45,10 @@ final class MissingOutput {
     private final FailureTrace failure;
     private final String checked;
     private final List<PartitionState> partitions;
+
+    /** The offsets of each group when the test began. */
+    private final Map<String, Map<String, Long>> committedEarlier;
+
     private final Map<String, List<ReplicaRecord>> recordsByPartition = new HashMap<>();
     private final SortedMap<String, Set<ByteBuffer>> keysByTopic = new TreeMap<>();
     private final Map<String, Set<Long>> producersByTopic = new HashMap<>();
@@ -66,6 +71,10 @@ final class MissingOutput {
 
     private MissingOutput(Evidence evidence, String checked) {
         this.checked = checked;
+        long testStartMs = evidence.testStartMs();
+        committedEarlier = CommitEvent.latest(evidence.sinceReset().stream()
+                .filter(event -> event.timestampMs() < testStartMs)
+                .toList());
         failure = new FailureTrace(evidence.failure());
         partitions = evidence.partitions();
         for (PartitionState partition : partitions) {
@@ -90,7 +99,8 @@ final class MissingOutput {
         }
     }
 
-    static List<String> of(Evidence evidence, Symptom symptom) {
+    /** @param mayBeInput selects the topics that are linked to the failure */
+    static List<String> of(Evidence evidence, Symptom symptom, Predicate<String> mayBeInput) {
         if (evidence.failure().isEmpty()) {
             return List.of();
         }
@@ -101,21 +111,25 @@ final class MissingOutput {
         }
         MissingOutput search = new MissingOutput(evidence, symptom.topic());
         return offsets.entrySet().stream()
-                .flatMap(group -> search.find(group.getKey(), group.getValue(), symptom).stream())
+                .flatMap(group -> search.find(group.getKey(), group.getValue(), symptom, mayBeInput).stream())
                 .toList();
     }
 
-    private Optional<String> find(String group, Map<String, Long> offsets, Symptom symptom) {
+    private Optional<String> find(
+            String group, Map<String, Long> offsets, Symptom symptom, Predicate<String> mayBeInput) {
+        Map<String, Long> earlier = committedEarlier.getOrDefault(group, Map.of());
         List<PartitionState> inputs = partitions.stream()
                 .filter(partition -> offsets.containsKey(partition.name()))
                 .toList();
         Map<String, Set<ByteBuffer>> outputs =
                 outputsOf(inputs.stream().map(PartitionState::topic).collect(Collectors.toSet()));
-        if (outputs.isEmpty()) {
+        if (outputs.isEmpty() || !(checked.isEmpty() || outputs.containsKey(checked))) {
             return Optional.empty();
         }
         List<Input> lost = inputs.stream()
+                .filter(partition -> mayBeInput.test(partition.topic()))
                 .flatMap(partition -> recordsBelow(partition.name(), offsets.getOrDefault(partition.name(), 0L)))
+                .filter(input -> input.record().offset() >= earlier.getOrDefault(input.partition(), 0L))
                 .filter(input -> !isInAny(outputs.values(), keyOf(input.record())))
                 .toList();
         if (lost.isEmpty() || !isMissed(lost, outputs.keySet(), symptom)) {

@@ -27,13 +27,16 @@ final class PartitionFindings {
     /** The causes with which partitions still serve their clients. */
     private final Set<String> harmless = new HashSet<>();
 
-    PartitionFindings(Evidence evidence) {
+    /** @param isShown selects the topics */
+    PartitionFindings(Evidence evidence, Predicate<String> isShown) {
         this.evidence = evidence;
         for (PartitionState partition : new PartitionRanking(evidence).sorted()) {
-            leader(partition);
-            inSync(partition);
-            notCommitted(partition);
-            heldUp(partition);
+            if (isShown.test(partition.topic())) {
+                leader(partition);
+                inSync(partition);
+                notCommitted(partition);
+                heldUp(partition);
+            }
         }
     }
 
@@ -201,6 +204,9 @@ final class PartitionFindings {
     }
 
     private String since(@Nullable TimelineEvent event) {
-        return event == null ? "" : " since +" + (event.timestampMs() - evidence.startMs()) + " ms";
+        return event == null
+                ? ""
+                : " since +" + (event.timestampMs() - evidence.startMs()) + " ms"
+                        + (event.timestampMs() < evidence.testStartMs() ? " (before this test)" : "");
     }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.page;
 
 import io.tidemark.Cluster;
+import io.tidemark.ClusterAccount;
 import io.tidemark.evidence.Evidence;
 import io.tidemark.evidence.EvidenceViews;
 import io.tidemark.html.Html;
@@ -70,7 +71,7 @@ final class StateView {
             views = new EvidenceViews(new Evidence(
                     "",
                     "",
-                    cluster.timeline(),
+                    ClusterAccount.inSentences(cluster, cluster.timeline()),
                     partitions,
                     new TreeMap<>(),
                     new TreeMap<>(),

@@ -82,26 +82,6 @@ enum ClusterMistake implements Mistake {
     },
 
     /**
-     * The producer reaches the bootstrap server, which advertises an address where no broker is.
-     *
-     * @see <a href="https://github.com/thepracticaldeveloper/kafka-spring-boot-example/issues/4">question</a>
-     */
-    WRONG_ADVERTISED_ADDRESS {
-        @Override
-        public void run(Scene scene, boolean isMade) throws Exception {
-            String dead = scene.deadAddress();
-            Cluster cluster = scene.start(builder -> builder.topic("orders")
-                    .advertisedListener("OUTSIDE", (brokerId, address) -> isMade ? dead : address));
-            Producer<String, String> shop = scene.producer(
-                    "shop", "bootstrap.servers=" + cluster.broker(1).boundAddress("OUTSIDE"));
-            scene.runUntilStuck(
-                    () -> shop.send(order("order-1")).get(),
-                    () -> isMade && metric(shop.metrics(), "connection-creation-total") >= 2);
-            expect(1, scene.orders().committedRecords());
-        }
-    },
-
-    /**
      * The application keeps its own bootstrap.servers, and never connects to the cluster of the test.
      *
      * @see <a href="https://github.com/spring-projects/spring-kafka/issues/70">question</a>

@@ -137,7 +137,7 @@ class SideFindingsIT {
         Failure failure = new Failure(
                 Symptom.of(TOO_FEW),
                 start,
-                new Moment(facts.account, facts.partitions, Set.of(), List.of(), Map.of()),
+                new Moment(facts.account, facts.partitions, Set.of(), List.of(), Map.of(), Map.of()),
                 facts,
                 () -> ClusterAccount.of(scene.cluster()));
 

@@ -123,7 +123,7 @@ class SilenceIT {
         Steps.await("the lost response", () -> forgotten.triggerCount() > 0);
 
         assertThat(firstFinding())
-                .containsSubsequence("A fault of the test", "forget the open connections", "has not got");
+                .containsSubsequence("A fault of the test", "swallows the FETCH request", "has not got");
     }
 
     @Test

@@ -6,7 +6,11 @@ import static io.tidemark.diagnosis.Steps.send;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 
 /** Mistakes with transactions. */
@@ -66,6 +70,35 @@ enum TransactionMistake implements Mistake {
             commitOrClose(second);
             awaitMarkers(scene);
             expect(2, readCommitted(scene));
+        }
+    },
+
+    /** After an abort, the consumer goes on to the next record, and the next transaction commits past the input of the aborted one. */
+    ABORTS_WITHOUT_SEEKING_BACK {
+        @Override
+        public void run(Scene scene, boolean isMade) throws Exception {
+            scene.start(builder -> builder.topic("orders").topic("bills"));
+            Producer<String, String> shop = scene.producer("shop");
+            send(shop, "order-1");
+            send(shop, "order-2");
+            Consumer<String, String> input = scene.subscriber("billing-1");
+            List<String> orders = Steps.read(input, 2);
+            Producer<String, String> billing = begin(scene, "biller", "transactional.id=billing");
+            billing.send(new ProducerRecord<>("bills", "first try")).get();
+            billing.abortTransaction();
+            if (isMade) {
+                orders = orders.subList(1, 2);
+            } else {
+                input.seek(Scene.ORDERS, 0);
+                orders = Steps.read(input, 2);
+            }
+            billing.beginTransaction();
+            orders.forEach(order -> billing.send(new ProducerRecord<>("bills", "bill of " + order)));
+            billing.sendOffsetsToTransaction(Map.of(Scene.ORDERS, new OffsetAndMetadata(2)), input.groupMetadata());
+            billing.commitTransaction();
+            var bills = scene.cluster().partition("bills", 0);
+            await("no open transaction", () -> bills.lastStableOffset() == bills.logEndOffset(1));
+            expect(2, orders);
         }
     },
 

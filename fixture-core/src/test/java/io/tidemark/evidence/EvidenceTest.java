@@ -64,23 +64,24 @@ class EvidenceTest {
                   Group billing had no member from +510 ms to +950 ms; its committed offsets were then: orders-0 at offset 3
                   Group billing has not read and committed everything: it lacks 4 records of orders-0 from offset 3
                   Done to the cluster: 4
-                    broker 1 killed at +500 ms
-                    requests lose the answer: PRODUCE at +520 ms
-                    requests healed lose the answer: PRODUCE at +570 ms
-                    links stallReplication(3) still on, triggered 2 times at +1000 ms
-                  Triggered faults: 2
-                    node 2 lose the answer: PRODUCE triggered by PRODUCE v12 of [shop] to node 2 about orders-0 at +540 ms
-                    link 2 -> 3 stallReplication(3) triggered by replica-fetcher at +940 ms
+                    +500 ms  Broker 1 was killed.
+                    +520 ms  A fault now loses the response to PRODUCE requests from clients.
+                    +570 ms  The fault no longer loses the response to PRODUCE requests from clients. It was triggered 10 times.
+                    +1000 ms  A fault still stalls the replication to broker 3. It was triggered 2 times.
+                  Triggered faults: 3
+                    +540 ms  The fault loses the response to the PRODUCE request of [shop] to node 2 about orders-0.
+                    +560 ms  The fault loses the response to the PRODUCE request of [shop] to node 2 about orders-0. It was triggered 10 times in all.
+                    +940 ms  The fault that stalls the replication to broker 3 holds back traffic from node 2 to node 3 (replica-fetcher).
                 """);
         assertThat(evidence().lastEvents()).isEqualTo("""
-                  +540 ms  TRIGGERED node 2: lose the answer: PRODUCE triggered by PRODUCE v12 of [shop] to node 2 about orders-0
-                  +560 ms  TRIGGERED node 2: lose the answer: PRODUCE triggered by PRODUCE v12 of [shop] to node 2, the last of 9 more
-                  +570 ms  FAULT requests: healed lose the answer: PRODUCE
+                  +540 ms  TRIGGERED The fault loses the response to the PRODUCE request of [shop] to node 2 about orders-0.
+                  +560 ms  TRIGGERED The fault loses the response to the PRODUCE request of [shop] to node 2 about orders-0. It was triggered 10 times in all.
+                  +570 ms  FAULT The fault no longer loses the response to PRODUCE requests from clients. It was triggered 10 times.
                   +600 ms  LEADER orders-0: leader 2, leader epoch 1, ISR [2, 3]
                   +900 ms  ISR orders-0: ISR [2]
-                  +940 ms  TRIGGERED link 2 -> 3: stallReplication(3) triggered by replica-fetcher
+                  +940 ms  TRIGGERED The fault that stalls the replication to broker 3 holds back traffic from node 2 to node 3 (replica-fetcher).
                   +950 ms  GROUP billing: generation 3 with 1 member
-                  +1000 ms  FAULT links: stallReplication(3) still on, triggered 2 times
+                  +1000 ms  FAULT A fault still stalls the replication to broker 3. It was triggered 2 times.
                 """);
     }
 
@@ -111,20 +112,34 @@ class EvidenceTest {
     }
 
     @Test
-    void saysThatNoApplicationHasEverConnected() {
-        clients.remove("producer-1");
+    void anUnusedAddressIsNoCause() {
+        clients.clear();
         add(0, Kind.CONNECTION, "test", "takes the address of the cluster");
 
-        assertThat(evidenceOf(well()).findings())
-                .isEqualTo(
-                        "  No client of an application has ever connected to this cluster, only those that the fixture"
-                                + " made for the test. If the test has an application, it may not run, or may use another address:"
-                                + " check its bootstrap.servers\n");
+        assertThat(evidenceOf(well()).findings()).isEmpty();
+    }
 
-        clients.clear();
+    @Test
+    void whatHappenedBeforeTheTestIsMarkedAndComesLast() {
+        add(0, Kind.FAULT, "broker 2", "Broker 2 was paused.");
+        add(1, Kind.FAULT, "cluster", "The cluster was healed.");
+        add(2, Kind.FAULT, "broker 3", "Broker 3 was killed.");
+        add(3, Kind.CONNECTION, "test", "begins");
+        assertThat(evidenceOf(well()).findings()).isEmpty();
 
-        assertThat(evidenceOf(well()).findings())
-                .startsWith("  No client of an application has ever connected to this cluster. If the test");
+        events.add(2, new TimelineEvent(START_MS + 1, Kind.WARNING, "Producer", "has the setting [linger.msec]"));
+        add(4, Kind.FAULT, "broker 1", "Broker 1 was stopped.");
+
+        assertThat(evidenceOf(well()).findings().lines())
+                .containsExactly(
+                        "  Done to the cluster: 1",
+                        "    +4 ms  Broker 1 was stopped.",
+                        "  Before this test: The Producer has the setting [linger.msec]");
+        assertThat(evidenceOf(partition()).findings())
+                .endsWith("  Done to the cluster before this test: 1\n    +2 ms  Broker 3 was killed.\n");
+        assertThat(evidenceOf(well()).lastEvents())
+                .contains("Broker 3 was killed. (before this test)\n")
+                .endsWith("Broker 1 was stopped.\n");
     }
 
     @Test
@@ -142,15 +157,6 @@ class EvidenceTest {
         add(20, Kind.REFUSAL, "broker 2", refusal);
 
         assertThat(evidenceOf(well()).findings()).isEqualTo("  Refused: " + refusal + "\n");
-    }
-
-    @Test
-    void aRefusedApplicationHasTheRightAddress() {
-        clients.clear();
-        add(0, Kind.CONNECTION, "test", "takes the address of the cluster");
-        add(1, Kind.REFUSAL, "broker 1", "the certificate has expired");
-
-        assertThat(evidenceOf(well()).findings()).doesNotContain("No client");
     }
 
     @Test
@@ -217,27 +223,35 @@ class EvidenceTest {
         add(180, Kind.TRANSACTION, "shop", "CompleteCommit");
         add(300, Kind.TRANSACTION, "import", "Ongoing with orders-0");
         add(400, Kind.OFFSET, "billing", "committed 3 of orders-0");
-        add(500, Kind.FAULT, "broker 1", "killed");
+        add(500, Kind.FAULT, "broker 1", "Broker 1 was killed.");
         add(510, Kind.GROUP, "billing", "generation 2 with 0 members");
-        add(520, Kind.FAULT, "requests", "lose the answer: PRODUCE");
+        add(520, Kind.FAULT, "requests", "A fault now loses the response to PRODUCE requests from clients.");
         add(
                 540,
                 Kind.TRIGGERED,
                 "node 2",
-                "lose the answer: PRODUCE triggered by PRODUCE v12 of [shop] to node 2 about orders-0");
+                "The fault loses the response to the PRODUCE request of [shop] to node 2 about orders-0.");
         add(
                 560,
                 Kind.TRIGGERED,
                 "node 2",
-                "lose the answer: PRODUCE triggered by PRODUCE v12 of [shop] to node 2, the last of 9 more");
-        add(570, Kind.FAULT, "requests", "healed lose the answer: PRODUCE");
+                "The fault loses the response to the PRODUCE request of [shop] to node 2 about orders-0. It was triggered 10 times in all.");
+        add(
+                570,
+                Kind.FAULT,
+                "requests",
+                "The fault no longer loses the response to PRODUCE requests from clients. It was triggered 10 times.");
         add(590, Kind.LOG, "controller 1001", "INFO QuorumController: fences <broker 1>");
         leader(600, 2, "leader 2, leader epoch 1, ISR [2, 3]");
         add(900, Kind.ISR, "orders-0", "ISR [2]");
         add(910, Kind.LOG, "broker 3", "WARN ReplicaFetcher: nothing from broker 2");
-        add(940, Kind.TRIGGERED, "link 2 -> 3", "stallReplication(3) triggered by replica-fetcher");
+        add(
+                940,
+                Kind.TRIGGERED,
+                "link 2 -> 3",
+                "The fault that stalls the replication to broker 3 holds back traffic from node 2 to node 3 (replica-fetcher).");
         add(950, Kind.GROUP, "billing", "generation 3 with 1 member");
-        add(1_000, Kind.FAULT, "links", "stallReplication(3) still on, triggered 2 times");
+        add(1_000, Kind.FAULT, "links", "A fault still stalls the replication to broker 3. It was triggered 2 times.");
         return evidenceOf(partition());
     }
 

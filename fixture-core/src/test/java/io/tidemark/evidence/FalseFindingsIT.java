@@ -21,7 +21,6 @@ class FalseFindingsIT {
     private static final String NO_OUTPUT = "no output came of it";
     private static final String NO_CONSUMER = "  No consumer has asked for the records in orders.";
     private static final String TIMEOUT = "timed out";
-    private static final String NO_APPLICATION = "No client of an application";
 
     private final Cluster cluster =
             Cluster.builder().topic("orders").topic("bills").start();
@@ -33,13 +32,14 @@ class FalseFindingsIT {
     }
 
     @Test
-    void onlyATestThatTookTheAddressMissesItsApplication() throws Exception {
+    void onlyAFailureThatMayLackTheRecordsMissesTheirConsumer() throws Exception {
         write(producer, "orders", "a");
         assertThat(findings("nothing in bills")).isEmpty();
         assertThat(findings(TIMEOUT)).startsWith(NO_CONSUMER).hasLineCount(1);
 
         String address = cluster.bootstrapServers();
-        assertThat(findings("")).contains(NO_APPLICATION);
+        assertThat(findings("")).isEmpty();
+        assertThat(findings("expected: <70> but was: <60>")).isEmpty();
 
         write(producer(Map.of("bootstrap.servers", address, "client.id", "tidemark-shop")), "orders", "b");
         assertThat(findings(TIMEOUT)).startsWith(NO_CONSUMER).hasLineCount(1);

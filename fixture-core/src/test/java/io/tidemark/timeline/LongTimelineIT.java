@@ -38,7 +38,7 @@ class LongTimelineIT {
                     after.stream().filter(event -> event.kind() == Kind.OFFSET).count();
             assertThat(Evidence.of(cluster, "test", null).findings())
                     .contains(
-                            "broker 1 killed",
+                            "Broker 1 was killed.",
                             "The timeline was cut, and lacks older events: " + (501 * 50 - kept) + " OFFSET");
         }
     }

@@ -43,12 +43,12 @@ class FailureEvidenceIT {
                         "(seed 77)",
                         "orders-0: leader 2",
                         "What happened last:",
-                        "broker 1 killed",
+                        "Broker 1 was killed.",
                         "LEADER orders-0: leader 2, leader epoch 1, ISR [2]",
                         "More in " + page.toUri())
-                .doesNotContain("FAULT broker 1");
+                .doesNotContain("FAULT Broker 1");
         assertThat(Files.readString(page))
-                .contains("Failing.fails", "Expecting ISR of orders-0", "broker 1 killed", "<svg", "out of sync")
+                .contains("Failing.fails", "Expecting ISR of orders-0", "Broker 1 was killed.", "<svg", "out of sync")
                 .doesNotContain("http-equiv", "<script", "src=");
         assertThat(Files.readString(page.resolveSibling("cluster.txt")))
                 .contains("TOPIC orders: created", "0 (epoch 0) order-3=<30> & more", "BROKER broker 1: fenced");
@@ -130,7 +130,7 @@ class FailureEvidenceIT {
                 .singleElement()
                 .asString()
                 .contains("on purpose", "file:/verdict.html")
-                .doesNotContain("What stands out", "broker 1 killed");
+                .doesNotContain("What stands out", "Broker 1 was killed.");
     }
 
     @KafkaCluster(brokers = 2)

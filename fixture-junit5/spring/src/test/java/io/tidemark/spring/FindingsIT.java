@@ -202,7 +202,7 @@ class FindingsIT {
         assertThat(cluster.bootstrapServers()).isNotEmpty();
         send("30");
         LoggerFactory.getLogger("org.hibernate.Dialect").warn("The dialect is deprecated");
-        assertThat(findingsOf(missing("1"))).singleElement().asString().contains("bootstrap.servers");
+        assertThat(findingsOf(missing("30"))).singleElement().asString().contains("bootstrap.servers");
 
         LoggerFactory.getLogger("org.springframework.cloud.function.Registry").warn("No function is defined.");
         assertThat(findingsOf(missing("1")))
@@ -215,7 +215,7 @@ class FindingsIT {
         logging.setLogLevel(client, LogLevel.WARN);
         LoggerFactory.getLogger(client).warn("[Consumer clientId=billing-1] No connection");
         logging.setLogLevel(client, null);
-        assertThat(findingsOf(missing("1"))).singleElement().asString().contains("bootstrap.servers");
+        assertThat(findingsOf(missing("30"))).singleElement().asString().contains("bootstrap.servers");
     }
 
     private static KStream<String, String> counted(KStream<String, String> orders) {

@@ -62,8 +62,8 @@ public final class ParallelTests {
                         .filter(event -> event.kind() == TimelineEvent.Kind.FAULT && event.timestampMs() >= sinceMs)
                         .findFirst()
                         .map(fault -> "This test ran in parallel with " + others
-                                + " on one cluster, which had faults, such as ["
-                                + fault.subject() + ": " + fault.text() + "]. A fault reaches all of these tests."
+                                + " on one cluster, which had faults, such as [" + fault.text()
+                                + "]. A fault reaches all of these tests."
                                 + " Put @KafkaCluster on each method, or run them with @Execution(SAME_THREAD).\n");
             }
         }
