@@ -496,6 +496,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
     @Override
     public void close() {
         UnusedWaits.onClose(this);
+        RunningTests.beforeClose(this);
         services().closeWithNodes(clients);
     }
 

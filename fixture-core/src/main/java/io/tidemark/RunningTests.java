@@ -5,6 +5,8 @@ import io.tidemark.lifecycle.TestStart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Knows the tests that use a cluster now, and when each began. The extensions for JUnit announce them. Thread-safe.
@@ -20,8 +22,11 @@ import java.util.Optional;
 @ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class RunningTests {
+    private static final ThreadLocal<@Nullable Consumer<Cluster>> ON_CLOSE = new ThreadLocal<>();
+
     private final Cluster cluster;
     private final List<Test> running = new ArrayList<>();
+    private boolean hasHadTest;
 
     private RunningTests(Cluster cluster) {
         this.cluster = cluster;
@@ -30,6 +35,35 @@ public final class RunningTests {
     public static RunningTests of(Cluster cluster) {
         return (RunningTests)
                 cluster.attachments.computeIfAbsent(RunningTests.class, type -> new RunningTests(cluster));
+    }
+
+    /**
+     * Sets what gets each cluster that the calling thread is about to close, and returns the listener before it.
+     *
+     * @param listener null for none
+     */
+    public static @Nullable Consumer<Cluster> onCloseInThisThread(@Nullable Consumer<Cluster> listener) {
+        Consumer<Cluster> before = ON_CLOSE.get();
+        if (listener == null) {
+            ON_CLOSE.remove();
+        } else {
+            ON_CLOSE.set(listener);
+        }
+        return before;
+    }
+
+    /** Tells the listener of this thread, unless an extension closes the cluster after the tests that it has announced. */
+    static void beforeClose(Cluster cluster) {
+        Consumer<Cluster> listener = ON_CLOSE.get();
+        if (listener != null && !cluster.isClosed() && !of(cluster).hasOnlyEndedTests()) {
+            listener.accept(cluster);
+        }
+    }
+
+    private boolean hasOnlyEndedTests() {
+        synchronized (running) {
+            return hasHadTest && running.isEmpty();
+        }
     }
 
     /** Notes that a test begins on the calling thread. It ends when the result is closed. */
@@ -41,6 +75,7 @@ public final class RunningTests {
                 test.hasCompany = true;
             }
             running.add(test);
+            hasHadTest = true;
         }
         return () -> {
             synchronized (running) {

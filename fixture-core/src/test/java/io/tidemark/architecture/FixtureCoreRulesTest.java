@@ -61,6 +61,8 @@ class FixtureCoreRulesTest {
                         Map.of(
                                 "ErrorBook",
                                 "only its thread connects a logged error with a cluster",
+                                "RunningTests",
+                                "only its thread connects a cluster that is being closed with a test",
                                 "KnownSecrets",
                                 "one report covers all clusters of a JVM"),
                         GeneralRules.NO_REFLECTION,

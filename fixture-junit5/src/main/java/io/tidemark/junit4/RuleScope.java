@@ -49,6 +49,7 @@ final class RuleScope implements InjectionScope {
     void run(Statement base, AutoCloseable end) throws Throwable {
         if (description.getMethodName() != null) {
             closeLater(RunningTests.of(cluster).begin(description.getDisplayName()));
+            evidence.watchCloses();
         }
         Throwable failure = null;
         try {
@@ -56,6 +57,8 @@ final class RuleScope implements InjectionScope {
         } catch (Throwable e) {
             failure = e;
             keepEvidence(e);
+        } finally {
+            evidence.endWatch();
         }
         try {
             close(end);

@@ -99,6 +99,7 @@ final class TestScope implements InjectionScope, StoredResource {
         List<Cluster> inReach = allInReach();
         ParallelTests.Run begun = run.parallelTests().begin(name, inReach);
         evidence.beside(begun);
+        evidence.watchCloses();
         ErrorBook.Test errors =
                 ErrorBook.beginTest(inReach.stream().map(ClusterAccount::errors).toList());
         synchronized (this) {
@@ -441,6 +442,7 @@ final class TestScope implements InjectionScope, StoredResource {
      */
     @Override
     public void close() {
+        evidence.endWatch();
         List<AutoCloseable> order = new ArrayList<>();
         synchronized (this) {
             resources.descendingIterator().forEachRemaining(order::add);

@@ -22,7 +22,7 @@ class ParallelFaultsIT {
 
     @Test
     void namesTheOtherTestAndItsFault() {
-        assertThat(evidenceOf(WithFault.class)).contains(WARNING + "[WithFault.passes]", "[broker 1: killed]");
+        assertThat(evidenceOf(WithFault.class)).contains(WARNING + "[WithFault.passes]", "[Broker 1 was killed.]");
     }
 
     @Test

@@ -131,6 +131,27 @@ class UnchangedTestsIT {
         assertThat(tests.succeeded().count()).isOne();
     }
 
+    @EmbeddedKafka(topics = "unused")
+    static class ClosesItsOwn {
+        @Test
+        void fails() throws Exception {
+            try (KafkaContainer container = new KafkaContainer(IMAGE)) {
+                container.start();
+                Kafka.at(container.getBootstrapServers()).send("tickets", "seat-1");
+                throw new AssertionError("wrong seat");
+            }
+        }
+    }
+
+    @Test
+    void failureHasTheEvidenceOfTheContainerThatItsTryBlockHasClosed() {
+        assertThat(failures(run(Map.of(), ClosesItsOwn.class))).singleElement().satisfies(failure -> assertThat(
+                        pageOf(failure))
+                .content()
+                .contains("tickets-0")
+                .doesNotContain("unused-0"));
+    }
+
     static class StartsItsOwn {
         @Test
         void counts() throws Exception {

@@ -1,8 +1,11 @@
 package io.tidemark.junit5.report;
 
 import io.tidemark.Cluster;
+import io.tidemark.ClusterAccount;
 import io.tidemark.ClusterRecording;
+import io.tidemark.RunningTests;
 import io.tidemark.broker.text.UserText;
+import io.tidemark.diagnosis.FailedAssertions;
 import io.tidemark.diagnosis.LastVerdict;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.evidence.Evidence;
@@ -27,13 +30,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Writes the evidence of one test or class to a folder beside the test reports, and adds it to its first failure. */
-public final class FailureEvidence {
+public final class FailureEvidence implements Consumer<Cluster> {
     private static final Logger LOG = LoggerFactory.getLogger(FailureEvidence.class);
     private static final String DIRECTORY = "tidemark.evidence.directory";
     private static final String MESSAGE = "tidemark.evidence.message";
@@ -41,12 +45,16 @@ public final class FailureEvidence {
     private static final long DEFAULT_RECORDING_BYTES = 16 * 1024 * 1024;
     private static final String OFF = "off";
     private static final int LONGEST_DESCRIPTION = 20_000;
+    private static final int MOST_CLOSED = 3;
 
     private final Supplier<EvidenceName> name;
     private final Function<String, Optional<String>> settings;
     private final Consumer<Path> attachments;
     private final List<BooleanSupplier> lateFailures = new CopyOnWriteArrayList<>();
     private final Map<Cluster, Evidence> beforeEnd = new ConcurrentHashMap<>();
+    private final List<Cluster> closed = new CopyOnWriteArrayList<>();
+    private volatile @Nullable Thread watched;
+    private volatile @Nullable Consumer<Cluster> outerWatch;
     private volatile boolean isKept;
     private volatile Optional<String> cause = Optional.empty();
     private volatile ParallelTests.@Nullable Run run;
@@ -100,6 +108,59 @@ public final class FailureEvidence {
         startNanos = System.nanoTime();
     }
 
+    /** Passes each cluster that the calling thread closes to {@link #accept}, until {@link #endWatch}. */
+    public void watchCloses() {
+        if (watched == null) {
+            watched = Thread.currentThread();
+            outerWatch = RunningTests.onCloseInThisThread(this);
+        }
+    }
+
+    public void endWatch() {
+        if (Thread.currentThread().equals(watched)) {
+            RunningTests.onCloseInThisThread(outerWatch);
+        }
+        watched = null;
+    }
+
+    /** Reads a cluster that the test is about to close, for example at the end of a try block through which its failure passes. */
+    @Override
+    public void accept(Cluster closing) {
+        if (watched == null || isKept) {
+            return;
+        }
+        // The interrupt of a timeout would end every wait for a node.
+        boolean wasInterrupted = Thread.interrupted();
+        EvidenceBrief.beforeClose(closing);
+        closed.add(0, closing);
+        if (closed.size() > MOST_CLOSED) {
+            closed.remove(MOST_CLOSED);
+        }
+        if (wasInterrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * Leaves out the shared clusters that got no request in this test, if the test has a cluster of its own.
+     *
+     * @param own those of the running clusters that the test has started
+     */
+    public List<Cluster> usedOf(List<Cluster> running, List<Cluster> own, long testStartNanos) {
+        if (own.isEmpty() && closed.isEmpty()) {
+            return running;
+        }
+        Stream<Cluster> used = running.stream().filter(cluster -> ClusterAccount.of(cluster).clients().values().stream()
+                .anyMatch(client -> client.lastSeen().nanos() - testStartNanos > 0));
+        return Stream.concat(own.stream(), used).distinct().toList();
+    }
+
+    /** Returns the {@link System#nanoTime()} at which the test began, or the present if that is unknown. */
+    public long startNanos() {
+        Long start = startNanos;
+        return start == null ? System.nanoTime() : start;
+    }
+
     /** Collects the evidence of clusters that are about to end, if it may be needed afterwards. */
     public void beforeEndOf(List<Cluster> clusters) {
         if (!isKept && lateFailures.stream().anyMatch(BooleanSupplier::getAsBoolean)) {
@@ -107,9 +168,15 @@ public final class FailureEvidence {
         }
     }
 
-    /** Adds the state of each cluster to the failure. Never throws, so that the failure itself is reported. */
-    public void keep(List<Cluster> clusters, Throwable failure) {
-        if (isKept) {
+    /**
+     * Adds the state of each cluster to the failure, first that of those which the test has closed. Never throws, so that the failure
+     * itself is reported.
+     */
+    public void keep(List<Cluster> open, Throwable failure) {
+        List<Cluster> clusters = closed.isEmpty() || isOfOtherCluster(open, failure)
+                ? open
+                : Stream.concat(closed.stream(), open.stream()).distinct().toList();
+        if (isKept || clusters.isEmpty()) {
             return;
         }
         isKept = true;
@@ -128,8 +195,21 @@ public final class FailureEvidence {
             showInGradle(state);
         }
         beforeEnd.clear();
+        closed.clear();
         if (wasInterrupted) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns true if the failure is an assertion on a cluster that the test has not closed. */
+    private boolean isOfOtherCluster(List<Cluster> open, Throwable failure) {
+        try {
+            return open.stream()
+                    .anyMatch(cluster -> !closed.contains(cluster)
+                            && FailedAssertions.behind(cluster, failure).isPresent());
+        } catch (RuntimeException e) {
+            // The failure's own getCause() has thrown.
+            return false;
         }
     }
 
@@ -182,11 +262,12 @@ public final class FailureEvidence {
         String warning =
                 known == null ? "" : known.warning(cluster, evidence.events()).orElse("");
         String state;
-        if (EvidenceBrief.hasFaults(evidence) || !files.hasPage()) {
+        if (EvidenceBrief.hasFaults(evidence) || !warning.isEmpty() || !files.hasPage()) {
             state = shortened(EvidenceBrief.stateOf(evidence)) + "What happened last:\n"
                     + evidence.lastEventsWithoutFaults();
         } else if (findings.isEmpty()) {
-            return " nothing in it explains the failure (seed " + cluster.seed() + ").\n" + files.text();
+            return " nothing in it explains the failure. The brokers show no cause (seed " + cluster.seed() + ").\n"
+                    + files.text();
         } else {
             state = evidence.description().lines().findFirst().orElse("") + "\n";
         }

@@ -65,6 +65,9 @@ public final class JUnit4Hook extends Statement {
         Installation.forTests();
         long startNanos = System.nanoTime();
         Class<?> before = StandIns.enter(testClass);
+        FailureEvidence evidence =
+                FailureEvidence.of(testClass, description.getMethodName()).startedAt(startNanos);
+        evidence.watchCloses();
         try {
             RUN.around(
                     testClass,
@@ -78,11 +81,10 @@ public final class JUnit4Hook extends Statement {
             Throwable reported = failure instanceof MultipleFailureException several
                     ? several.getFailures().get(0)
                     : failure;
-            FailureEvidence.of(testClass, description.getMethodName())
-                    .startedAt(startNanos)
-                    .keep(StandIn.clusters(StandIns.ofRunningTest()), reported);
+            StandIn.keepEvidence(StandIns.ofRunningTest(), evidence, startNanos, reported);
             throw failure;
         } finally {
+            evidence.endWatch();
             StandIns.enter(before);
         }
     }

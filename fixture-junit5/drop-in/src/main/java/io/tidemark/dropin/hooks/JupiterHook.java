@@ -85,6 +85,16 @@ public final class JupiterHook
     public void interceptTestMethod(
             Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
             throws Throwable {
+        FailureEvidence evidence = evidenceOf(context);
+        evidence.watchCloses();
+        try {
+            withChecks(invocation, context);
+        } finally {
+            evidence.endWatch();
+        }
+    }
+
+    private void withChecks(Invocation<@Nullable Void> invocation, ExtensionContext context) throws Throwable {
         Replays.beforeMethod(context, () -> StandIn.clusters(StandIns.ofTest(context.getRequiredTestClass())));
         Set<Habit> habits = habitsOf(context);
         NearMisses nearMisses = new RunSettings(context::getConfigurationParameter).nearMisses();
@@ -147,10 +157,9 @@ public final class JupiterHook
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
         if (!(failure instanceof TestAbortedException)) {
-            List<StandIn> running = StandIns.ofTest(context.getRequiredTestClass());
-            if (!running.isEmpty()) {
-                evidenceOf(context).keep(StandIn.clusters(running), failure);
-            }
+            FailureEvidence evidence = evidenceOf(context);
+            StandIn.keepEvidence(
+                    StandIns.ofTest(context.getRequiredTestClass()), evidence, evidence.startNanos(), failure);
         }
         throw failure;
     }

@@ -3,7 +3,6 @@ package io.tidemark.dropin.hooks;
 import io.tidemark.dropin.fixtures.StandIn;
 import io.tidemark.dropin.fixtures.StandIns;
 import io.tidemark.junit5.report.FailureEvidence;
-import java.util.List;
 import org.spockframework.runtime.extension.IGlobalExtension;
 import org.spockframework.runtime.extension.IMethodInvocation;
 import org.spockframework.runtime.model.SpecInfo;
@@ -23,16 +22,20 @@ public final class SpockHook implements IGlobalExtension {
     public void stop() {}
 
     private static void around(IMethodInvocation method, Class<?> spec, String feature) throws Throwable {
+        long startNanos = System.nanoTime();
+        FailureEvidence evidence = FailureEvidence.of(spec, feature);
+        evidence.watchCloses();
         try {
             method.proceed();
         } catch (Throwable failure) {
-            List<StandIn> running = StandIns.ofTest(spec);
+
             // By name, because Spock 1 has only the second class, and Spock 2 may have only the first.
-            if (!running.isEmpty()
-                    && !failure.getClass().getSimpleName().matches("(TestAborted|AssumptionViolated)Exception")) {
-                FailureEvidence.of(spec, feature).keep(StandIn.clusters(running), failure);
+            if (!failure.getClass().getSimpleName().matches("(TestAborted|AssumptionViolated)Exception")) {
+                StandIn.keepEvidence(StandIns.ofTest(spec), evidence, startNanos, failure);
             }
             throw failure;
+        } finally {
+            evidence.endWatch();
         }
     }
 }
