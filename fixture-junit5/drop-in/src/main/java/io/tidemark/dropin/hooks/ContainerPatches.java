@@ -3,6 +3,7 @@ package io.tidemark.dropin.hooks;
 import io.tidemark.dropin.fixtures.ContainerCalls;
 import io.tidemark.dropin.fixtures.DockerCalls;
 import io.tidemark.dropin.fixtures.EngineCalls;
+import io.tidemark.dropin.fixtures.KafkaImages;
 import io.tidemark.dropin.patch.Diversion;
 import io.tidemark.dropin.patch.Patch;
 import io.tidemark.dropin.patch.Patcher;
@@ -20,6 +21,15 @@ final class ContainerPatches {
                 || patcher.has("org.testcontainers.kafka.KafkaContainer")
                 || patcher.has("org.testcontainers.redpanda.RedpandaContainer")
                 || patcher.has("io.strimzi.test.container.StrimziKafkaContainer");
+    }
+
+    static boolean hasOnlyOtherContainers(Patcher patcher) {
+        return !hasKafkaContainers(patcher) && patcher.defines(CONTAINERS + ".BindMode");
+    }
+
+    /** Returns the only change that is needed without a container class for Kafka. */
+    static Patch ofImages() {
+        return Patch.of(CONTAINERS, "GenericContainer", "BindMode", Diversion.to(KafkaImages.class, "start"));
     }
 
     /** A type comes after those that it extends, because defining it loads them. */

@@ -38,6 +38,14 @@ final class Installation {
         ofJupiter();
         ofNodes();
         ofJUnit4();
+        ofImages();
+    }
+
+    /** Observes which containers run an image of Kafka, if no container is replaced. */
+    private static synchronized void ofImages() {
+        if (isOn() && ContainerPatches.hasOnlyOtherContainers(PATCHER)) {
+            ofRunner("cannot tell which containers run Kafka", ContainerPatches::ofImages);
+        }
     }
 
     /**
