@@ -11,6 +11,7 @@ import io.tidemark.requests.FaultKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -90,9 +91,17 @@ final class Mistakes {
     }
 
     private ResultEntry entryOf(List<Finding> group) {
-        // A fault with a cure shows the mistake best.
+        List<Target> harmed =
+                group.stream().map(one -> one.difference().target()).toList();
+        // A fault with a cure shows the mistake best, and then one of the first kind at a step that writes a harmed
+        // place.
         Finding leading = group.stream()
                 .min(Comparator.comparing((Finding one) -> cureOf(one).isEmpty())
+                        .thenComparing(
+                                one -> burst.faultOf(one).map(TriedFault::kind).orElse(FaultKind.CRASH))
+                        .thenComparing(one -> burst.faultOf(one)
+                                .filter(fault -> writesAny(fault, harmed))
+                                .isEmpty())
                         .thenComparing(this::turnOf))
                 .orElseThrow();
         List<Finding> ordered = group.stream()
@@ -113,8 +122,8 @@ final class Mistakes {
                 leading.onlyReports(),
                 ResultEntry.joinedHarm(ordered.stream().map(this::inPlace)),
                 faults.stream().map(fault -> shown.apply(fault.names().brief())).toList(),
-                faults.stream()
-                        .filter(fault -> !fault.code().isEmpty())
+                Stream.concat(faults.stream(), faults.isEmpty() ? Stream.empty() : burst.faults().stream())
+                        .filter(fault -> !fault.code().isEmpty() && writesAny(fault, harmed))
                         .findFirst()
                         .map(fault -> shown.apply("The " + fault.names().step() + " comes from " + fault.code() + "."))
                         .orElse(""),
@@ -123,6 +132,14 @@ final class Mistakes {
                         .flatMap(fault -> fault.timeline().stream())
                         .map(at -> new Moment(at.afterMs(), at.instance(), at.kind(), shown.apply(at.text())))
                         .toList());
+    }
+
+    /** Returns true if the step of a fault writes one of these places. The line of another step may belong to another listener. */
+    private static boolean writesAny(TriedFault fault, List<Target> places) {
+        String step = " " + fault.names().step().replaceFirst(" #\\d+$", "").toLowerCase(Locale.ROOT);
+        return !step.startsWith(" select ")
+                && places.stream()
+                        .anyMatch(place -> step.endsWith(" " + place.name().toLowerCase(Locale.ROOT)));
     }
 
     private String cureOf(Finding finding) {
@@ -169,8 +186,12 @@ final class Mistakes {
             case LOST -> writes + " lost";
             case AT_LEAST_ONCE -> writes + " repeated";
             case CHANGED ->
-                (same.get(0).difference().form() == Difference.Form.OTHER_ORDER ? "The order in " : "The result in ")
-                        + names + " changes";
+                same.stream().allMatch(one -> one.difference().form() == Difference.Form.REPEATED)
+                        ? writes + " repeated with other values"
+                        : (same.get(0).difference().form() == Difference.Form.OTHER_ORDER
+                                        ? "The order in "
+                                        : "The result in ")
+                                + names + " changes";
             case DEAD_LETTER -> "The input goes to a dead letter topic";
             case NOT_SEEN, EXACTLY_ONCE ->
                 "Tidemark cannot tell what happens to "

@@ -52,7 +52,14 @@ record ResultEntry(
 
     /** Returns what is equal for the entries of two bursts or tests that show the same mistake. */
     Object identity() {
-        return List.of(sentence, isDoubt, faults.isEmpty() ? places.get(0).text() : "");
+        Harm worst = places.get(0);
+        return List.of(
+                isDoubt,
+                places.stream()
+                        .map(harm -> List.of(harm.place(), harm.guarantee()))
+                        .toList(),
+                cure.isEmpty() ? worst.kinds().stream().findFirst() : cure,
+                faults.isEmpty() ? worst.text() : "");
     }
 
     /** Joins the entries that show the same mistake, and returns the worst first. */

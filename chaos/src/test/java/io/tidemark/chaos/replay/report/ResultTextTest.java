@@ -97,6 +97,17 @@ class ResultTextTest {
     }
 
     @Test
+    void theLineOfAnotherListenerIsNotNamedAlthoughItsFaultShowsTheHarm() {
+        SampleBurst burst = new SampleBurst()
+                .fault(CRASH, "INSERT audit", "Audit.log(Audit.java:3)")
+                .harms(CHANGED, PAYMENT);
+        assertThat(textOf(burst)).doesNotContain("Audit.java");
+
+        burst.fault(CRASH, "INSERT payment", "Shop.pay(Shop.java:7)");
+        assertThat(textOf(burst)).contains("The INSERT payment comes from Shop.pay(Shop.java:7).");
+    }
+
+    @Test
     void aFinishedKindKeepsItsGuaranteeAndAnUnfinishedOneGetsNone() {
         SampleBurst burst = new SampleBurst(PAYMENT, BILLS)
                 .fault(ERROR, "COMMIT")

@@ -108,7 +108,13 @@ class RunReportTest {
     @Test
     void aMistakeOfTwoTestsStandsOnceAndAKindThatOneHasNotFinishedHasNoGuarantee() {
         assertThat(closing(
-                        fork(), test("A.one", lost()), test("A.two", lost().with(Extent.NOT_BEGUN, FaultKind.ERROR))))
+                        fork(),
+                        test("A.one", lost()),
+                        test(
+                                "A.two",
+                                burst().fault(FaultKind.CRASH, "COMMIT of INSERT a")
+                                        .harms(Guarantee.LOST, BILLS)
+                                        .with(Extent.NOT_BEGUN, FaultKind.ERROR))))
                 .containsOnlyOnce("A record to bills is lost")
                 .contains("1 test got only a part of the replays: A.two.")
                 .containsPattern("topic bills +LOST \\(1\\) +not finished +exactly once");
