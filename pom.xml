@@ -87,6 +87,8 @@
     <awaitility.version>4.3.0</awaitility.version>
     <hash4j.version>0.22.0</hash4j.version>
     <jspecify.version>1.0.0</jspecify.version>
+    <!-- Marks what is internal for IDEs. Each published module has it in the scope provided, so it reaches no user's class path. -->
+    <jetbrains.annotations.version>26.1.0</jetbrains.annotations.version>
     <!-- The codecs that kafka-clients brings along; optional, so that a user's versions win. -->
     <lz4.version>1.11.2</lz4.version>
     <re2j.version>1.8</re2j.version>

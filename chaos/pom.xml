@@ -126,6 +126,12 @@
       <version>${jose4j.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.jetbrains</groupId>
+      <artifactId>annotations</artifactId>
+      <version>${jetbrains.annotations.version}</version>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>

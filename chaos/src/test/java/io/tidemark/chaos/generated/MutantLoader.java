@@ -79,7 +79,7 @@ public final class MutantLoader extends URLClassLoader {
                         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))
                                 .split(File.pathSeparator))
                 .filter(entry -> !entry.endsWith(".jar")
-                        || entry.matches(".*(tidemark|netty|kafka-clients|slf4j-api|jspecify).*"))
+                        || entry.matches(".*(tidemark|netty|kafka-clients|slf4j-api|jspecify|jetbrains).*"))
                 .collect(Collectors.joining(File.pathSeparator));
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         int result = ToolProvider.getSystemJavaCompiler()
