@@ -31,6 +31,7 @@ import java.util.function.Supplier;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class ClusterAccount {
     private ClusterAccount() {}

@@ -10,6 +10,7 @@
  * zero-copy. Clients with the same {@code client.id} count as one, and deliveries to share groups are only in the timeline.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.account;
 
 import org.jspecify.annotations.NullMarked;

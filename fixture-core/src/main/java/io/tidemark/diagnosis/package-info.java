@@ -16,6 +16,7 @@
  * Connect and MirrorMaker keep their own state are left out.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.diagnosis;
 
 import org.jspecify.annotations.NullMarked;

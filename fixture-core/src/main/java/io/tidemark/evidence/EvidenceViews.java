@@ -22,6 +22,7 @@ import java.util.Locale;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class EvidenceViews {
     private static final int LAST_EVENTS = 12;

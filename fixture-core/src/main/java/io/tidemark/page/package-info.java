@@ -17,6 +17,7 @@
  * that its text names.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.page;
 
 import org.jspecify.annotations.NullMarked;

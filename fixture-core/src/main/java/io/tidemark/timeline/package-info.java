@@ -4,6 +4,7 @@
  * io.tidemark.timeline.FaultLog}.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.timeline;
 
 import org.jspecify.annotations.NullMarked;

@@ -7,6 +7,7 @@
  * virtual time. Used by one thread.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.chaos.engine;
 
 import org.jspecify.annotations.NullMarked;

@@ -24,6 +24,7 @@ import java.util.ServiceLoader;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class TestReplays implements TestReplayer {
     private final SuiteReplays run = new SuiteReplays();

@@ -5,6 +5,7 @@
  * Used by the test's thread, unless a class says otherwise.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.chaos.numbered;
 
 import org.jspecify.annotations.NullMarked;

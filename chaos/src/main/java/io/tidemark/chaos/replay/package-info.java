@@ -14,6 +14,7 @@
  * <p>Used by the test's thread, unless a class says otherwise.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.chaos.replay;
 
 import org.jspecify.annotations.NullMarked;

@@ -5,6 +5,7 @@
  * <p>The steps of a story run one after the other, on any thread.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.page.story;
 
 import org.jspecify.annotations.NullMarked;

@@ -6,6 +6,7 @@
  * <p>The package is pure. Each object is used by one thread.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.chaos.engine.http;
 
 import org.jspecify.annotations.NullMarked;

@@ -4,6 +4,7 @@
  * in the thread of the injector.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.chaos.engine.injection;
 
 import org.jspecify.annotations.NullMarked;

@@ -3,6 +3,7 @@
  * and its views as text, page and Markdown. It needs no cluster. Used by one thread.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.chaos.engine.report;
 
 import org.jspecify.annotations.NullMarked;

@@ -3,6 +3,7 @@
  * {@link io.tidemark.chaos.engine.traffic.Traffic} runs on the loop of the gateways, and any thread may ask it.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.chaos.engine.traffic;
 
 import org.jspecify.annotations.NullMarked;

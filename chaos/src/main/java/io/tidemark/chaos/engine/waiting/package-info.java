@@ -13,6 +13,7 @@
  * <p>Used by one thread.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.chaos.engine.waiting;
 
 import org.jspecify.annotations.NullMarked;

@@ -3,6 +3,7 @@
  * thread, unless a class says otherwise.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.chaos.numbered.readers;
 
 import org.jspecify.annotations.NullMarked;

@@ -5,6 +5,7 @@
  * {@link io.tidemark.chaos.numbered.recording.Subject} and its {@link io.tidemark.chaos.numbered.recording.ApplicationUnderTest}, so it also runs models in virtual time. Used by one thread.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.chaos.numbered.recording;
 
 import org.jspecify.annotations.NullMarked;

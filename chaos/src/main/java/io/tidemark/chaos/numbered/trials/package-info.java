@@ -7,6 +7,7 @@
  * {@link io.tidemark.chaos.numbered.trials.Injector}, so generated applications run it in virtual time. Used by one thread.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.chaos.numbered.trials;
 
 import org.jspecify.annotations.NullMarked;

@@ -11,6 +11,7 @@
  * and an open question. {@link io.tidemark.chaos.numbered.twins.Accounting} asks about each write that was not compared.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.chaos.numbered.twins;
 
 import org.jspecify.annotations.NullMarked;

@@ -11,6 +11,7 @@
  * <p>No name of a table or a field plays a part, except those of the headers for traces and exceptions. Immutable, or used by one thread.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.chaos.replay.comparison;
 
 import org.jspecify.annotations.NullMarked;

@@ -10,6 +10,7 @@
  * <p>Used by one thread.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.chaos.replay.loop;
 
 import org.jspecify.annotations.NullMarked;

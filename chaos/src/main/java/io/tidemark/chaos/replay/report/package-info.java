@@ -5,6 +5,7 @@
  * file, of which the closing table, the text file, the page and the Markdown are views.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.chaos.replay.report;
 
 import org.jspecify.annotations.NullMarked;
