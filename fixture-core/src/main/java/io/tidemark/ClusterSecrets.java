@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class ClusterSecrets {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterSecrets.class);

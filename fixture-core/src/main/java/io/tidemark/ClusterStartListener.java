@@ -17,6 +17,7 @@ import org.slf4j.LoggerFactory;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public interface ClusterStartListener {
     /** A system property that is set during such a run, whose own settings need not be system properties. */

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class DivertedAddress implements AutoCloseable {
     private final Cluster cluster;

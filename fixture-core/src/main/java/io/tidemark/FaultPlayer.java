@@ -13,6 +13,7 @@ import io.tidemark.broker.types.ApiStatus;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public interface FaultPlayer extends ClusterService {
     /** Returns false if it injects no more faults, so that a reset removes it. */

@@ -25,6 +25,7 @@ import java.util.function.Consumer;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class FaultSet implements AutoCloseable {
     private static final Duration HEAL_TIMEOUT = Duration.ofSeconds(60);

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class RunningTests {
     private static final ThreadLocal<@Nullable Consumer<Cluster>> ON_CLOSE = new ThreadLocal<>();

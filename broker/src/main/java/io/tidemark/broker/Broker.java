@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  *                     \------kill, or a fault-------/
  * </pre>
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class Broker {
     private static final NodeLog LOG = NodeLog.of(Broker.class);
 

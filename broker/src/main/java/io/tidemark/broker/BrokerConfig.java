@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param unknownNames property names that are not Kafka's, sorted
  * @param values all values, by the names in {@link BrokerConfigs}
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public record BrokerConfig(
         int nodeId,
         boolean isBroker,

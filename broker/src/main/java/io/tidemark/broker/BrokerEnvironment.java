@@ -14,6 +14,7 @@ import java.util.function.Consumer;
  * The four doors of a node (clock, loop, network, disk) and the seed of its randomness. {@link SystemEnvironment} is
  * the real implementation.
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public interface BrokerEnvironment {
     Clock clock();
 

@@ -41,6 +41,7 @@ import java.util.stream.Collectors;
  * <p>Prints one line when the node or cluster is ready, and shuts down cleanly on SIGTERM or SIGINT. Exit codes: 0 if a
  * node has stopped without a fault, 1 after a failure, 2 for an invalid configuration or command line.
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class Main {
     private static final NodeLog LOG = NodeLog.of(Main.class);
     private static final int FAILED = 1;

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param partitions every replica that the node hosts
  * @param controllerEpoch the epoch in which the node considers itself the active controller, else -1
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public record NodeSnapshot(
         int nodeId, MetadataImage metadata, Map<TopicPartition, ReplicaSnapshot> partitions, int controllerEpoch) {
     /** Creates the snapshot of a node that is not the active controller. */

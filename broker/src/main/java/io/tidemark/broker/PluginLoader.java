@@ -14,6 +14,7 @@ import java.util.Map;
  * <p>The methods take the name of the class and the properties of the node. They throw
  * {@link io.tidemark.broker.config.InvalidConfigException} if the class cannot be loaded or configured.
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public interface PluginLoader extends AutoCloseable {
     Policies.Policy<Policies.NewTopic> topicPolicy(String className, Map<String, String> properties);
 

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
  * @param clock the clock of every node in this environment
  * @param seed the seed for the nodes' randomness
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public record SystemEnvironment(SystemClock clock, long seed) implements BrokerEnvironment {
     @Override
     public NodeHost newHost(String threadName, HostLimits limits, Consumer<Throwable> onFault) {

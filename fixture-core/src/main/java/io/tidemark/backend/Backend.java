@@ -13,6 +13,7 @@ import java.util.Set;
  * node.start().get();
  * }</pre>
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public interface Backend {
     /** Returns the name for error messages, for example {@code in-process}. */
     String name();

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * node.kill();
  * }</pre>
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public interface BackendNode {
     /**
      * Starts the node. The result completes when the node accepts connections and, if it is a broker, is registered,

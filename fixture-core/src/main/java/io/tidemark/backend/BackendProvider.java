@@ -18,6 +18,7 @@ import java.util.ServiceLoader;
  * }
  * }</pre>
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public interface BackendProvider {
     /** Returns the name of the backend, as in the system property {@code tidemark.backend}. */
     String id();

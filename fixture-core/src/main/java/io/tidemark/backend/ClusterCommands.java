@@ -20,6 +20,7 @@ import java.util.function.Consumer;
  * commands.end("network split", new ReleaseLinks(7));
  * }</pre>
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class ClusterCommands {
     private static final int EVERY_NODE = -1;
 

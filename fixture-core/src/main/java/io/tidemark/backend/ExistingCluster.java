@@ -18,6 +18,7 @@ import java.util.TreeMap;
  * @param voterIds the ids of the controllers that are voters of the metadata quorum
  * @param clientConfig the settings that Kafka's clients need to connect, besides the address
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public record ExistingCluster(
         String clusterId,
         SortedMap<Integer, String> brokers,

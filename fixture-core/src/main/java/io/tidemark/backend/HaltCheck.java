@@ -10,6 +10,7 @@ package io.tidemark.backend;
  * }</pre>
  */
 @FunctionalInterface
+@org.jetbrains.annotations.ApiStatus.Internal
 public interface HaltCheck {
     /** Throws a {@code ClusterException} with the node's reason, unless a disk fault of the test explains the halt. */
     void requireNoHalt();

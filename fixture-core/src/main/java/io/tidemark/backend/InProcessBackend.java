@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * node.start().get();
  * }</pre>
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class InProcessBackend implements Backend {
     private static final Set<Capability> CAPABILITIES = Collections.unmodifiableSet(EnumSet.allOf(Capability.class));
 

@@ -20,6 +20,7 @@ import java.util.TreeMap;
  * MetadataReport report = new MetadataReports().of(image);
  * }</pre>
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class MetadataReports {
     private volatile Converted last = new Converted(MetadataImage.EMPTY, MetadataReport.EMPTY);
 

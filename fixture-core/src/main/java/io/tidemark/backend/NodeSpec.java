@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
  * @param properties the complete configuration by Kafka's names, including addresses and folders
  * @param seed the seed for the node's random choices
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public record NodeSpec(int nodeId, SortedMap<String, String> properties, long seed) {
     private static final String SEPARATOR = "://";
 

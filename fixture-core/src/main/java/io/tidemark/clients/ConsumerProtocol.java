@@ -16,6 +16,7 @@ import java.util.Set;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class ConsumerProtocol {
     public static final String SETTING = "group.protocol";

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class LocalClients {
     private final Set<Supplier<SendBuffer>> producers = ConcurrentHashMap.newKeySet();

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public interface PartReader extends AutoCloseable {
     /** @param bytes the key or the value of the record */

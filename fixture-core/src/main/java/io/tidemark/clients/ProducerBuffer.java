@@ -17,6 +17,7 @@ import org.apache.kafka.clients.producer.Producer;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class ProducerBuffer implements Supplier<SendBuffer> {
     private final Producer<?, ?> producer;

@@ -24,6 +24,7 @@ import org.apache.kafka.common.utils.Bytes;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class SerdeTypes {
     private static final Map<Class<?>, Supplier<Serde<?>>> SERDES = serdes();

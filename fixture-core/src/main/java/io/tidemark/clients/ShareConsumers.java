@@ -25,6 +25,7 @@ import org.apache.kafka.common.serialization.Deserializer;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class ShareConsumers {
     private static final String TYPE = "org.apache.kafka.clients.consumer.KafkaShareConsumer";

@@ -27,6 +27,7 @@ import org.apache.kafka.common.security.oauthbearer.OAuthBearerTokenCallback;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class UnsecuredTokens implements AuthenticateCallbackHandler {
     private static final String HANDLER = "sasl.login.callback.handler.class";

@@ -6,6 +6,7 @@
  * has the data that it needs to apply the fault. All types are thread-safe.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.control;
 
 import org.jspecify.annotations.NullMarked;

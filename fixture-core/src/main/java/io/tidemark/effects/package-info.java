@@ -30,6 +30,7 @@
  * <p>A judgement runs in the thread of the test. An {@link io.tidemark.effects.Application} is also asked by other threads.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.effects;
 
 import org.jspecify.annotations.NullMarked;

@@ -11,6 +11,7 @@
  * several machines share, where one machine may not see the locks of another.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.files;
 
 import org.jspecify.annotations.NullMarked;

@@ -4,6 +4,7 @@
  * <p>All types are thread-safe.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.forks;
 
 import org.jspecify.annotations.NullMarked;

@@ -5,6 +5,7 @@
  * the style sheet, which has a light and a dark value for each. A table is built by one thread; the rest has no state.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.html;
 
 import org.jspecify.annotations.NullMarked;

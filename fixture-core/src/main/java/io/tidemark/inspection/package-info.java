@@ -18,6 +18,7 @@
  * are read from the files.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.inspection;
 
 import org.jspecify.annotations.NullMarked;

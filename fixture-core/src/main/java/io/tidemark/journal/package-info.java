@@ -7,6 +7,7 @@
  * cluster causes no work. {@link io.tidemark.journal.ClusterJournal} is thread-safe; the other types are immutable.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.journal;
 
 import org.jspecify.annotations.NullMarked;

@@ -6,6 +6,7 @@
  * thread.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.json;
 
 import org.jspecify.annotations.NullMarked;

@@ -5,6 +5,7 @@
  * <p>{@link io.tidemark.layout.DeclaredLayout} has the result. All types are immutable.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.layout;
 
 import org.jspecify.annotations.NullMarked;

@@ -59,6 +59,7 @@
  * shut down cleanly.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.lifecycle;
 
 import org.jspecify.annotations.NullMarked;

@@ -10,6 +10,7 @@
  * All classes are thread-safe.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.logged;
 
 import org.jspecify.annotations.NullMarked;

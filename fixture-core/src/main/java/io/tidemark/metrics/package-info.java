@@ -12,6 +12,7 @@
  * Kafka, the same metrics are read by JMX, so one script ({@code AnyMetrics}) tests on both that each of them changes.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.metrics;
 
 import org.jspecify.annotations.NullMarked;

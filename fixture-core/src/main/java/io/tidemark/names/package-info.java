@@ -4,6 +4,7 @@
  * <p>All types are immutable.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.names;
 
 import org.jspecify.annotations.NullMarked;

@@ -8,6 +8,7 @@
  * <p>Each of these classes is used by the thread of its observer, and after that has ended by the thread of the test.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.nearmiss;
 
 import org.jspecify.annotations.NullMarked;

@@ -9,6 +9,7 @@
  * the reason, if a node halts and no disk fault of the test explains that ({@code HaltCheck}).
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.node;
 
 import org.jspecify.annotations.NullMarked;

@@ -20,6 +20,7 @@
  * plugin for applications cannot break the cluster.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.plugins;
 
 import org.jspecify.annotations.NullMarked;

@@ -5,6 +5,7 @@
  * <p>Thread rule: each port has threads of its own, which have ended when it is closed. All public types are thread-safe.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.ports;
 
 import org.jspecify.annotations.NullMarked;

@@ -7,6 +7,7 @@
  * <p>Nothing here runs before a test asks. Thread rule: any thread, each call with its own objects.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.quiet;
 
 import org.jspecify.annotations.NullMarked;

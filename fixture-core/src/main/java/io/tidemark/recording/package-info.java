@@ -16,6 +16,7 @@
  * from the cut logs.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.recording;
 
 import org.jspecify.annotations.NullMarked;

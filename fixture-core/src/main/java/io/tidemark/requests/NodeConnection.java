@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class NodeConnection implements Closeable {
     /** Larger than any answer. Bytes of another protocol would be read as a larger size. */

@@ -35,6 +35,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class RequestFaultRegistry {
     private static final String REFUSAL = "refusal of connections";

@@ -25,6 +25,7 @@ import org.slf4j.LoggerFactory;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public record StallHints(Supplier<List<PartitionState>> partitions, BiConsumer<String, String> warnings) {
     /** Checks a stall of all partitions. */

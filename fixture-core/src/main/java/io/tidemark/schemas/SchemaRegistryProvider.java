@@ -16,6 +16,7 @@ import java.util.ServiceLoader;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public interface SchemaRegistryProvider {
     /** The name of the registry's class, to recognize a parameter without loading the module. */

@@ -9,6 +9,7 @@
  * All classes are thread-safe.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.secrets;
 
 import org.jspecify.annotations.NullMarked;

@@ -29,6 +29,7 @@ import java.util.regex.Pattern;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class CertificateAuthority {
     private static final byte[] ECDSA_WITH_SHA_256 = Der.sequence(Der.id("1.2.840.10045.4.3.2"));

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class ClusterSecurity implements AutoCloseable {
     private static final String MODULES = "org.apache.kafka.common.security.";

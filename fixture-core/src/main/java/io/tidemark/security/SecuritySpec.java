@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public record SecuritySpec(Security security, Map<String, String> users) {
     /** The user of clients if a test declares none. */

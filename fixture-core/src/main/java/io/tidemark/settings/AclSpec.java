@@ -24,6 +24,7 @@ import java.util.List;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public record AclSpec(
         String user, Permission permission, List<AclOperation> operations, ResourceType type, String name) {

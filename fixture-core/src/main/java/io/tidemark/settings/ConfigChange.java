@@ -24,6 +24,7 @@ import org.slf4j.LoggerFactory;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class ConfigChange {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigChange.class);

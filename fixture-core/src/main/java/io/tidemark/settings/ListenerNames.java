@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class ListenerNames {
     /** The listener for clients without security, and for the other brokers unless these have one of their own. */

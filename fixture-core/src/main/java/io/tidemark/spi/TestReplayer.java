@@ -25,6 +25,7 @@ import javax.sql.DataSource;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public interface TestReplayer extends AutoCloseable {
     /** Begins to record. It fails for nothing but an error of the JVM: the reason why a test is not replayed comes later. */

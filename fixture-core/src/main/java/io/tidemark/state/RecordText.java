@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class RecordText {
     private static final int FIRST_BYTE = Character.MIN_LOW_SURROGATE;

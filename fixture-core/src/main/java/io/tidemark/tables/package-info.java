@@ -7,6 +7,7 @@
  * {@code chaos} writes rows back. It needs exact values and definitions from one snapshot, and has its own queries for them.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.tables;
 
 import org.jspecify.annotations.NullMarked;

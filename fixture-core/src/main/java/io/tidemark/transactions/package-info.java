@@ -3,6 +3,7 @@
  * {@link io.tidemark.transactions.TransactionRequests} finds the coordinator or the leader and retries.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.transactions;
 
 import org.jspecify.annotations.NullMarked;

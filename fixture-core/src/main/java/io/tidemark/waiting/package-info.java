@@ -8,6 +8,7 @@
  * <p>Conditions are checked in the calling thread.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.waiting;
 
 import org.jspecify.annotations.NullMarked;

@@ -37,6 +37,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class Replays implements AfterTestExecutionCallback {
     private static final String PROPERTY = "tidemark.replay";

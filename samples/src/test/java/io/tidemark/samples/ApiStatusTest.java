@@ -9,6 +9,7 @@ import com.sun.source.tree.ModifiersTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.JavacTask;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -58,6 +59,8 @@ class ApiStatusTest {
             RequestRule -> requests.RequestFaultRegistry
             TierState -> broker.types.TierSnapshot
             """;
+
+    private static final String MARK_FOR_IDES = "@org.jetbrains.annotations.ApiStatus.Internal";
 
     /** The API as {@code docs/versions.md} lists it: packages and single types. */
     private static final List<String> LISTED = new ArrayList<>();
@@ -118,6 +121,34 @@ class ApiStatusTest {
                                 != TYPES.get(name).text().contains("\n * @hidden")))
                 .as("types that have only one of @ApiStatus.Internal and the Javadoc tag @hidden")
                 .isEmpty();
+    }
+
+    /** An IDE applies the mark of a package to all its types, so a package with API marks single types instead. */
+    @Test
+    void exactlyTheInternalPackagesAndTypesAreMarkedForIdes() throws IOException {
+        Map<Path, Boolean> needsMark = new TreeMap<>();
+        for (Path root : publishedSources()) {
+            for (Path folder : packagesIn(root)) {
+                String name = root.relativize(folder).toString().replace(File.separatorChar, '.');
+                boolean hasApi = LISTED.stream().anyMatch(listed -> listed.replaceFirst("\\.[A-Z]\\w*$", "")
+                        .equals(name));
+                needsMark.put(folder.resolve("package-info.java"), !hasApi);
+                for (Path file : hasApi ? sourcesOf(folder) : List.<Path>of()) {
+                    ApiType type =
+                            TYPES.get(name + "." + file.getFileName().toString().replace(".java", ""));
+                    needsMark.putIfAbsent(file, type == null ? hasLine(file, "public ") : type.isInternal());
+                }
+            }
+        }
+        List<String> wrong = new ArrayList<>();
+        for (Map.Entry<Path, Boolean> file : needsMark.entrySet()) {
+            if (hasLine(file.getKey(), MARK_FOR_IDES) != file.getValue()) {
+                wrong.add(file.getKey() + (file.getValue() ? " needs it" : " must not have it"));
+            }
+        }
+
+        assertThat(needsMark).containsValues(true, false);
+        assertThat(wrong).as("the line %s", MARK_FOR_IDES).isEmpty();
     }
 
     @Test
@@ -190,6 +221,29 @@ class ApiStatusTest {
         return isInInterface
                 ? !flags.contains(Modifier.PRIVATE)
                 : flags.contains(Modifier.PUBLIC) || flags.contains(Modifier.PROTECTED);
+    }
+
+    private static List<Path> publishedSources() throws IOException {
+        List<Path> roots = new ArrayList<>();
+        for (String module : all("<module>(.+)</module>", Files.readString(DocsTest.ROOT.resolve("pom.xml")))) {
+            if (Files.readString(DocsTest.ROOT.resolve(module + "/pom.xml")).contains("<release.skip>false")) {
+                roots.add(DocsTest.ROOT.resolve(module + "/src/main/java"));
+            }
+        }
+        return roots.stream().filter(Files::isDirectory).toList();
+    }
+
+    private static List<Path> packagesIn(Path root) throws IOException {
+        try (Stream<Path> files = Files.walk(root)) {
+            return files.filter(file -> file.toString().endsWith(".java"))
+                    .map(Path::getParent)
+                    .distinct()
+                    .toList();
+        }
+    }
+
+    private static boolean hasLine(Path file, String start) throws IOException {
+        return Files.exists(file) && Files.readString(file).contains("\n" + start);
     }
 
     /** Returns the source files of a package or of a single type; none if the module does not have it. */

@@ -16,6 +16,7 @@ import java.util.Locale;
  * @param operation the operation
  * @param permission ALLOW or DENY
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public record Acl(
         ResourceType type,
         String name,

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param operation the operation, or ANY
  * @param permission the permission, or ANY
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public record AclFilter(
         ResourceType type,
         @Nullable String name,

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** All ACLs of a cluster, indexed by the names of their resources. Immutable. */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class AclSet {
     public static final AclSet EMPTY = of(List.of());
 

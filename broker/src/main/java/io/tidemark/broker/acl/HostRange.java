@@ -4,6 +4,7 @@ import io.netty.util.NetUtil;
 import org.jspecify.annotations.Nullable;
 
 /** Ranges of addresses in CIDR notation, such as {@code 10.0.0.0/8} and {@code fd00::/8} (KIP-1276). */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class HostRange {
     private static final char SEPARATOR = '/';
 

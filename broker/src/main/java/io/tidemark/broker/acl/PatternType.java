@@ -1,6 +1,7 @@
 package io.tidemark.broker.acl;
 
 /** How the resource name of an ACL or filter is compared, with Kafka's codes (KIP-290). */
+@org.jetbrains.annotations.ApiStatus.Internal
 public enum PatternType {
     UNKNOWN,
     /** In filters only: ACLs of every pattern type. */

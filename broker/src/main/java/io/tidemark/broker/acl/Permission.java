@@ -1,6 +1,7 @@
 package io.tidemark.broker.acl;
 
 /** Whether an ACL allows or denies, with Kafka's codes. */
+@org.jetbrains.annotations.ApiStatus.Internal
 public enum Permission {
     UNKNOWN,
     /** In filters only: both. */

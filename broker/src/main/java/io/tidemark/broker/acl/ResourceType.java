@@ -3,6 +3,7 @@ package io.tidemark.broker.acl;
 import io.tidemark.broker.protocol.ErrorCode;
 
 /** The type of a resource that ACLs protect, with Kafka's codes. */
+@org.jetbrains.annotations.ApiStatus.Internal
 public enum ResourceType {
     UNKNOWN(0, ErrorCode.CLUSTER_AUTHORIZATION_FAILED),
     /** In filters only: any type. */

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * resource, the principal, the host and the operation, any DENY wins, then any ALLOW. Without a match, the operation is
  * denied, unless the resource has no ACL at all and {@code allow.everyone.if.no.acl.found} is true.
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class StandardAuthorizer {
     /** The name of Kafka's class, by which {@code authorizer.class.name} selects this authorizer. */
     public static final String CLASS_NAME = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";

@@ -6,6 +6,7 @@ package io.tidemark.broker.acl;
  * @param isAllowed whether the client may carry it out
  * @param reason the reason, for example {@code no ACL allows it}
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public record Verdict(boolean isAllowed, String reason) {
     static final Verdict SUPER_USER = new Verdict(true, "the client is a super user");
     static final Verdict NOT_ALLOWED = new Verdict(false, "no ACL allows it");

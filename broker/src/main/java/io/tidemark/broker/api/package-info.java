@@ -27,6 +27,7 @@
  * </ul>
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.api;
 
 import org.jspecify.annotations.NullMarked;

@@ -11,6 +11,7 @@
  * <p>Pure: no I/O, threads, locks, clock or randomness. Everything here is immutable and safe from any thread.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.config;
 
 import org.jspecify.annotations.NullMarked;

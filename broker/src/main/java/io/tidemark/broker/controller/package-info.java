@@ -8,6 +8,7 @@
  * randomness. Thread rule: one loop.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.controller;
 
 import org.jspecify.annotations.NullMarked;

@@ -23,6 +23,7 @@
  * </ul>
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.coordinator;
 
 import org.jspecify.annotations.NullMarked;

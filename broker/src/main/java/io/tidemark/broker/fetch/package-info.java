@@ -10,6 +10,7 @@
  * order, so that no partition starves. Thread rule: everything runs on the node's loop; the time is a parameter.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.fetch;
 
 import org.jspecify.annotations.NullMarked;

@@ -11,6 +11,7 @@
  * answers to send. Thread rule: a shard is used by one loop only.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.group;
 
 import org.jspecify.annotations.NullMarked;

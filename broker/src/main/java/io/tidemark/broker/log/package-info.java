@@ -13,6 +13,7 @@
  * out to run beside the loop, and {@code abandon} for a node whose loop has stopped.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.log;
 
 import org.jspecify.annotations.NullMarked;

@@ -6,6 +6,7 @@
  * thread that builds it.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.metadata;
 
 import org.jspecify.annotations.NullMarked;

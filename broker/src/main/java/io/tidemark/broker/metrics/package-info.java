@@ -8,6 +8,7 @@
  * the metrics are read. Pure: no I/O, threads, locks, clock or randomness. For one thread.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.metrics;
 
 import org.jspecify.annotations.NullMarked;

@@ -11,6 +11,7 @@
  * {@link io.tidemark.broker.transport.NodeHost} and {@link io.tidemark.broker.time.Loop} that any thread may call.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.network;
 
 import org.jspecify.annotations.NullMarked;

@@ -14,6 +14,7 @@
  * monotonic clock. Thread rule: an instance is used by one loop only.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.partition;
 
 import org.jspecify.annotations.NullMarked;

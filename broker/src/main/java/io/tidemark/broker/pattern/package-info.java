@@ -3,6 +3,7 @@
  * are immutable and safe from any thread.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.pattern;
 
 import org.jspecify.annotations.NullMarked;

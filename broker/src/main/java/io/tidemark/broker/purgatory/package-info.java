@@ -7,6 +7,7 @@
  * and timer. An event checks only the operations under its key. Thread rule: everything runs on the node's loop.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.purgatory;
 
 import org.jspecify.annotations.NullMarked;

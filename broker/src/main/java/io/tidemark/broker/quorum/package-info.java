@@ -34,6 +34,7 @@
  * directory id, which is therefore forced to disk before its first vote.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.quorum;
 
 import org.jspecify.annotations.NullMarked;

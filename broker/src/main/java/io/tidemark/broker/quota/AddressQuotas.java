@@ -12,6 +12,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The rates at which IP addresses may open connections (KIP-612). Immutable. */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class AddressQuotas {
     /** The type of an entity that is an IP address. */
     public static final String IP = "ip";

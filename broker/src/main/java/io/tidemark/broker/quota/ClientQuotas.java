@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The quotas of users and clients. The most specific quota applies: one for a user and a client id before one for the
  * user, and one for a user before one for a client id. Immutable.
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class ClientQuotas {
     /** The type of an entity that is a user. */
     public static final String USER = "user";

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** How fast new connections have arrived, from each address and on each listener (KIP-612). For one thread. */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class ConnectionUsage {
     private static final int MANY = 1000;
 

@@ -2,6 +2,7 @@ package io.tidemark.broker.quota;
 
 /** The number of partitions that a client may still create and delete (KIP-599). */
 @FunctionalInterface
+@org.jetbrains.annotations.ApiStatus.Internal
 public interface MutationQuota {
     MutationQuota UNLIMITED = partitions -> true;
 

@@ -6,6 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What clients have used of their quotas for changes of topics. For one thread. */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class MutationUsage {
     private static final int MANY = 1000;
 

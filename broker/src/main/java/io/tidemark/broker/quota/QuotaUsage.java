@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** The recent usage of the quotas of clients on this broker. For one thread. */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class QuotaUsage {
     /** Up to this number, rates that are not needed any more are kept. */
     private static final int MANY = 1000;

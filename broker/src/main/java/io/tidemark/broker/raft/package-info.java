@@ -8,6 +8,7 @@
  * majority fetches from it. Pure: no I/O, threads, locks or clock; randomness is seeded. Thread rule: one loop.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.raft;
 
 import org.jspecify.annotations.NullMarked;

@@ -15,6 +15,7 @@
  * <p>Thread rule: a batch belongs to the owner of its buffer, a validator to its log. Codecs have no state.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.record;
 
 import org.jspecify.annotations.NullMarked;

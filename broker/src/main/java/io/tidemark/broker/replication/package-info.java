@@ -9,6 +9,7 @@
  * after the task of the loop in which it has changed. Thread rule: everything runs on the node's loop.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.replication;
 
 import org.jspecify.annotations.NullMarked;

@@ -7,6 +7,7 @@
  * locks, clock or randomness. Thread rule: one thread, except {@link io.tidemark.broker.telemetry.TelemetryReceiver}.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.telemetry;
 
 import org.jspecify.annotations.NullMarked;

@@ -29,6 +29,7 @@
  * coordinator.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.transaction;
 
 import org.jspecify.annotations.NullMarked;

@@ -10,6 +10,7 @@
  * <p>Thread rule: on the node's loop only.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.verification;
 
 import org.jspecify.annotations.NullMarked;

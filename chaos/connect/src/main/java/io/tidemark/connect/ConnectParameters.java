@@ -18,6 +18,7 @@ import io.tidemark.spi.ParameterProvider;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class ConnectParameters implements ParameterProvider {
     @Override

@@ -9,6 +9,7 @@
  * </ul>
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.chaos.frameworks;
 
 import org.jspecify.annotations.NullMarked;

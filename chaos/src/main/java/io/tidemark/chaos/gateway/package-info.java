@@ -14,6 +14,7 @@
  * test's thread.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.chaos.gateway;
 
 import org.jspecify.annotations.NullMarked;

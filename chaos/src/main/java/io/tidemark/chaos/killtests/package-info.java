@@ -4,6 +4,7 @@
  * {@link io.tidemark.chaos.killtests.SameRecords} compares counts. Used by the test's thread, unless a class says otherwise.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.chaos.killtests;
 
 import org.jspecify.annotations.NullMarked;

@@ -22,6 +22,7 @@ import java.util.Set;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public record FaultText(boolean isMaybe, List<String> words) {
     private static final String MAYBE = "maybe";

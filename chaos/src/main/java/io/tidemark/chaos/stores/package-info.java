@@ -24,6 +24,7 @@
  * ({@link UnsavedObjects}). A table that cannot be read at a checkpoint is not brought back to it.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.chaos.stores;
 
 import io.tidemark.chaos.judge.restore.SavedStores;

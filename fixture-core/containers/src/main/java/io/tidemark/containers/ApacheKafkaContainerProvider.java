@@ -14,6 +14,7 @@ import io.tidemark.broker.types.ApiStatus;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class ApacheKafkaContainerProvider implements BackendProvider {
     @Override

@@ -16,6 +16,7 @@ import org.testcontainers.containers.GenericContainer;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class ContainerBackendProvider implements BackendProvider {
     @Override

@@ -19,6 +19,7 @@ import java.util.List;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class DeclaredRegistry implements SchemaRegistryProvider {
     @Override

@@ -16,6 +16,7 @@
  * the network, and commands that need the inside of a node are refused.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.backend.apache;
 
 import org.jspecify.annotations.NullMarked;

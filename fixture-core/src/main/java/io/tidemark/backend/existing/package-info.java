@@ -17,6 +17,7 @@
  * code with which nodes do so.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.backend.existing;
 
 import org.jspecify.annotations.NullMarked;

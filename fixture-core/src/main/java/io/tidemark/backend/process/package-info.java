@@ -26,6 +26,7 @@
  * </ul>
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.backend.process;
 
 import org.jspecify.annotations.NullMarked;

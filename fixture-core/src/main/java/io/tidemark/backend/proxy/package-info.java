@@ -16,6 +16,7 @@
  * a thread for each node, and one more hop.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.backend.proxy;
 
 import org.jspecify.annotations.NullMarked;

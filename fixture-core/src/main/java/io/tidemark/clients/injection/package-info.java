@@ -3,6 +3,7 @@
  * {@link io.tidemark.clients.injection.ClientParameters} is found as a service.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.clients.injection;
 
 import org.jspecify.annotations.NullMarked;

@@ -7,6 +7,7 @@
  * <p>Thread-safe: the threads of all clients read the clock while the test's thread advances it.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.clients.time;
 
 import org.jspecify.annotations.NullMarked;

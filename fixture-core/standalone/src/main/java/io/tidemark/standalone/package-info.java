@@ -5,6 +5,7 @@
  * fault arrives as the text that the package of schedules reads, so a new type of fault needs no code here.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.standalone;
 
 import org.jspecify.annotations.NullMarked;

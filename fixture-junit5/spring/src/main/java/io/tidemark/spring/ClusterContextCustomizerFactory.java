@@ -26,6 +26,7 @@ import org.springframework.test.context.TestContextAnnotationUtils;
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class ClusterContextCustomizerFactory implements ContextCustomizerFactory {
     @Override

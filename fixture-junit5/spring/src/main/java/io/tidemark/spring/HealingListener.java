@@ -23,6 +23,7 @@ import org.springframework.test.context.TestExecutionListener;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class HealingListener implements TestExecutionListener, Ordered {
     /**

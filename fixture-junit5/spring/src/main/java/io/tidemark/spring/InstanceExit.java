@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class InstanceExit {
     private static final ThreadLocal<InstanceExit> OF_THREAD = new InheritableThreadLocal<>();

@@ -26,6 +26,7 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class SpringClusterOwner implements ClusterOwner {
     @Override

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class SpringReplays implements TestReplays.Framework {
     @Override

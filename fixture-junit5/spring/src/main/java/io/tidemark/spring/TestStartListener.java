@@ -20,6 +20,7 @@ import org.springframework.test.context.TestExecutionListener;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class TestStartListener implements TestExecutionListener, Ordered {
     private static final String BEGUN = TestStartListener.class.getName();

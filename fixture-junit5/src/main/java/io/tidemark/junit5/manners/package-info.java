@@ -8,6 +8,7 @@
  * <p>A user has only some runners, so a class here links to one of them at most. Thread-safe.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.junit5.manners;
 
 import org.jspecify.annotations.NullMarked;

@@ -29,6 +29,7 @@
  * between two requests.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.junit5.nested;
 
 import org.jspecify.annotations.NullMarked;

@@ -8,6 +8,7 @@
  * <p>The objects belong to one test and are used by its thread.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.junit5.repeat;
 
 import org.jspecify.annotations.NullMarked;

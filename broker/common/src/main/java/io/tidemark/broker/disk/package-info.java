@@ -9,6 +9,7 @@
  * not used from both at the same time, except for positional reads and {@code force}, which are safe from any thread.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.disk;
 
 import org.jspecify.annotations.NullMarked;

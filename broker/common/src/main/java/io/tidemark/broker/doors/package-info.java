@@ -5,6 +5,7 @@
  * <p>Thread rule: each door states its own.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.doors;
 
 import org.jspecify.annotations.NullMarked;

@@ -8,6 +8,7 @@
  * thread.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.journal;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,7 @@
 package io.tidemark.broker.protocol;
 
 /** A generated message: a request, a response, a header, or a record of one of Kafka's internal logs. */
+@org.jetbrains.annotations.ApiStatus.Internal
 public interface ApiMessage {
     /**
      * Returns the API key of a request or response, the type id of a metadata or coordinator record, or -1 for other

@@ -7,6 +7,7 @@ import java.nio.channels.WritableByteChannel;
 import org.jspecify.annotations.Nullable;
 
 /** Records in memory: a view of a buffer with another owner. Two are equal if their bytes are equal. */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class BufferRecords implements Records {
     public static final BufferRecords EMPTY = new BufferRecords(Unpooled.EMPTY_BUFFER);
 

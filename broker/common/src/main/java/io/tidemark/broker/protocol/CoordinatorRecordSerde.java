@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *         bytes  the key, version 0           bytes  the value
  * </pre>
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class CoordinatorRecordSerde {
     private static final short KEY_VERSION = 0;
 

@@ -16,6 +16,7 @@ import io.tidemark.broker.types.Uuid;
  *
  * @see ApiMessage#visitEntities
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public interface EntityVisitor {
     /**
      * Called for each topic, also for those that a fetch removes from its session.

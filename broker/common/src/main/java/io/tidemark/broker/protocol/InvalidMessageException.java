@@ -1,6 +1,7 @@
 package io.tidemark.broker.protocol;
 
 /** Thrown when bytes are not a valid message, or when a message cannot be written in a version. */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class InvalidMessageException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -3,6 +3,7 @@ package io.tidemark.broker.protocol;
 import java.util.List;
 
 /** The two kinds of listeners, which serve different APIs. */
+@org.jetbrains.annotations.ApiStatus.Internal
 public enum ListenerType {
     /** Serves clients and other brokers. */
     BROKER,

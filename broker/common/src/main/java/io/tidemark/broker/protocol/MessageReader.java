@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * length is checked against the remaining bytes before memory is allocated. As in Kafka, any negative length means
  * null.
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class MessageReader {
     /** The default value of a bytes field. */
     public static final byte[] EMPTY_BYTES = new byte[0];

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Exactly one of {@link #toFrame}, {@link #toByteArray} and {@link #toByteBuf} must be called at the end. It takes
  * the buffer from the writer.
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class MessageWriter {
     /** What is kept of each end of an error message that is too long for the protocol. */
     private static final int KEPT_CHARS = 1_000;

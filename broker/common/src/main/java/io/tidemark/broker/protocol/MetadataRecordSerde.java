@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * bytes    the record
  * </pre>
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class MetadataRecordSerde {
     private static final int FRAME_VERSION = 1;
 

@@ -10,6 +10,7 @@ import java.util.List;
  *
  * @param parts the parts in order, without the four length bytes, which the network door writes
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public record OutboundFrame(List<Part> parts) {
     public OutboundFrame {
         parts = List.copyOf(parts);

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 
 /** Record batches in a message: bytes in memory, or a part of a segment file. */
+@org.jetbrains.annotations.ApiStatus.Internal
 public interface Records {
     int sizeInBytes();
 

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Encodes and decodes request frames. A frame has a header, whose version depends on the API and its version, and the
  * request's body.
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class RequestFrames {
     private static final int MAX_ELEMENTS = 1_000_000;
 

@@ -6,6 +6,7 @@ import io.tidemark.broker.protocol.message.ResponseHeader;
  * Encodes and decodes response frames. A frame has a header, whose version depends on the API and its version, and the
  * response's body.
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class ResponseFrames {
     private ResponseFrames() {}
 

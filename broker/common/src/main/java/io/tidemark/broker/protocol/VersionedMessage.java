@@ -6,4 +6,5 @@ package io.tidemark.broker.protocol;
  * @param message the message
  * @param version one of its versions
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public record VersionedMessage(ApiMessage message, short version) {}

@@ -1,6 +1,7 @@
 package io.tidemark.broker.protocol;
 
 /** Maps signed numbers to unsigned ones and back, so that small negative numbers are short varints too: 0, -1, 1, -2. */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class ZigZag {
     private ZigZag() {}
 

@@ -2,6 +2,7 @@
  * Reads the text of files and settings as people save and type it. No state; safe from any thread.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.text;
 
 import org.jspecify.annotations.NullMarked;

@@ -6,6 +6,7 @@
  * <p>Thread rule: a {@code Clock} may be read from any thread; a {@code Loop} says at each method who may call it.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.time;
 
 import org.jspecify.annotations.NullMarked;

@@ -6,6 +6,7 @@
  * <p>Thread rule: all callbacks come on the owning node's loop, and all calls are made there.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.transport;
 
 import org.jspecify.annotations.NullMarked;

@@ -6,11 +6,13 @@ import java.lang.annotation.Target;
 
 /**
  * Says whom a public type is for. A nested type has the status of the type around it, and a type without a status is
- * internal. The status does not limit the promise that programs keep working.
+ * internal. A new member of an internal type may change in any release. Internal types, or their packages, also have
+ * JetBrains' {@code ApiStatus.Internal}, which IDEs know.
  *
  * <p>These annotations are not those of API Guardian, because an automatic module cannot require that library: javac
  * would warn in each module that requires Tidemark and not JUnit 5.
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class ApiStatus {
     private ApiStatus() {}
 

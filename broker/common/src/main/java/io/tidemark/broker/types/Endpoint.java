@@ -8,6 +8,7 @@ package io.tidemark.broker.types;
  * @param port the port, 1 to 65535; when binding, 0 for any free port
  * @param securityProtocol the protocol of its connections
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public record Endpoint(String listener, String host, int port, SecurityProtocol securityProtocol) {
     /** Returns the address of a plaintext listener whose name is unknown, for a client that has only the address. */
     public static Endpoint plaintext(String host, int port) {

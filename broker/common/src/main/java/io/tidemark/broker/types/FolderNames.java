@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param ignoresCase whether names that differ only in case are one folder, as on Windows and by default on macOS
  * @param reservesDevices whether a name must not begin with that of a device and a dot, as on Windows
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public record FolderNames(boolean ignoresCase, boolean reservesDevices) {
     public static final FolderNames UNLIMITED = new FolderNames(false, false);
 

@@ -1,6 +1,7 @@
 package io.tidemark.broker.types;
 
 /** The names of the topics that the brokers and controllers keep for themselves. */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class InternalTopics {
     /** Groups and their committed offsets. */
     public static final String CONSUMER_OFFSETS = "__consumer_offsets";

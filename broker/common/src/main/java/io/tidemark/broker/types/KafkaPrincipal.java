@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param isTokenAuthenticated whether the client has logged in with a delegation token (KIP-48). Principals that differ
  *     only in this are equal
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public record KafkaPrincipal(String type, String name, boolean isTokenAuthenticated) {
     /** The type of the principals of clients. */
     public static final String USER = "User";

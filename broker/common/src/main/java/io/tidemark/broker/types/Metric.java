@@ -15,6 +15,7 @@ import java.util.TreeMap;
  * @param tags its other properties in Kafka's order, for example the topic
  * @param values the values by attribute: {@link #VALUE} for a gauge, {@link #COUNT} and others for everything else
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public record Metric(
         String domain, String type, String name, Map<String, String> tags, SortedMap<String, Double> values) {
     /** The attribute with the current value of a gauge. */

@@ -21,6 +21,7 @@ import java.util.TreeMap;
  * @param followerLogEndOffsets on the leader, the log end offset of each follower, by broker id, or -1 before its first
  *     fetch; empty on a follower
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public record ReplicaSnapshot(
         TopicPartition topicPartition,
         Uuid topicId,

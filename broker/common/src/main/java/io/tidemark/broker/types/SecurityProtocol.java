@@ -1,6 +1,7 @@
 package io.tidemark.broker.types;
 
 /** Whether the connections to a listener are encrypted, and whether clients authenticate by SASL. */
+@org.jetbrains.annotations.ApiStatus.Internal
 public enum SecurityProtocol {
     PLAINTEXT(0),
     SSL(1),

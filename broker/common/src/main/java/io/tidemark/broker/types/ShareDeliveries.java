@@ -9,6 +9,7 @@ import java.util.List;
  * @param startOffset the first offset that is not final
  * @param inFlight the records from the start offset to the last one that was delivered, in the order of their offsets
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public record ShareDeliveries(TopicPartition partition, long startOffset, List<InFlight> inFlight) {
     public ShareDeliveries {
         inFlight = List.copyOf(inFlight);

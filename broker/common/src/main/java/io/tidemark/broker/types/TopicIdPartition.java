@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param topicId the topic's id
  * @param topicPartition the topic's name and the partition's number
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public record TopicIdPartition(Uuid topicId, TopicPartition topicPartition) {
     public String topic() {
         return topicPartition.topic();

@@ -38,6 +38,12 @@ class GeneratorTest {
     }
 
     @Test
+    void marksThePackageOfAFamilyAsInternal() {
+        assertThat(generated("io/tidemark/broker/protocol/message/package-info.java"))
+                .contains("@org.jetbrains.annotations.ApiStatus.Internal");
+    }
+
+    @Test
     void printsWhatEachVersionReadsAndWrites() {
         String source = generated("io/tidemark/broker/protocol/message/PingRequest.java");
 

@@ -7,6 +7,7 @@
  * documentation of its protocol and operations. Thread rule: everything runs on the node's loop.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.api.access;
 
 import org.jspecify.annotations.NullMarked;

@@ -5,6 +5,7 @@
  * keeps no state. Thread rule: everything runs on the node's loop.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.api.group;
 
 import org.jspecify.annotations.NullMarked;

@@ -6,6 +6,7 @@
  * everything runs on the node's loop.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.api.metadata;
 
 import org.jspecify.annotations.NullMarked;

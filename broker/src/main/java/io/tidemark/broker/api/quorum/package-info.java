@@ -5,6 +5,7 @@
  * <p>A command is answered after its records are committed. Thread rule: everything runs on the node's loop.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.api.quorum;
 
 import org.jspecify.annotations.NullMarked;

@@ -7,6 +7,7 @@
  * measured. Without quotas, requests go directly to their handlers. Thread rule: everything runs on the node's loop.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.api.quota;
 
 import org.jspecify.annotations.NullMarked;

@@ -7,6 +7,7 @@
  * the node's loop.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.api.records;
 
 import org.jspecify.annotations.NullMarked;

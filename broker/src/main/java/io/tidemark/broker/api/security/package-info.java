@@ -5,6 +5,7 @@
  * <p>Thread rule: everything runs on the node's loop.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.api.security;
 
 import org.jspecify.annotations.NullMarked;

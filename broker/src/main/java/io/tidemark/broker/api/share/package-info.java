@@ -8,6 +8,7 @@
  * <p>Thread rule: everything runs on the node's loop.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.api.share;
 
 import org.jspecify.annotations.NullMarked;

@@ -5,6 +5,7 @@
  * plugin that receives the metrics. Thread rule: everything runs on the node's loop.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.api.telemetry;
 
 import org.jspecify.annotations.NullMarked;

@@ -11,6 +11,7 @@
  * <p>Thread rule: everything runs on the node's loop.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.coordinator.runtime;
 
 import org.jspecify.annotations.NullMarked;

@@ -11,6 +11,7 @@
  * <p>This package does not know any type of group. Pure and for one loop only, like all packages of groups.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.group.assignment;
 
 import org.jspecify.annotations.NullMarked;

@@ -10,6 +10,7 @@
  * <p>Pure and for one loop only, like all packages of groups.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.group.classic;
 
 import org.jspecify.annotations.NullMarked;

@@ -9,6 +9,7 @@
  * <p>Pure and for one loop only, like all packages of groups.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.group.consumer;
 
 import org.jspecify.annotations.NullMarked;

@@ -30,6 +30,7 @@
  * moves.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.group.share;
 
 import org.jspecify.annotations.NullMarked;

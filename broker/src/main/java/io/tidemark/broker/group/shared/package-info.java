@@ -6,6 +6,7 @@
  * and not each other; {@code group} joins them. Pure and for one loop only, like all packages of groups.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.group.shared;
 
 import org.jspecify.annotations.NullMarked;

@@ -15,6 +15,7 @@
  * everything else happens on the loop.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.log.cleaner;
 
 import org.jspecify.annotations.NullMarked;

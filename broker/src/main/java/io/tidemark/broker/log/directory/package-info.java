@@ -13,6 +13,7 @@
  * read for a Fetch or ListOffsets request fails, the response is UNKNOWN_SERVER_ERROR and the directory stays online.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.log.directory;
 
 import org.jspecify.annotations.NullMarked;

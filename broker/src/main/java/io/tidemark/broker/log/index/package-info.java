@@ -7,6 +7,7 @@
  * size until its segment is closed, and is then truncated to its entries. Thread rule: use it on the node's loop.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.log.index;
 
 import org.jspecify.annotations.NullMarked;

@@ -7,6 +7,7 @@
  * <p>Thread rule: the node's loop only.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.log.producer;
 
 import org.jspecify.annotations.NullMarked;

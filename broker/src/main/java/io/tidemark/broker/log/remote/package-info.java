@@ -5,6 +5,7 @@
  * the node's loop, one call at a time. {@code RemoteSegments} is used on the loop only.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.log.remote;
 
 import org.jspecify.annotations.NullMarked;

@@ -7,6 +7,7 @@
  * <p>Thread rule: a snapshot is written and read by one thread at a time, which may be one beside the node's loop.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.quorum.snapshot;
 
 import org.jspecify.annotations.NullMarked;

@@ -7,6 +7,7 @@
  * exists. As in Kafka, a login by SCRAM fails one message earlier if the user does not exist.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.security.sasl;
 
 import org.jspecify.annotations.NullMarked;

@@ -6,6 +6,7 @@
  * <p>Thread rule: a context is immutable after its creation, which reads files.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.security.tls;
 
 import org.jspecify.annotations.NullMarked;

@@ -6,6 +6,7 @@
  * <p>Pure: no I/O, threads, locks or clock.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.security.token;
 
 import org.jspecify.annotations.NullMarked;

@@ -8,6 +8,7 @@
  * <p>{@link io.tidemark.broker.share.deadletter.DeadLetterQueues} is the entry. Thread rule: used on the node's loop only.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.share.deadletter;
 
 import org.jspecify.annotations.NullMarked;

@@ -11,6 +11,7 @@
  * partition is used by one loop only.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.share.partition;
 
 import org.jspecify.annotations.NullMarked;

@@ -6,6 +6,7 @@
  * then. Thread rule: on the node's loop only.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.share.session;
 
 import org.jspecify.annotations.NullMarked;

@@ -10,6 +10,7 @@
  * used by one loop only.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.share.state;
 
 import org.jspecify.annotations.NullMarked;

@@ -3,6 +3,7 @@
  * time.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.chaos.gateway.redis;
 
 import org.jspecify.annotations.NullMarked;

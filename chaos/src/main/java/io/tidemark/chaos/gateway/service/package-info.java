@@ -3,6 +3,7 @@
  * A connection has one thread for its requests and one for its answers; both block.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.chaos.gateway.service;
 
 import org.jspecify.annotations.NullMarked;

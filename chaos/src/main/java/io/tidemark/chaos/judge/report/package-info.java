@@ -4,6 +4,7 @@
  * <p>These types belong to {@link io.tidemark.chaos.engine}. They keep this package because released signatures reach them, so add no type here.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.chaos.judge.report;
 
 import org.jspecify.annotations.NullMarked;

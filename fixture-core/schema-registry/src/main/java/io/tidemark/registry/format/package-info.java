@@ -9,6 +9,7 @@
  * is exponential. Wire gets placeholders for strings, because it loses escapes.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.registry.format;
 
 import org.jspecify.annotations.NullMarked;

@@ -4,6 +4,7 @@
  * <p>Each request runs in a thread of the server's pool. All classes are thread-safe.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.registry.http;
 
 import org.jspecify.annotations.NullMarked;

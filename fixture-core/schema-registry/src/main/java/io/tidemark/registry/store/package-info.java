@@ -22,6 +22,7 @@
  * </ul>
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.registry.store;
 
 import org.jspecify.annotations.NullMarked;

@@ -3,6 +3,7 @@
  * has only some of these libraries, so a class here links to one of them at most. Thread-safe.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.dropin.hooks;
 
 import org.jspecify.annotations.NullMarked;

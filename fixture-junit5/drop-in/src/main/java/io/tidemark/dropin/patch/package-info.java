@@ -3,6 +3,7 @@
  * so that it also applies to a class that is already loaded. Patches are immutable.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.dropin.patch;
 
 import org.jspecify.annotations.NullMarked;

@@ -6,6 +6,7 @@
  * <p>All types are thread-safe. Each connection has two threads at each end.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.dropin.relay;
 
 import org.jspecify.annotations.NullMarked;

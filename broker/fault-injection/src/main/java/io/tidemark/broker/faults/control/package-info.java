@@ -10,6 +10,7 @@
  * <p>Thread rule: commands are executed on any thread and never block it.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.faults.control;
 
 import org.jspecify.annotations.NullMarked;

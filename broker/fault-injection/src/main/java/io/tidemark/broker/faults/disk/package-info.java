@@ -29,6 +29,7 @@
  * operation of an append, a roll, a truncation and so on, and checks what the restarted log contains.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.faults.disk;
 
 import org.jspecify.annotations.NullMarked;

@@ -7,6 +7,7 @@
  * io.tidemark.broker.faults.event.NodeListener} is called on the threads of all nodes and must not block.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.faults.event;
 
 import org.jspecify.annotations.NullMarked;

@@ -16,6 +16,7 @@
  * keeps its own link from being read. Without declared faults, requests are not decoded a second time.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.faults.network;
 
 import org.jspecify.annotations.NullMarked;

@@ -32,6 +32,7 @@
  * </ul>
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.faults.request;
 
 import org.jspecify.annotations.NullMarked;

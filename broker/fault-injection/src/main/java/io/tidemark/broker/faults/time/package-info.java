@@ -7,6 +7,7 @@
  * <p>Thread rule: {@code VirtualTime} on the thread of the test only; the others on any thread.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.faults.time;
 
 import org.jspecify.annotations.NullMarked;

@@ -8,6 +8,7 @@
  * immutable and may be used on any thread.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.tidemark.broker.faults.wire;
 
 import org.jspecify.annotations.NullMarked;

@@ -15,6 +15,7 @@ public final class PackagePrinter {
                  * thread at a time.
                  */
                 @NullMarked
+                @org.jetbrains.annotations.ApiStatus.Internal
                 package %s;
 
                 import org.jspecify.annotations.NullMarked;
