@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import javassist.bytecode.AccessFlag;
+import javassist.bytecode.AnnotationsAttribute;
 import javassist.bytecode.AttributeInfo;
 import javassist.bytecode.ByteArray;
 import javassist.bytecode.ClassFile;
@@ -27,15 +28,16 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 
 /**
- * Stores the API of a release, and all types that its signatures reach, as class files without code. The entry
- * {@code types.txt} says why each type is API, and {@code artifacts.txt} which artifact has each listed type.
- * {@code .ci/api store} runs it.
+ * Stores what a release promises, as class files without code: its types for users, and the supertypes from which they
+ * inherit members. Other internal types are left out, even if a signature names them. The entry {@code types.txt} says
+ * why each type is API, and {@code artifacts.txt} which artifact has each listed type. {@code .ci/api store} runs it.
  *
  * <p>Arguments: the release's {@code versions.md}, a folder with the classes of each artifact in a folder of its name, and
  * the zip file to write.
  */
 final class ApiSignatures {
     private static final String IS_LISTED = "listed as API";
+    private static final String INTERNAL = "io.tidemark.broker.types.ApiStatus$Internal";
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (?:packages|single types) \\|(.*)");
     private static final Pattern NAME = Pattern.compile("`(.+?)`");
     private static final Pattern TYPE = Pattern.compile("L(io/tidemark/[\\w/$]+)");
@@ -85,13 +87,11 @@ final class ApiSignatures {
         zip.write(content);
     }
 
-    /** Returns the names of the types that a program can use, each with the reason. */
+    /** Returns the names of the promised types, each with the reason. */
     private static Map<String, String> reached(Map<String, ClassFile> classes, List<String> listed) {
         Map<String, String> reached = new TreeMap<>();
         for (String name : classes.keySet()) {
-            boolean isListed =
-                    listed.contains(name.split("\\$")[0]) || listed.contains(name.substring(0, name.lastIndexOf('.')));
-            if (isListed && canBeNamed(name, classes)) {
+            if (!isInternal(name, classes, listed) && canBeNamed(name, classes)) {
                 reached.put(name, IS_LISTED);
             }
         }
@@ -99,12 +99,29 @@ final class ApiSignatures {
         while (!open.isEmpty()) {
             String from = open.remove();
             for (String name : namedBy(classes.get(from))) {
-                if (classes.containsKey(name) && reached.putIfAbsent(name, "reached from " + from) == null) {
+                boolean isPromised = classes.containsKey(name)
+                        && (supertypesOf(classes.get(from)).contains(name) || !isInternal(name, classes, listed));
+                if (isPromised && reached.putIfAbsent(name, "reached from " + from) == null) {
                     open.add(name);
                 }
             }
         }
         return reached;
+    }
+
+    /** A nested type has the status of its top-level type. */
+    private static boolean isInternal(String name, Map<String, ClassFile> classes, List<String> listed) {
+        String topLevel = name.split("\\$")[0];
+        if (!listed.contains(topLevel) && !listed.contains(name.substring(0, name.lastIndexOf('.')))) {
+            return true;
+        }
+        return classes.get(topLevel).getAttribute(AnnotationsAttribute.invisibleTag) instanceof AnnotationsAttribute all
+                && all.getAnnotation(INTERNAL) != null;
+    }
+
+    private static List<String> supertypesOf(ClassFile type) {
+        return Stream.concat(Stream.of(type.getInterfaces()), Stream.of(type.getSuperclass()))
+                .toList();
     }
 
     private static boolean canBeNamed(String name, Map<String, ClassFile> classes) {
@@ -114,8 +131,7 @@ final class ApiSignatures {
 
     /** Returns the supertypes, the permitted subtypes, and the types in the signatures of visible members. */
     private static List<String> namedBy(ClassFile type) {
-        List<String> names = new ArrayList<>(List.of(type.getInterfaces()));
-        names.add(type.getSuperclass());
+        List<String> names = new ArrayList<>(supertypesOf(type));
         names.addAll(namedBy("", type.getAttributes()));
         for (FieldInfo field : type.getFields()) {
             if (isVisible(field.getAccessFlags())) {
