@@ -52,7 +52,7 @@
   </modules>
 
   <properties>
-    <!-- False in the modules that are published; see the profiles release and api. -->
+    <!-- False in the modules that are published; see the profile release. -->
     <release.skip>true</release.skip>
     <!-- Only jars that leave the build get their private libraries and a jar of sources, which keeps "mvn verify" quick. -->
     <relocation.phase>install</relocation.phase>
@@ -852,6 +852,45 @@
                   <altDeploymentRepository>release::${release.repository}</altDeploymentRepository>
                   <deployAtEnd>true</deployAtEnd>
                 </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- For .ci/publish, together with release: leaves out what only Maven Central demands. -->
+      <id>unsigned</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>release-metadata</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <configuration>
+              <pomElements>
+                <url>remove</url>
+                <developers>remove</developers>
+                <scm>remove</scm>
+              </pomElements>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>signatures</id>
+                <phase>none</phase>
               </execution>
             </executions>
           </plugin>

@@ -90,6 +90,13 @@ copy_sources() {
   tar -c --exclude={.git,target,node_modules,.gradle,./build} . | tar -C "$1" -x
 }
 
+# with_quick_hashes COMMAND...   Runs Maven for a release. The hashes of the SBOMs need the optimizing compiler, but only the hottest
+# methods are worth it.
+with_quick_hashes() {
+  local hottest="-XX:Tier4InvocationThreshold=300000 -XX:Tier4MinInvocationThreshold=30000 -XX:Tier4CompileThreshold=1000000"
+  MAVEN_OPTS="-XX:TieredStopAtLevel=4 $hottest ${MAVEN_OPTS:-}" "$@"
+}
+
 # linked_repository FOLDER   Creates a local Maven repository that links to all groups of the usual one except Tidemark's.
 linked_repository() {
   local usual=$HOME/.m2/repository group

@@ -1,0 +1,42 @@
+name: Release
+
+# .ci/released/README.md lists the settings that the repository needs.
+on:
+  push:
+    tags: ["v[0-9]*"]
+
+permissions:
+  contents: write
+  pages: write
+  id-token: write
+
+# Each run adds to the repository that the previous one has left.
+concurrency: release
+
+jobs:
+  publish:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    environment:
+      name: github-pages
+      url: ${{ steps.pages.outputs.page_url }}
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+      - run: .ci/publish-pages "$GITHUB_REF_NAME"
+      - uses: actions/upload-pages-artifact@v4
+        with:
+          path: target/pages
+      - id: pages
+        uses: actions/deploy-pages@v4
+      - name: Attach tidemark.jar
+        env:
+          GH_TOKEN: ${{ github.token }}
+          SITE: ${{ steps.pages.outputs.page_url }}
+        run: |
+          gh release view "$GITHUB_REF_NAME" > /dev/null \
+            || gh release create "$GITHUB_REF_NAME" --notes "Version ${GITHUB_REF_NAME#v} is in the Maven repository ${SITE%/}/maven."
+          gh release upload "$GITHUB_REF_NAME" target/pages/tidemark.jar --clobber
