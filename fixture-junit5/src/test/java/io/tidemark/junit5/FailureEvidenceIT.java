@@ -40,6 +40,8 @@ class FailureEvidenceIT {
                 .singleElement()
                 .asString()
                 .contains(
+                        "java -jar tidemark.jar --open",
+                        "io.tidemark:tidemark-standalone with the classifier all",
                         "(seed 77)",
                         "orders-0: leader 2",
                         "What happened last:",

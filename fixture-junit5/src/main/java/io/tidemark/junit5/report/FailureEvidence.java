@@ -43,6 +43,9 @@ public final class FailureEvidence implements Consumer<Cluster> {
     private static final String MESSAGE = "tidemark.evidence.message";
     private static final String RECORDING_BYTES = "tidemark.evidence.recording.bytes";
     private static final long DEFAULT_RECORDING_BYTES = 16 * 1024 * 1024;
+    private static final String WHERE_THE_PROGRAM_IS =
+            "\n  Get tidemark.jar from your Maven repository, as io.tidemark:tidemark-standalone with the classifier all,"
+                    + " or from fixture-core/standalone/target of a built checkout of Tidemark.";
     private static final String OFF = "off";
     private static final int LONGEST_DESCRIPTION = 20_000;
     private static final int MOST_CLOSED = 3;
@@ -336,7 +339,7 @@ public final class FailureEvidence implements Consumer<Cluster> {
                     ? ""
                     : ClusterRecording.saveUpTo(mostBytes, cluster, file)
                             .map(saved -> "\nOpen the cluster at any instant: java -jar tidemark.jar --open " + file
-                                    + " --at +" + saved.length().toMillis() + "ms")
+                                    + " --at +" + saved.length().toMillis() + "ms" + WHERE_THE_PROGRAM_IS)
                             .orElse("\nNo recording was saved: the logs exceed " + RECORDING_BYTES + "=" + mostBytes);
         } catch (UnsupportedByBackendException e) {
             return "";
