@@ -54,9 +54,10 @@ export default function (config) {
     .replaceAll('<th></th>', '<td></td>'));
   config.addPassthroughCopy({ 'layout/site.css': 'site.css' });
 
-  // llms.txt links to the Markdown of the pages.
+  // llms.txt is the list of pages, with links from the root to their Markdown.
   config.on('eleventy.after', () => {
     files.filter((file) => isCopied(file) || file.endsWith('.md')).forEach((file) => cpSync(join(ROOT, file), join(OUTPUT, file)));
+    writeFileSync(join(OUTPUT, 'llms.txt'), read(LIST).replace(/(?<=]\()[^)#]+/g, (link) => linkedFile(LIST, link) ?? link));
     writeFileSync(join(OUTPUT, 'llms-full.txt'), order.map((page) => read(page.file)).join('\n'));
   });
 

@@ -8,7 +8,7 @@ export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 export const LIST = 'samples/docs/README.md';
 
 export const read = (file) => readFileSync(join(ROOT, file), 'utf8');
-export const isCopied = (file) => /\.(png|svg|gif|jpg)$|^llms\.txt$/.test(file);
+export const isCopied = (file) => /\.(png|svg|gif|jpg)$/.test(file);
 const isFolder = (file) => statSync(join(ROOT, file)).isDirectory();
 
 /** The groups of the list, each with its title and its pages. */

@@ -46,6 +46,7 @@ test('the site has every page of the list, and the files of llms.txt', () => {
   const linked = [...read('llms.txt').matchAll(/]\((\S+?)\)/g)].map(([, link]) => link);
 
   assert.ok(listed.length > 20);
+  assert.deepEqual(groups.flatMap((group) => group.pages).filter((page) => !linked.includes(page.file)), []);
   assert.deepEqual([...listed, ...linked].filter((path) => !exists(BASE + path)), []);
 });
 

@@ -43,20 +43,6 @@ class DocsLinksTest {
     }
 
     @Test
-    void llmsTxtIsTheListWithLinksFromTheRoot() throws IOException {
-        Path file = DocsTest.ROOT.resolve("llms.txt");
-        String expected =
-                Files.readString(LIST).replace("](", "](samples/docs/").replace("samples/docs/../../", "");
-        if (Boolean.getBoolean("tidemark.golden.write")) {
-            Files.writeString(file, expected);
-        }
-
-        assertThat(file)
-                .as("run this test with -Dtidemark.golden.write=true to derive it from %s", LIST)
-                .hasContent(expected);
-    }
-
-    @Test
     void everyRelativeLinkLeadsToAFileAndAHeading() throws IOException {
         List<Path> pages = new ArrayList<>(DocsTest.pages());
         for (String page :
