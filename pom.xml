@@ -73,13 +73,13 @@
     <!-- The last clients that are on transactions version 1. -->
     <old.kafka.clients.version>3.9.2</old.kafka.clients.version>
     <!-- Netty 4.1 works too, but on Java 25 its use of sun.misc.Unsafe prints warnings. -->
-    <netty.version>4.2.18.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <!-- The transport of 4.1 runs on netty-buffer and netty-common of 4.1 and 4.2. That of 4.2 fails where a project has only these two, in 4.1. -->
-    <netty.transport.version>4.1.137.Final</netty.transport.version>
+    <netty.transport.version>4.1.142.Final</netty.transport.version>
     <slf4j.version>2.0.20</slf4j.version>
     <!-- That of kafka-clients. -->
     <slf4j.published.version>1.7.36</slf4j.published.version>
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <asm.version>9.9.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
     <!-- That of AssertJ. -->

@@ -12,7 +12,7 @@ dependencies {
     testImplementation(platform("io.tidemark:tidemark-bom:0.1.0-SNAPSHOT"))
     testImplementation("io.tidemark:tidemark-fixture-junit5")
     testImplementation("io.tidemark:tidemark-chaos")
-    testImplementation("org.junit.jupiter:junit-jupiter:5.14.4")
+    testImplementation("org.junit.jupiter:junit-jupiter:5.14.5")
     testRuntimeOnly("org.junit.platform:junit-platform-launcher")
     testRuntimeOnly("org.slf4j:slf4j-simple:2.0.20") // or your application's logger
 }

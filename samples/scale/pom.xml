@@ -19,7 +19,7 @@
     <spring.kafka.version>3.3.10</spring.kafka.version>
     <!-- What that version of Spring's stands on. -->
     <kafka.clients.version>3.8.1</kafka.clients.version>
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
   </properties>
 
   <dependencies>
