@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
  * @hidden
  */
 @ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class FaultSentences {
     private FaultSentences() {}
